@@ -1,4 +1,4 @@
-# A cluster of three nodes, each in a zone of its own. docs/operations.md explains how to use it.
+# A cluster of three nodes, each in a zone of its own. docs/operate/deploy.md explains how to use it.
 
 # How the nodes find each other, also before they are ready.
 apiVersion: v1

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/operations.md says what each alert means and what to do.
+# Alert rules for Prometheus. docs/operate/monitoring.md says what each alert means and what to do.
 # All clusters whose nodes are collected in jobs of their own are watched separately.
 groups:
   - name: partita

@@ -3,7 +3,7 @@ package dev.partita.base;
 /**
  * The formats that a program reads. One number stands for everything that Partita stores or sends:
  * directories, entries of replicated logs, records, messages between nodes. It grows whenever an
- * older version could not read what a newer one writes. {@code docs/file-formats.md} lists the
+ * older version could not read what a newer one writes. {@code docs/internals/formats.md} lists the
  * formats and says how to add one.
  *
  * <p>A program can write all formats that it reads. Which one it writes is decided for the cluster,

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code partita admin}: commands for a running server, and {@code salvage} for the data of a
- * damaged one. See docs/admin.md, test-controls.md and damage.md.
+ * damaged one. See docs/reference/commands.md.
  */
 @Command(
     name = "admin",
@@ -165,7 +165,7 @@ final class AdminCommand {
       description = {
         "Copies everything readable from a damaged data directory to a new one. No server may"
             + " use the damaged one; it is not changed.",
-        "docs/damage.md explains when and how."
+        "docs/operate/recovery.md explains when and how."
       })
   int salvage(
       @Option(

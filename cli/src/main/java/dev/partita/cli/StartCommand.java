@@ -115,7 +115,8 @@ final class StartCommand {
   private static String explain(Exception failure, NodeConfiguration configuration) {
     if (failure instanceof DamagedFileException) {
       return failure.getMessage()
-          + "; the server needs it to start. docs/damage.md explains how to continue, and what"
+          + "; the server needs it to start. docs/operate/recovery.md explains how to"
+          + " continue, and what"
           + " partita admin salvage can recover";
     }
     if (failure instanceof StorageException) {
@@ -181,7 +182,7 @@ final class StartCommand {
               + " files; for more start it after: ulimit -n 65536");
     }
     if (configuration.likeAws() != null) {
-      out.println("like  AWS: " + configuration.likeAws() + "; see docs/like-aws.md");
+      out.println("like  AWS: " + configuration.likeAws() + "; see docs/use/testing.md");
     }
     if (configuration.testControls()) {
       out.println("test  controls are on: everyone who can reach the port can make requests fail");

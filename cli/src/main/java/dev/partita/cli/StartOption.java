@@ -38,11 +38,12 @@ enum StartOption {
       Setting.LIKE_AWS,
       "",
       "Imitate AWS where a single process behaves differently: delayed indexes and reads, slow"
-          + " changes of tables, partial batches; see docs/like-aws.md."),
+          + " changes of tables, partial batches; see docs/use/testing.md."),
   CAPACITY(
       Setting.CAPACITY,
       "observed|enforced",
-      "Throttle requests beyond a table's throughput, or only count them; see docs/capacity.md."),
+      "Throttle requests beyond a table's throughput, or only count them; see"
+ + " docs/use/capacity.md."),
   PARTITION_LIMIT(
       Setting.PARTITION_LIMIT,
       "UNITS",
@@ -51,7 +52,7 @@ enum StartOption {
   TEST_CONTROLS(
       Setting.TEST_CONTROLS,
       "",
-      "Lets tests make the server behave badly; see docs/test-controls.md."),
+      "Lets tests make the server behave badly; see docs/use/testing.md."),
   CONFIG(null, "FILE", "A properties file; also PARTITA_CONFIG.", "--config"),
   HELP(null, "", "Show this.", "-h", "--help", "-help"),
   SHARED_DATABASE(

@@ -17,7 +17,7 @@ import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
-/** Tests {@code --like-aws}, which imitates AWS's behaviour: see docs/like-aws.md. */
+/** Tests {@code --like-aws}, which imitates AWS's behaviour: see docs/use/testing.md. */
 class LikeAwsTest {
   private static final int BATCH_SIZE = 10;
 

@@ -77,7 +77,7 @@ class MonitoringTest {
   @Test
   void thePageExplainsEveryMetricAndNoOther() throws IOException {
     Set<String> explained = new TreeSet<>();
-    find(ROW, file("docs/metrics.md")).forEach(names -> explained.addAll(find(METRIC, names)));
+    find(ROW, file("docs/operate/monitoring.md")).forEach(names -> explained.addAll(find(METRIC, names)));
     Set<String> declared = new TreeSet<>();
     Matcher declarations = DECLARED.matcher(get(0, "metrics").body());
     while (declarations.find()) {
@@ -113,7 +113,7 @@ class MonitoringTest {
         find(Pattern.compile("- alert: (\\w+)"), file("deploy/prometheus/alerts.yml")),
         find(
             Pattern.compile("^\\| `(Partita\\w+)`", Pattern.MULTILINE),
-            file("docs/operations.md")));
+            file("docs/operate/monitoring.md")));
   }
 
   @Test

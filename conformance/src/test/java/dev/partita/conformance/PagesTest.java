@@ -93,13 +93,32 @@ class PagesTest {
         }
       }
     }
-    assertTrue(seen.contains(server.address().resolve("/docs/limits.md")), seen::toString);
+    assertTrue(seen.contains(server.address().resolve("/docs/reference/limits.md")), seen::toString);
+  }
+
+  @Test
+  void formerAddressesRedirect() throws Exception {
+    String names =
+        """
+        admin architecture auto-scaling benchmarks capacity cloudwatch cluster cluster-size commands
+        compatibility damage durability file-formats item-format life-of-a-request like-aws limits
+        metrics operations peers releasing test-controls triggers adr/0007-transactions
+        """;
+    for (String name : names.strip().split("\\s+", -1)) {
+      HttpResponse<String> moved = page("/docs/" + name + ".md");
+      assertEquals(301, moved.statusCode(), name);
+      String target = moved.headers().firstValue("Location").orElseThrow();
+      assertEquals(200, page(target).statusCode(), target);
+    }
+    assertEquals(
+        Optional.of("/docs/operate/recovery.md"),
+        page("/docs/damage.md").headers().firstValue("Location"));
   }
 
   @Test
   void nothingElseIsServedAndNothingIsTakenFromTheRequestUnescaped() throws Exception {
     for (String path :
-        List.of("/docs/none.md", "/docs/../pom.xml", "/frame.html", "/favicon.ico")) {
+        List.of("/docs/none.md", "/docs/adr/none.md", "/docs/use/none.md", "/docs/../pom.xml", "/frame.html", "/favicon.ico")) {
       assertEquals(404, page(path).statusCode(), path);
     }
     try (WireConnection connection = new WireConnection(server.address())) {

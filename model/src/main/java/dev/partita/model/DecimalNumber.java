@@ -255,7 +255,7 @@ public final class DecimalNumber implements Comparable<DecimalNumber> {
 
   /**
    * An encoding whose unsigned byte order is the numeric order; it marks its own end. See {@code
-   * docs/item-format.md}. At most {@link #ORDERED_SIZE_MAX} bytes.
+   * docs/internals/formats.md}. At most {@link #ORDERED_SIZE_MAX} bytes.
    */
   public byte[] toOrdered() {
     byte[] room = new byte[OrderedNumber.SIZE_MAX];

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * Writes the body format of {@code docs/item-format.md} into a growing array. An instance is used
+ * Writes the body format of {@code docs/internals/formats.md} into a growing array. An instance is used
  * once.
  */
 final class ItemEncoder {

@@ -8,7 +8,7 @@ import java.math.BigInteger;
 /**
  * The ordered form of numbers: a byte for sign and exponent to base 100, then one byte for each
  * pair of digits, odd unless it is the last. Negative numbers are the complement. The format never
- * changes; {@code docs/item-format.md} describes it completely.
+ * changes; {@code docs/internals/formats.md} describes it completely.
  */
 final class OrderedNumber {
   /** One byte of exponent and twenty pairs, since 38 digits may begin in the middle of a pair. */

@@ -1,7 +1,7 @@
 package dev.partita.peer;
 
 /**
- * The first byte of each frame after its length. docs/peers.md has them all with their contents;
+ * The first byte of each frame after its length. docs/internals/formats.md has them all with their contents;
  * what is here never changes its meaning.
  */
 final class FrameType {

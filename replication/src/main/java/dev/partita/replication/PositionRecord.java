@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored position of the last applied entry: a META record, which every log writes in the same
- * batch as the entry's changes. Format: {@code docs/file-formats.md}.
+ * batch as the entry's changes. Format: {@code docs/internals/formats.md}.
  */
 public final class PositionRecord {
   private static final byte FORMAT_VERSION = 1;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds docs/compatibility.md to the API model and to the bindings: every operation and every
+ * Holds docs/reference/compatibility.md to the API model and to the bindings: every operation and every
  * member of an implemented operation is there, and is called refused if and only if it is.
  */
 class CompatibilityPageTest {
@@ -43,7 +43,7 @@ class CompatibilityPageTest {
 
   /** The standings by name in each section; a chapter's heading stands before a section's. */
   private final Map<String, Map<String, String>> sections =
-      sections(lines("docs/compatibility.md"));
+      sections(lines("docs/reference/compatibility.md"));
 
   /** What the protocol binds, together with the operations of a node. */
   static RequestBindings bindings(ApiModel model) {
@@ -58,9 +58,9 @@ class CompatibilityPageTest {
   /** A document of the project; tests run in the directory of their module. */
   private static List<String> lines(String document) {
     Path directory = Path.of("").toAbsolutePath();
-    while (!Files.exists(directory.resolve("docs/compatibility.md"))) {
+    while (!Files.exists(directory.resolve("docs/reference/compatibility.md"))) {
       directory =
-          Objects.requireNonNull(directory.getParent(), "docs/compatibility.md is nowhere above");
+          Objects.requireNonNull(directory.getParent(), "docs/reference/compatibility.md is nowhere above");
     }
     try {
       return Files.readAllLines(directory.resolve(document));
@@ -117,6 +117,14 @@ class CompatibilityPageTest {
                 count(model.operations(), "DynamoDB_"),
                 count(bindings.names(), "DynamoDBStreams_"));
     assertTrue(lines("README.md").stream().anyMatch(line -> line.contains(count)), count);
+    String trivial =
+        "%d only give a fixed answer and %d are legacy"
+            .formatted(countRows("| fixed answer |"), countRows("| implemented | legacy:"));
+    assertTrue(lines("README.md").stream().anyMatch(line -> line.contains(trivial)), trivial);
+  }
+
+  private static long countRows(String cells) {
+    return lines("docs/reference/compatibility.md").stream().filter(line -> line.contains(cells)).count();
   }
 
   private long count(Set<String> operations, String target) {

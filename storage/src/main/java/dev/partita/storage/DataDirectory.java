@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The data directory of a node: a lock against a second server, the format version, and one
  * directory for each replication group and generation. Layout and file formats: {@code
- * docs/file-formats.md}.
+ * docs/internals/formats.md}.
  *
  * <p>To replace all files of a group, build its next generation in {@link
  * #nextGenerationDirectory}, then call {@link #switchToNextGeneration}. Thread-safe.

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
  * <p>Kept in encoded form: a header of 12 bytes (format version, three zero bytes, CRC32C of
  * everything from byte 8 on, number of operations), followed by the records. The records are byte
  * for byte those of a RocksDB write batch, so that applying a write set encodes nothing again; a
- * test compares the two. All integers are little-endian; see {@code docs/file-formats.md}.
+ * test compares the two. All integers are little-endian; see {@code docs/internals/formats.md}.
  */
 public final class WriteSet {
   /** The only format version so far. */

@@ -5,7 +5,7 @@
  * <p>Knows bytes, never items. Used by {@code engine} (reads), {@code replication} (writes) and
  * {@code server} (opens stores). Invariants: only the replication log of its group writes to a
  * store, one write set at a time; a read never returns bytes whose checksum does not match; calls
- * block only on the disk. Formats are described in {@code docs/file-formats.md}.
+ * block only on the disk. Formats are described in {@code docs/internals/formats.md}.
  */
 @NullMarked
 package dev.partita.storage;

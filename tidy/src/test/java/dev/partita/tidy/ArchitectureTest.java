@@ -24,7 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks the dependencies between modules and packages in docs/architecture.md. */
+/** Checks the dependencies between modules and packages in docs/internals/architecture.md. */
 @AnalyzeClasses(packages = "dev.partita", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String ENGINE = "dev.partita.engine";
@@ -172,11 +172,11 @@ class ArchitectureTest {
   static final ArchRule PACKAGES_FORM_NO_CIRCLES =
       SlicesRuleDefinition.slices().matching("dev.partita.(**)").should().beFreeOfCycles();
 
-  /** The table in docs/architecture.md must name every package of the engine and be correct. */
+  /** The table in docs/internals/architecture.md must name every package of the engine and be correct. */
   @ArchTest
   static void enginePackagesUseThoseBelowThem(JavaClasses classes) throws IOException {
     Map<String, Integer> floors = new TreeMap<>();
-    for (String line : Files.readAllLines(SourceTree.root().resolve("docs/architecture.md"))) {
+    for (String line : Files.readAllLines(SourceTree.root().resolve("docs/internals/architecture.md"))) {
       Matcher row = FLOOR.matcher(line);
       if (row.matches()) {
         Matcher name = PACKAGE.matcher(row.group(2));

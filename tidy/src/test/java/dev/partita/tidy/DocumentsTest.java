@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 class DocumentsTest {
   private static final Pattern ELSEWHERE = Pattern.compile("^[a-z][a-z0-9+.-]*:.*");
   private static final Pattern DECISION = Pattern.compile("\\d{4}-[a-z0-9-]+\\.md");
+  private static final Pattern DECISION_HEAD = Pattern.compile("# (\\d{4}): (.+)\n\nStatus: (.+)");
+  private static final Pattern PAGE = Pattern.compile("(?<!/)docs/[\\w/-]+\\.md");
 
   private final Path root = SourceTree.root();
 
@@ -64,7 +67,7 @@ class DocumentsTest {
   @Test
   void everyDecisionHasANumberOfItsOwn() {
     Map<String, String> byNumber = new TreeMap<>();
-    for (Path file : SourceTree.files(root.resolve("docs/adr"), ".md")) {
+    for (Path file : decisions()) {
       String name = file.getFileName().toString();
       assertTrue(DECISION.matcher(name).matches(), name + " is not called 0000-what-it-decides.md");
       String number = name.substring(0, 4);
@@ -75,6 +78,48 @@ class DocumentsTest {
           name + " does not begin with its number");
     }
     assertTrue(byNumber.size() > 5, byNumber.toString());
+  }
+
+  private List<Path> decisions() {
+    return SourceTree.files(root.resolve("docs/internals/adr"), ".md").stream()
+        .filter(file -> !file.endsWith("README.md"))
+        .toList();
+  }
+
+  @Test
+  void theIndexListsEveryDecisionWithItsStatus() {
+    String index = SourceTree.read(root.resolve("docs/internals/adr/README.md"));
+    for (Path file : decisions()) {
+      Matcher head = DECISION_HEAD.matcher(SourceTree.read(file));
+      assertTrue(head.lookingAt(), file + " has no status below its title");
+      String row = "| [%s](%s) | %s | %s |".formatted(head.group(1), file.getFileName(), head.group(2), head.group(3));
+      assertTrue(index.contains(row), "the index lacks " + row);
+    }
+  }
+
+  @Test
+  void theReadmeIsShortAndListsEveryPage() {
+    String readme = SourceTree.read(root.resolve("README.md"));
+    assertTrue(readme.lines().count() <= 100, "the README has more than 100 lines");
+    List<Path> unlisted = new ArrayList<>(SourceTree.files(root.resolve("docs"), ".md"));
+    unlisted.removeAll(decisions());
+    new Markdown(readme).links().forEach(link -> unlisted.remove(root.resolve(link)));
+    assertEquals(List.of(), unlisted);
+  }
+
+  @Test
+  void pagesNamedInSourcesExist() {
+    List<Path> files = new ArrayList<>(SourceTree.javaFiles());
+    files.addAll(SourceTree.files(root.resolve("deploy"), ""));
+    files.removeIf(Files::isDirectory);
+    List<String> dead = new ArrayList<>();
+    for (Path file : files) {
+      PAGE.matcher(SourceTree.read(file))
+          .results()
+          .filter(page -> !Files.exists(root.resolve(page.group())))
+          .forEach(page -> dead.add(root.relativize(file) + ": " + page.group()));
+    }
+    assertEquals(List.of(), dead);
   }
 
   @Test

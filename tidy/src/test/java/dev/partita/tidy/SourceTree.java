@@ -3,6 +3,7 @@ package dev.partita.tidy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,6 +28,22 @@ final class SourceTree {
   static List<Path> files(Path directory, String ending) {
     try (Stream<Path> tree = Files.walk(directory)) {
       return tree.filter(path -> path.toString().endsWith(ending)).sorted().toList();
+    } catch (IOException failed) {
+      throw new IllegalStateException(failed);
+    }
+  }
+
+  /** The main and test sources of all modules. */
+  static List<Path> javaFiles() {
+    try (Stream<Path> modules = Files.list(root())) {
+      List<Path> found = new ArrayList<>();
+      for (Path module : modules.filter(path -> Files.exists(path.resolve("pom.xml"))).toList()) {
+        Path source = module.resolve("src");
+        if (Files.exists(source)) {
+          found.addAll(files(source, ".java"));
+        }
+      }
+      return found;
     } catch (IOException failed) {
       throw new IllegalStateException(failed);
     }

@@ -36,22 +36,7 @@ class TidyTest {
   private static final Pattern TYPE = Pattern.compile("\\b(class|interface|enum|record)\\b");
 
   private final Path root = SourceTree.root();
-  private final List<Path> files = javaFiles();
-
-  private List<Path> javaFiles() {
-    try (Stream<Path> modules = Files.list(root)) {
-      List<Path> found = new ArrayList<>();
-      for (Path module : modules.filter(path -> Files.exists(path.resolve("pom.xml"))).toList()) {
-        Path source = module.resolve("src");
-        if (Files.exists(source)) {
-          found.addAll(SourceTree.files(source, ".java"));
-        }
-      }
-      return found;
-    } catch (IOException failed) {
-      throw new IllegalStateException(failed);
-    }
-  }
+  private final List<Path> files = SourceTree.javaFiles();
 
   @Test
   void thereAreFiles() {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** {@code partita cert}: makes certificates for the nodes of a cluster; docs/peers.md. */
+/** {@code partita cert}: makes certificates for the nodes of a cluster; docs/operate/cluster.md. */
 @Command(
     name = "cert",
     description = "Makes the certificates with which the nodes of a cluster recognise each other.",

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code partita cluster}: shows and changes a cluster, and runs one on this machine to try it;
- * docs/cluster.md.
+ * docs/operate/cluster.md.
  */
 @Command(
     name = "cluster",

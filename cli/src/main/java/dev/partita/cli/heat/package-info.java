@@ -1,4 +1,4 @@
-/** {@code partita heat}; docs/capacity.md. */
+/** {@code partita heat}; docs/use/capacity.md. */
 @NullMarked
 package dev.partita.cli.heat;
 

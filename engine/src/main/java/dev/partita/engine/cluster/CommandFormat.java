@@ -28,7 +28,7 @@ import dev.partita.engine.group.TransactionItem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of a {@link GroupCommand} within a message; see docs/file-formats.md. */
+/** The bytes of a {@link GroupCommand} within a message; see docs/internals/formats.md. */
 final class CommandFormat {
   private static final int WRITE_ITEM = 1;
   private static final int APPLY_INDEX_ROWS = 2;

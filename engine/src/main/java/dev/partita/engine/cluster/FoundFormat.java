@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of the answer to a read within a message; see docs/file-formats.md. */
+/** The bytes of the answer to a read within a message; see docs/internals/formats.md. */
 final class FoundFormat {
   private static final int FOUND = 1;
   private static final int TOO_LONG = 2;

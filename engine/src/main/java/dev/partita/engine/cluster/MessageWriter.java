@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Writes a message: format version (1 byte), CRC32C of all that follows (4 bytes), then its parts
- * one after another, as docs/file-formats.md lists them. Numbers are unsigned base-128 varints,
+ * one after another, as docs/internals/formats.md lists them. Numbers are unsigned base-128 varints,
  * byte strings and lists begin with their length.
  */
 final class MessageWriter {

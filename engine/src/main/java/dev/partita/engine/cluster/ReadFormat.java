@@ -10,7 +10,7 @@ import dev.partita.storage.Direction;
 import dev.partita.storage.format.KeyRange;
 import java.util.List;
 
-/** The bytes of a read within a message; see docs/file-formats.md. */
+/** The bytes of a read within a message; see docs/internals/formats.md. */
 final class ReadFormat {
   private static final int ITEMS = 1;
   private static final int OBSERVE = 2;

@@ -9,7 +9,7 @@ import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.List;
 
-/** Keys and index definitions within stored records; see docs/file-formats.md. */
+/** Keys and index definitions within stored records; see docs/internals/formats.md. */
 public final class SchemaFormat {
   private static final int ATTRIBUTE_NAME = 1;
   private static final int ATTRIBUTE_ROLE = 2;

@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * The records of nodes, placements and the format in the metadata group. The bytes are listed in
- * {@code docs/file-formats.md}.
+ * {@code docs/internals/formats.md}.
  */
 public final class MembershipRecords {
   private static final byte NODE = 'n';

@@ -11,7 +11,7 @@ import dev.partita.storage.format.FieldWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Indexes, streams and time to live in the record of a table; see docs/file-formats.md. */
+/** Indexes, streams and time to live in the record of a table; see docs/internals/formats.md. */
 final class DerivedDataFormat {
   private static final int LOCAL_INDEX = 11;
   private static final int GLOBAL_INDEX = 12;

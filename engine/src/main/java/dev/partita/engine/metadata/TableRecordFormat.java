@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A table's own record, without its partitions, its version and the positions of backfills, which
- * {@link TableRecords} has; the field numbers are listed in docs/file-formats.md.
+ * {@link TableRecords} has; the field numbers are listed in docs/internals/formats.md.
  */
 final class TableRecordFormat {
   private TableRecordFormat() {}

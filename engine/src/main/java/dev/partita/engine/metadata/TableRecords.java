@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An object of this class assembles tables from their records. It takes the records in the order
  * of their keys, in which the record of the table itself is the last. The bytes are listed in
- * docs/file-formats.md.
+ * docs/internals/formats.md.
  */
 final class TableRecords {
   static final byte FIRST_KIND = 'b';

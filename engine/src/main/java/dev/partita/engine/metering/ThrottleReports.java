@@ -114,7 +114,7 @@ public final class ThrottleReports {
             kind,
             name(table, id),
             reason)
-        + ". To see this happen, start with --capacity enforced; docs/capacity.md explains it";
+        + ". To see this happen, start with --capacity enforced; docs/use/capacity.md explains it";
   }
 
   private static String name(TableDescriptor table, int id) {

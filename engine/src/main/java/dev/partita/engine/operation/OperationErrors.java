@@ -109,7 +109,7 @@ public final class OperationErrors {
         ErrorType.INTERNAL_SERVER_ERROR,
         "A file of the server is damaged: "
             + what
-            + " cannot be read. Everything else is served; docs/damage.md says what to do");
+            + " cannot be read. Everything else is served; see docs/operate/recovery.md");
   }
 
   public static ApiError internal() {

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * Which tables behave as on AWS in ways that a single process normally does not. Written as {@code
- * indexes,reads:Orders,seed:7}; see docs/like-aws.md.
+ * indexes,reads:Orders,seed:7}; see docs/use/testing.md.
  *
  * @param tables the tables that have a habit, or {@link #EVERY_TABLE}
  * @param seed the seed of all random decisions

@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * Encodes bound conditions, updates and projections, so that another node can use them. The format
  * is a version and the tree in prefix order: the tag of each node, followed by its parts. Counts,
  * lengths and indices are unsigned LEB128. A value is encoded as the body of an item that has it as
- * its only attribute, as in {@code docs/item-format.md}. {@link ExpressionDecoder} reads this
+ * its only attribute, as in {@code docs/internals/formats.md}. {@link ExpressionDecoder} reads this
  * format.
  */
 public final class ExpressionEncoder {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The operations of Amazon CloudWatch; docs/cloudwatch.md. */
+/** The operations of Amazon CloudWatch; docs/use/cloudwatch.md. */
 public final class CloudWatch implements ServiceHandler.Service {
   private static final long MINUTE = 60;
   private static final int DATAPOINTS_MAX = 1_440;

@@ -38,7 +38,7 @@ public final class TablePoints {
     return decoded;
   }
 
-  /** The points as they are stored; see docs/file-formats.md. */
+  /** The points as they are stored; see docs/internals/formats.md. */
   public byte[] encode() {
     FieldWriter out = new FieldWriter();
     points.forEach((key, point) -> {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The operations of Application Auto Scaling, for DynamoDB; docs/auto-scaling.md. */
+/** The operations of Application Auto Scaling, for DynamoDB; docs/use/capacity.md. */
 public final class ScalingService implements ServiceHandler.Service {
   static final String TARGET = "scaling-target";
   static final String POLICY = "scaling-policy";

@@ -10,7 +10,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * What a message of the Raft log says. Form: {@code docs/file-formats.md}.
+ * What a message of the Raft log says. Form: {@code docs/internals/formats.md}.
  *
  * <p>An entry is one message, or several if it is larger than Ratis's buffers: pieces, which change
  * nothing, and the end, with which all of it takes effect.

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The last message of the Raft log that a store contains, as a META record. Form: {@code
- * docs/file-formats.md}. Replicas with equal content may differ in it.
+ * docs/internals/formats.md}. Replicas with equal content may differ in it.
  *
  * @param last its term and index
  * @param epochBase what the group's epochs are ahead of Raft's terms: the last epoch of the local

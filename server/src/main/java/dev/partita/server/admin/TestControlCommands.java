@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The commands under {@code /_partita/test-controls}; see docs/test-controls.md. */
+/** The commands under {@code /_partita/test-controls}; see docs/use/testing.md. */
 final class TestControlCommands {
   private static final String TABLE = "TableName";
   private static final String HOLDING_TABLES = "TablesWithHeldTransactions";

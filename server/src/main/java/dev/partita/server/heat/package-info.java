@@ -1,4 +1,4 @@
-/** Shows which partitions and keys of a table are busy; docs/capacity.md. */
+/** Shows which partitions and keys of a table are busy; docs/use/capacity.md. */
 @NullMarked
 package dev.partita.server.heat;
 

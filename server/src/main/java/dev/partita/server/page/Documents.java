@@ -22,24 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Documents {
   static final String README = "/README.md";
+  static final String START = "/docs/use/start.md";
 
   /** The documents for newcomers, in reading order. */
   static final List<String> SHOWN =
       List.of(
-          README,
-          "/docs/compatibility.md",
-          "/docs/commands.md",
-          "/docs/like-aws.md",
-          "/docs/test-controls.md",
-          "/docs/triggers.md",
-          "/docs/admin.md",
-          "/docs/durability.md",
-          "/docs/limits.md",
-          "/docs/architecture.md",
-          "/CHANGELOG.md");
+README, START,"/docs/use/testing.md","/docs/use/capacity.md","/docs/use/cloudwatch.md","/docs/use/triggers.md","/docs/operate/deploy.md","/docs/operate/cluster.md","/docs/operate/monitoring.md","/docs/operate/recovery.md","/docs/reference/configuration.md","/docs/reference/commands.md","/docs/reference/compatibility.md","/docs/reference/limits.md","/docs/reference/durability.md","/docs/reference/benchmarks.md","/docs/internals/architecture.md","/CHANGELOG.md");
 
   private static final Pattern PATH =
-      Pattern.compile("/(?:[A-Z]+|docs/(?:adr/)?[A-Za-z0-9-]+)\\.md");
+      Pattern.compile("/(?:[A-Z]+|docs/[a-z]+/(?:adr/)?[A-Za-z0-9-]+)\\.md");
   private static final Pattern TITLE = Pattern.compile("(?m)^# (.+)$");
   private static final List<Extension> EXTENSIONS =
       List.of(TablesExtension.create(), HeadingAnchorExtension.create());

@@ -85,6 +85,10 @@ public final class PageHandler implements RequestHandler {
     if (request.path().equals("/")) {
       return framed(200, "Partita", startPage(url, tables, counts), request);
     }
+    String moved = Redirects.target(request.path());
+    if (moved != null && documents.find(moved) != null) {
+      return HttpResponse.empty(301).withHeader("Location", moved);
+    }
     String document = documents.find(request.path());
     return document == null
         ? framed(
@@ -114,12 +118,12 @@ public final class PageHandler implements RequestHandler {
         .markup("</code>, with any credentials.</p>");
     page.markup("<h2>Tables</h2>");
     tables(page, tables, counts);
-    String readme = documents.find(Documents.README);
-    if (readme != null) {
+    String tour = documents.find(Documents.START);
+    if (tour != null) {
       page.markup("<h2>Five minutes</h2>")
           .markup(
               documents.html(
-                  here(Documents.section(readme, "Five minutes"), url), Documents.README));
+                  here(Documents.section(tour, "Five minutes"), url), Documents.START));
     }
     page.markup("<h2>Documentation</h2><ul>");
     for (String path : Documents.SHOWN) {

@@ -1,5 +1,5 @@
 /**
- * The formats of keys, values and records on disk, as docs/file-formats.md describes them. The
+ * The formats of keys, values and records on disk, as docs/internals/formats.md describes them. The
  * engine reads and writes everything it stores through this package, which knows bytes and never
  * items.
  *

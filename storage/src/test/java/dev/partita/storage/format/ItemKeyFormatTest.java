@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ItemKeyFormatTest {
   private static final byte[] NONE = {};
 
-  /** The hash is on disk and never changes: these are also in docs/file-formats.md. */
+  /** The hash is on disk and never changes: these are also in docs/internals/formats.md. */
   @Test
   void hashHasItsTestVectors() {
     assertEquals(0x2d06800538d394c2L, ItemKeyFormat.hash(NONE));
