@@ -95,7 +95,7 @@ public final class PartitaCommand {
   }
 
   /** Creates the subcommands, except those that need all the others. */
-  private Map<String, Supplier<Object>> commands(Surroundings surroundings) {
+  Map<String, Supplier<Object>> commands(Surroundings surroundings) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
     commands.put("start", StartUsage::spec);
     commands.put("demo", () -> new DemoCommand(environment, surroundings));

@@ -1,0 +1,75 @@
+package dev.partita.cli;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.cli.options.Surroundings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Checks the manual against the settings and the command-line parser, without running anything. */
+class ManualTest {
+  private static final Path DOCS = Path.of("..", "docs");
+  private static final Pattern SETTING = Pattern.compile("(?m)^\\| `([a-z][a-z-]*)` \\| `?([^`| ]*)");
+  private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^ *```sh.*?^ *```$");
+  private static final String QUOTED = "'[^']*'|\"[^\"]*\"";
+  private static final Pattern COMMAND =
+      Pattern.compile("(?m)^ *(?:\\./)?partita ((?:" + QUOTED + "|[^#&|<>\n])+)");
+  private static final Pattern WORD = Pattern.compile(QUOTED + "|\\S+");
+
+  @Test
+  void theConfigurationReferenceListsEverySettingWithItsDefault() throws IOException {
+    String page = Files.readString(DOCS.resolve("reference/configuration.md"));
+    Map<String, String> documented = new TreeMap<>();
+    SETTING.matcher(page).results().forEach(row -> documented.put(row.group(1), row.group(2)));
+    Map<String, String> actual = new TreeMap<>();
+    for (Setting setting : Setting.values()) {
+      actual.put(setting.fileKey(), setting.defaultValue());
+    }
+    assertEquals(actual, documented);
+  }
+
+  @Test
+  void everyDocumentedCommandParses() throws IOException {
+    StringBuilder pages = new StringBuilder();
+    try (Stream<Path> files = Files.walk(DOCS)) {
+      for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+        pages.append(Files.readString(page).replace("\\\n", ""));
+      }
+    }
+    List<String> commands =
+        SHELL_BLOCK
+            .matcher(pages)
+            .results()
+            .flatMap(block -> COMMAND.matcher(block.group()).results())
+            .map(command -> command.group(1))
+            .toList();
+    assertTrue(commands.size() > 50, commands::toString);
+    commands.forEach(command -> assertDoesNotThrow(() -> parse(command), command));
+    assertThrows(CommandLine.ParameterException.class, () -> parse("cluster status --unknown"));
+  }
+
+  private static void parse(String command) throws ConfigurationException {
+    List<String> words = WORD.matcher(command).results().map(MatchResult::group).toList();
+    if (words.getFirst().equals("start")) {
+      StartArguments.parse(words.subList(1, words.size()));
+      return;
+    }
+    PartitaCommand program = new PartitaCommand(RunningServer::start, Map.of(), Runnable::run);
+    new CommandLine(program)
+        .addSubcommand(program.commands(Surroundings.ofProcess(Map.of())).get(words.getFirst()).get())
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .parseArgs(words.toArray(String[]::new));
+  }
+}
