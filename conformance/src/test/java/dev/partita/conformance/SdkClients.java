@@ -2,11 +2,13 @@ package dev.partita.conformance;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkServiceException;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.apache.ApacheHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
@@ -64,9 +66,10 @@ public final class SdkClients {
   }
 
   /** A client with the retries and limits of time that an SDK has by itself. */
-  static DynamoDbClient asShipped(URI address) {
+  static DynamoDbClient asShipped(URI address, ExecutionInterceptor... interceptors) {
     return addressed(DynamoDbClient.builder(), address, "us-east-1")
         .httpClientBuilder(ApacheHttpClient.builder())
+.overrideConfiguration(settings -> settings.executionInterceptors(List.of(interceptors)))
         .build();
   }
 

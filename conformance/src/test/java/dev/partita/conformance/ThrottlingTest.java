@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
@@ -405,11 +409,26 @@ class ThrottlingTest {
 
   @Test
   void theSdkRepeatsWhatWasThrottled() {
-    String table = table(ON_DEMAND_MODE, null);
-    try (DynamoDbClient patient = SdkClients.asShipped(server.address())) {
-      for (int number = 0; number < 30; number++) {
-        patient.putItem(r -> r.tableName(table).item(Values.item("p", Values.string("the same"))));
+    String table = table(units(100, 1), null);
+    AtomicInteger throttled = new AtomicInteger();
+    ExecutionInterceptor repayDebt =
+        new ExecutionInterceptor() {
+          @Override
+          public void afterTransmission(Context.AfterTransmission attempt, ExecutionAttributes all) {
+            if (attempt.httpResponse().statusCode() == 400) {
+              throttled.incrementAndGet();
+              admin.control("shift-clock", "'By':'10m'");
+            }
+          }
+        };
+    int puts = 0;
+    try (DynamoDbClient patient = SdkClients.asShipped(server.address(), repayDebt)) {
+      while (throttled.get() == 0 && puts < 100) {
+        var item = Values.item("p", Values.string("item " + puts++), "x", Values.string(LARGE));
+        patient.putItem(r -> r.tableName(table).item(item));
       }
     }
+    assertTrue(throttled.get() > 0, "nothing was throttled");
+    assertEquals(puts, server.sdk().describeTable(r -> r.tableName(table)).table().itemCount());
   }
 }

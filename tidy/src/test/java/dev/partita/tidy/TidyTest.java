@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks the format, length and words of every Java file, and that every package has a
@@ -31,9 +32,6 @@ class TidyTest {
   private static final Pattern FORBIDDEN_NAME =
       Pattern.compile(".*(Manager|Helper|Util|Utils|Impl|Common)\\.java");
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX|HACK)\\b");
-  private static final Pattern METHOD_START =
-      Pattern.compile("^ {2}(?![A-Z_]+\\()[a-zA-Z<].*[({]$");
-  private static final Pattern TYPE = Pattern.compile("\\b(class|interface|enum|record)\\b");
 
   private final Path root = SourceTree.root();
   private final List<Path> files = SourceTree.javaFiles();
@@ -83,24 +81,32 @@ class TidyTest {
   }
 
   @Test
-  void noMethodIsTooLong() {
-    assertNone("methods over 70 lines", file -> longestMethod(lines(file)) > METHOD_LINES_MAX);
+  void noMethodIsTooLong() throws IOException {
+    assertEquals(List.of(), LongMethods.find(files, METHOD_LINES_MAX), "methods over 70 lines");
   }
 
-  /**
-   * The length of the longest method of the top-level types, from its first line to the closing
-   * brace.
-   */
-  private static int longestMethod(List<String> lines) {
-    int longest = 0;
-    for (int start = 0; start < lines.size(); start++) {
-      if (METHOD_START.matcher(lines.get(start)).matches()
-          && !TYPE.matcher(lines.get(start)).find()) {
-        int end = lines.subList(start, lines.size()).indexOf("  }");
-        longest = Math.max(longest, end + 1);
-      }
-    }
-    return longest;
+  @Test
+  void longMethodsAreFoundWhateverTheirSignature(@TempDir Path directory) throws IOException {
+    String source =
+        """
+        class Sample {
+          Sample(int record)
+              throws Exception {
+          }
+          @Deprecated
+          void fits() {
+          }
+          class Nested {
+            <T> void run(T value)
+                throws Exception {
+            }
+          }
+        }
+        """;
+    Path file = Files.writeString(directory.resolve("Sample.java"), source);
+    assertEquals(
+        List.of("Sample.java: <init> has 3 lines", "Sample.java: run has 3 lines"),
+        LongMethods.find(List.of(file), 2));
   }
 
   @Test
