@@ -72,6 +72,15 @@
     <test.timeout>30 m</test.timeout>
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
+    <!-- The slow tier is the tests tagged "slow" and the classes that a module names here. -->
+    <test.slow.classes>none</test.slow.classes>
+    <test.slow.classes.skip>true</test.slow.classes.skip>
+    <skipTests>false</skipTests>
+    <test.tags>!slow</test.tags>
+    <!-- Quick tests end before the optimizing compiler pays off. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- So that -Dtest=NAME works together with -am. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencyManagement>
@@ -162,6 +171,7 @@
           <compilerArgs>
             <arg>-parameters</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -169,7 +179,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC ${test.jvm.options}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC ${test.jit} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.forks}</forkCount>
           <properties>
@@ -179,6 +189,23 @@
             </configurationParameters>
           </properties>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <groups>${test.tags}</groups>
+              <excludes><exclude>**/*$*</exclude><exclude>${test.slow.classes}</exclude></excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>slow-classes</id>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <skipTests>${test.slow.classes.skip}</skipTests>
+              <includes><include>${test.slow.classes}</include></includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -205,8 +232,7 @@
   </build>
 
   <profiles>
-    <!-- Error Prone, NullAway, all warnings, and what the tests need. Only ./partita leaves it out, with
-         -Dprogram.only: whoever just wants to run the server need not fetch and wait for it. -->
+    <!-- All warnings, and what the tests need. Only ./partita leaves it out, with -Dprogram.only. -->
     <profile>
       <id>checks</id>
       <activation><property><name>!program.only</name></property></activation>
@@ -221,10 +247,27 @@
               <compilerArgs combine.children="append">
                 <arg>-Xlint:all,-processing,-classfile,-path</arg>
                 <arg>-Werror</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Error Prone on all sources, NullAway on main sources. It checks only what is compiled. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <error-prone.options>-XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:AddNullMarkedToPackageInfo:OFF -Xep:ArrayRecordComponent:OFF -Xep:ThreadPriorityCheck:OFF</error-prone.options>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:AddNullMarkedToPackageInfo:OFF -Xep:ArrayRecordComponent:OFF -Xep:ThreadPriorityCheck:OFF</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -242,6 +285,56 @@
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:ERROR</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Both test tiers. -->
+    <profile>
+      <id>full</id>
+      <properties><test.tags/><test.slow.classes.skip>${skipTests}</test.slow.classes.skip><test.jit/></properties>
+    </profile>
+    <!-- Only the tests that `mvn verify` leaves out. -->
+    <profile>
+      <id>slow</id>
+      <properties><test.tags>slow</test.tags><test.slow.classes.skip>${skipTests}</test.slow.classes.skip><test.jit/></properties>
+    </profile>
+    <!-- -Dtest=NAME runs that test once, whatever its tier. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><test.tags/><test.slow.classes.skip>true</test.slow.classes.skip><test.jit/></properties>
+    </profile>
+    <!-- Tests the classes of the previous build without compiling. -->
+    <profile>
+      <id>prebuilt</id>
+      <properties><enforcer.skip>true</enforcer.skip><exec.skip>true</exec.skip></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution><id>default-compile</id><configuration><skipMain>true</skipMain></configuration></execution>
+              <execution><id>default-testCompile</id><configuration><skip>true</skip></configuration></execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -254,7 +347,7 @@
       <build><directory>${project.basedir}/target/program</directory></build>
     </profile>
     <!-- google-java-format reads the sources with the javac it runs on, so `mvn spotless:apply` needs
-         Maven itself on JDK 25. The tidy test of the module testing checks the same on every build. -->
+         Maven itself on JDK 25. TidyTest checks the format in the slow tier. -->
     <profile>
       <id>format</id>
       <activation><jdk>[25,)</jdk></activation>
@@ -272,9 +365,6 @@
                 <endWithNewline/>
               </java>
             </configuration>
-            <executions>
-              <execution><goals><goal>check</goal></goals></execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

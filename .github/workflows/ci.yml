@@ -14,7 +14,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15]
+        include:
+          # As root every test can run, and .ci/run fails if one is skipped.
+          - { runner: ubuntu-24.04, privileged: true }
+          - { runner: ubuntu-24.04-arm, privileged: false }
+          - { runner: macos-15, privileged: false }
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 120
     steps:
@@ -25,4 +29,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - run: .ci/run
+      - if: runner.os == 'macOS'
+        run: brew install shellcheck
+      - if: matrix.privileged
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
+      - if: ${{ !matrix.privileged }}
+        run: .ci/run

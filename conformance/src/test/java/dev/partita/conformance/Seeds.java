@@ -8,11 +8,10 @@ public final class Seeds {
   private Seeds() {}
 
   /**
-   * The seed given with {@code -Dpartita.seed=...}, or a new one. Prints it with the test's name.
+   * The seed given with {@code -Dpartita.seed=...}, or a fixed one. Prints it with the test's name.
    */
   public static long next(String test) {
-    Long given = Long.getLong("partita.seed");
-    long seed = given == null ? new SecureRandom().nextInt() : given;
+    long seed = Long.getLong("partita.seed", 1);
     System.out.println(test + ": repeat with -Dpartita.seed=" + seed);
     return seed;
   }

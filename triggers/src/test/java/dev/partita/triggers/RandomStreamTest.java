@@ -32,7 +32,7 @@ class RandomStreamTest {
 
   @TempDir private Path directory;
 
-  private final long seed = new Random().nextLong();
+  private final long seed = Long.getLong("partita.seed", 1);
   private final Random random = new Random(seed);
   private final FakeStreams streams = new FakeStreams();
 

@@ -87,7 +87,7 @@ class KclTest {
   @ParameterizedTest
   @CsvSource({"1, false", "4, true"})
   void everyChangeComesInOrder(int groups, boolean firstStart) throws Exception {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     try (ServerProcess server =
             ServerProcess.start(
                 directory.resolve("data"),

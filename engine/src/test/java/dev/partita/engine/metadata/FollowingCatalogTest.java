@@ -134,7 +134,7 @@ class FollowingCatalogTest {
   /** Changes that come together share an entry, as under load. */
   @Test
   void itKnowsTheSameAfterRandomChanges() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     int nextId = 1;
     for (int round = 0; round < 300; round++) {

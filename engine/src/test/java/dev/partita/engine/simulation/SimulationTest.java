@@ -19,6 +19,15 @@ class SimulationTest {
   private static final long FIRST_SEED = Long.getLong("partita.seed", 1);
 
   @Test
+  void aFewSeedsKeepTheirPromises() {
+    FaultCounts counts = new FaultCounts();
+    for (long seed = 61; seed <= 65; seed++) {
+      counts.add(Simulation.run(seed, new Parts()).counts());
+    }
+    assertTrue(counts.leadersLost > 0, counts::toString);
+  }
+
+  @Test
   void everySeedKeepsItsPromises() {
     List<Simulation.Report> reports = new ArrayList<>();
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {

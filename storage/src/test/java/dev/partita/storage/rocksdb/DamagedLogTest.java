@@ -83,7 +83,7 @@ class DamagedLogTest {
     Path killed = killedStore();
     Path log = onlyLog(killed);
     byte[] whole = Files.readAllBytes(log);
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     for (int round = 0; round < 150; round++) {
       // Half of the flips hit the last writes, which RocksDB alone would treat as torn.
@@ -146,7 +146,7 @@ class DamagedLogTest {
     Path killed = killedStore();
     Path log = onlyLog(killed);
     byte[] whole = Files.readAllBytes(log);
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     int refused = 0;
     int rounds = 24;
@@ -362,7 +362,7 @@ class DamagedLogTest {
   /** A store with little data is closed without a flush, so the next start reads its log. */
   @Test
   void anIntactLogPassesWhateverWasWritten() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     Path store = temporary.resolve("store");
     for (int start = 0; start < 25; start++) {

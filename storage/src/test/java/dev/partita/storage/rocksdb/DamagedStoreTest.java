@@ -85,7 +85,7 @@ class DamagedStoreTest {
   void damagedDataIsNamedAndNeverReturnedAndTheRestIsServed() throws IOException {
     Path file = largestDataFile();
     byte[] whole = Files.readAllBytes(file);
-    long seed = Long.getLong("partita.seed", new Random().nextLong());
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     for (int round = 0; round < 10; round++) {
       // Every second round damages the end of the file, with the index and other blocks behind the

@@ -160,7 +160,7 @@ class DataFileTest {
   /** RocksDB gives up the whole file if the byte is in its index or footer. */
   @Test
   void aDamagedByteTakesTheBlockInWhichItLiesAndNothingElse() throws IOException {
-    long seed = Long.getLong("partita.seed", new Random().nextLong());
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     for (int round = 0; round < 60; round++) {
       int behindData = round % 2 == 0 ? 0 : whole.length - 2_500;

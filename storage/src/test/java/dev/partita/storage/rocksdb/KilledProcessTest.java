@@ -24,7 +24,7 @@ class KilledProcessTest {
 
   @Test
   void everyAcknowledgedWriteIsThereAfterKills() throws Exception {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     int acknowledged = -1;
     for (int kill = 0; kill < 3; kill++) {

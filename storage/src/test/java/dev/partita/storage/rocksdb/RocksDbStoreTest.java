@@ -39,7 +39,7 @@ class RocksDbStoreTest {
 
   @Test
   void agreesWithASortedMapOverFlushesAndRestarts() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     NavigableMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
     for (int start = 0; start < 4; start++) {

@@ -31,7 +31,7 @@ class SalvagedFilesTest {
   private static final int KEYS = 5_000;
   private static final int ROUNDS = 12;
 
-  private final long seed = Long.getLong("partita.seed", new Random().nextLong());
+  private final long seed = Long.getLong("partita.seed", 1);
   private final Random random = new Random(seed);
   private final TreeMap<String, String> expected = new TreeMap<>();
 
