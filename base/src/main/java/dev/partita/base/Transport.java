@@ -90,17 +90,17 @@ public interface Transport {
   /** Why there is no answer. */
   enum Reason {
     /** This node knows no address of the other one. */
-    UNKNOWN_NODE("this node does not know it"),
+    UNKNOWN_NODE("unknown node"),
     /** There is no connection, or it broke. */
-    NO_CONNECTION("there is no connection to it"),
+    NO_CONNECTION("not connected"),
     /** Too many bytes are on their way already, here or there. */
-    BUSY("too much is on its way to it or back"),
+    BUSY("too many bytes in flight"),
     /** The time that the request allows is over. */
-    TIMEOUT("it took too long"),
+    TIMEOUT("timed out"),
     /** The other node answers no requests of this kind. */
-    NO_RECEIVER("it does not answer such requests"),
+    NO_RECEIVER("unsupported request kind"),
     /** The receiver failed, or its answer was longer than the request allows. */
-    FAILED("it failed unforeseen"),
+    FAILED("internal error on the peer"),
     /** This node or the other one is stopping. */
     CLOSED("a node is stopping");
 

@@ -70,7 +70,7 @@ public final class Benchmark {
     }
     for (FillRequests share : shares) {
       if (share.gaveUp().isPresent()) {
-        throw new IOException("filling the table failed: " + share.gaveUp().get());
+        throw new IOException("failed to fill the table: " + share.gaveUp().get());
       }
     }
   }

@@ -28,7 +28,7 @@ public record BenchmarkSettings(
 
   /** Checks the ratio, and settings that depend on each other. */
   public BenchmarkSettings {
-    require(maxErrorRatio >= 0 && maxErrorRatio <= 1, "the error bound is between 0 and 1");
+    require(maxErrorRatio >= 0 && maxErrorRatio <= 1, "the error bound must be between 0 and 1");
     int itemBytesMin = Math.max(64, TemplateWriter.itemBytesMin(target.table));
     require(
         workload.itemBytes >= itemBytesMin && workload.itemBytes <= 409_600,
@@ -96,7 +96,7 @@ public record BenchmarkSettings(
     /** Checks the name and the range. */
     public Table {
       require(name.matches("[A-Za-z0-9_.-]{3,255}"), "not a table name: " + name);
-      require(globalIndexes >= 0 && globalIndexes <= 20, "global indexes are 0 to 20");
+      require(globalIndexes >= 0 && globalIndexes <= 20, "global indexes must be 0 to 20");
     }
 
     /** The name of a global index, counted from 1. */
@@ -135,7 +135,7 @@ public record BenchmarkSettings(
 
     /** Checks the ranges. */
     public Workload {
-      require(keyCount >= 1 && keyCount <= 1_000_000_000_000L, "the key count is 1 to 10^12");
+      require(keyCount >= 1 && keyCount <= 1_000_000_000_000L, "the key count must be 1 to 10^12");
       require(itemsPerQuery >= 1 && itemsPerQuery <= 1000, "a query reads 1 to 1000 items");
       boolean transacts = mix.weights().containsKey(Operation.TRANSACT);
       require(
@@ -177,13 +177,13 @@ public record BenchmarkSettings(
     /** Checks the ranges. */
     public Pace {
       ratePerSecond.ifPresent(
-          rate -> require(rate > 0 && rate <= 10_000_000, "the rate is above 0 and at most 10^7"));
-      require(connections >= 1 && connections <= 20_000, "connections are 1 to 20000");
-      require(threads >= 1 && threads <= 64, "threads are 1 to 64");
+          rate -> require(rate > 0 && rate <= 10_000_000, "the rate must be above 0 and at most 10^7"));
+      require(connections >= 1 && connections <= 20_000, "connections must be 1 to 20000");
+      require(threads >= 1 && threads <= 64, "threads must be 1 to 64");
       require(threads <= connections, "there are more threads than connections");
       require(!warmUp.isNegative(), "the warm-up is negative");
-      require(duration.toMillis() >= 100, "the duration is at least 0.1 s");
-      require(timeout.toMillis() >= 1, "the timeout is at least 1 ms");
+      require(duration.toMillis() >= 100, "the duration must be at least 0.1 s");
+      require(timeout.toMillis() >= 1, "the timeout must be at least 1 ms");
     }
 
     /** The rate in the form of the command line: a number or {@code max}. */

@@ -105,7 +105,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return;
       }
       if (!busy || bytes.isReadable()) {
-        abandon("more than one answer");
+        abandon("more than one response");
         return;
       }
       busy = false;

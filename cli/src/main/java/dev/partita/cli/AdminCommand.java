@@ -128,7 +128,7 @@ final class AdminCommand {
 
   @Command(
       name = "status",
-      description = "Shows replication groups, tables, indexes and how far they are behind.")
+      description = "Shows replication groups, tables, indexes and index lag.")
   int status() {
     return send(client -> client.get("status"));
   }
@@ -140,7 +140,7 @@ final class AdminCommand {
 
   @Command(
       name = "checksum",
-      description = "Computes a checksum of the node's copy of each replication group.")
+      description = "Computes a checksum of the node's replica of each replication group.")
   int checksum() {
     return send(client -> client.post("checksum", Map.of()));
   }

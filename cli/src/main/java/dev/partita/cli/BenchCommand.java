@@ -77,7 +77,7 @@ final class BenchCommand implements Callable<Integer> {
         description = "put, get, query, update, transact, mixed, or weights: get=80,put=20.")
     String operation = "put";
 
-    @Option(names = "--mix", paramLabel = "WEIGHTS", description = "What mixed means.")
+    @Option(names = "--mix", paramLabel = "WEIGHTS", description = "Weights of the mixed workload.")
     String mix = "get=50,put=50";
 
     @Option(names = "--item-size", paramLabel = "BYTES", description = "Size of an item.")
@@ -144,7 +144,7 @@ final class BenchCommand implements Callable<Integer> {
     @Option(names = "--duration", paramLabel = "SECONDS", description = "Measured.")
     double durationSeconds = 20;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "Of one request.")
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "Timeout of one request.")
     double timeoutSeconds = 10;
 
     BenchmarkSettings.Pace read() {
@@ -161,7 +161,7 @@ final class BenchCommand implements Callable<Integer> {
       try {
         return Double.parseDouble(rate);
       } catch (NumberFormatException e) {
-        throw new IllegalArgumentException("--rate is a number or max, not '" + rate + "'", e);
+        throw new IllegalArgumentException("--rate must be a number or max, not '" + rate + "'", e);
       }
     }
 

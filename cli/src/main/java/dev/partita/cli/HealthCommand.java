@@ -113,7 +113,7 @@ public final class HealthCommand {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       InetSocketAddress server = new InetSocketAddress(host, port);
       if (server.isUnresolved()) {
-        throw new IOException("there is no host " + host);
+        throw new IOException("unknown host " + host);
       }
       socket.connect(server, TIMEOUT_MILLIS);
       String request = "GET / HTTP/1.1\r\nHost: " + address.getAuthority() + "\r\n\r\n";

@@ -52,7 +52,7 @@ enum StartOption {
   TEST_CONTROLS(
       Setting.TEST_CONTROLS,
       "",
-      "Lets tests make the server behave badly; see docs/use/testing.md."),
+      "Enable fault injection for tests; see docs/use/testing.md."),
   CONFIG(null, "FILE", "A properties file; also PARTITA_CONFIG.", "--config"),
   HELP(null, "", "Show this.", "-h", "--help", "-help"),
   SHARED_DATABASE(

@@ -38,7 +38,7 @@ interface StopSignal {
     try {
       action.run();
     } catch (RuntimeException e) {
-      System.err.println("partita: stopping failed: " + e);
+      System.err.println("partita: failed to stop: " + e);
       Runtime.getRuntime().halt(1);
     }
   }

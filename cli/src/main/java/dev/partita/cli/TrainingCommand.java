@@ -161,7 +161,7 @@ final class TrainingCommand implements Callable<Integer> {
       }
     }
     if (in.readNBytes(length).length < length) {
-      throw new IOException("the answer ends too early");
+      throw new IOException("truncated response");
     }
     return status;
   }
@@ -170,7 +170,7 @@ final class TrainingCommand implements Callable<Integer> {
     StringBuilder line = new StringBuilder();
     for (int c = in.read(); c != '\n'; c = in.read()) {
       if (c < 0) {
-        throw new IOException("the answer ends too early");
+        throw new IOException("truncated response");
       }
       line.append((char) c);
     }

@@ -26,7 +26,7 @@ final class WrongOptions {
             ? unknown(unmatched)
             : String.valueOf(wrong.getMessage());
     err.println(name + ": " + message);
-    err.println(name + " --help says what there is");
+    err.println(name + " --help shows the usage");
     return CommandLine.ExitCode.USAGE;
   }
 

@@ -142,10 +142,10 @@ class AdminCommandTest {
     try (Answering server = new Answering(404, "<html>")) {
       assertEquals(1, run("admin", "status", "--endpoint", server.endpoint()));
       assertEquals(
-          "partita admin: answered with status 404; is it a server of Partita?\n", err.toString());
+          "partita admin: answered with status 404; is it a Partita server?\n", err.toString());
     }
     assertEquals(1, run("admin", "status", "--endpoint", "http://127.0.0.1:1"));
-    assertEquals("partita admin: nobody listens on http://127.0.0.1:1\n", err.toString());
+    assertEquals("partita admin: connection refused by http://127.0.0.1:1\n", err.toString());
     assertEquals(1, run("admin", "status", "--endpoint", "ftp://127.0.0.1"));
     assertEquals(1, err.toString().lines().count(), err.toString());
   }

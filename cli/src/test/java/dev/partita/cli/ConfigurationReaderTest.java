@@ -134,7 +134,7 @@ class ConfigurationReaderTest {
         assertThrows(
             ConfigurationException.class, () -> read(Map.of(), Map.of("PARTITA_MEMORY", "255M")));
     assertEquals(
-        List.of("PARTITA_MEMORY: '255M' is too little; the least is 256M"), thrown.errors());
+        List.of("PARTITA_MEMORY: '255M' is too small; the minimum is 256M"), thrown.errors());
   }
 
   @Test

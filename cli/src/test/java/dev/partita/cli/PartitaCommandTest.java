@@ -315,7 +315,7 @@ class PartitaCommandTest {
     assertEquals(
         List.of(
             "partita bench: changes http://127.0.0.1:1",
-            "partita bench: nobody listens on http://127.0.0.1:1"),
+            "partita bench: connection refused by http://127.0.0.1:1"),
         err.toString().lines().toList());
   }
 }

@@ -41,7 +41,7 @@ class UnreachableServerTest {
       })
   void anUnknownHostIsNamed(String words) {
     assertEquals(1, run("http://no-such-host.invalid:8000", words), err.toString());
-    assertTrue(err.toString().contains("there is no host no-such-host.invalid"), err.toString());
+    assertTrue(err.toString().contains("unknown host no-such-host.invalid"), err.toString());
   }
 
   @ParameterizedTest

@@ -23,20 +23,20 @@ public final class Unreachable {
   private static String reason(URI address, Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
-        return "there is no host " + address.getHost() + " (" + address + ")";
+        return "unknown host " + address.getHost() + " (" + address + ")";
       }
       if (cause instanceof SSLException && isPlain(cause)) {
         return address + " does not use TLS; try http:// instead of https://";
       }
     }
     if (failure instanceof ConnectException) {
-      return "nobody listens on " + address;
+      return "connection refused by " + address;
     }
     if (failure instanceof SocketTimeoutException) {
-      return "no answer from " + address + " in time";
+      return "no response from " + address + " in time";
     }
     String message = failure.getMessage();
-    return "no answer from "
+    return "no response from "
         + address
         + ": "
         + (message == null ? failure.getClass().getSimpleName() : message);

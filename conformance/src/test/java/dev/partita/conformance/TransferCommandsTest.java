@@ -161,6 +161,6 @@ class TransferCommandsTest {
   void aMissingFileIsNamed() throws Exception {
     CommandRun run = run("import", Tables.withPartitionKey(server.sdk()), "missing.jsonl");
     assertEquals(1, run.exitCode());
-    assertTrue(run.output().contains("there is no file missing.jsonl"), run.output());
+    assertTrue(run.output().contains("no such file: missing.jsonl"), run.output());
   }
 }

@@ -265,7 +265,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
       }
       sendContinueIfExpected();
     } catch (RuntimeException | Error e) {
-      LOGGER.error("A response could not be sent", e);
+      LOGGER.error("Failed to send a response", e);
       closeNow();
     } finally {
       advancing = false;
@@ -453,7 +453,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private void exceptionCaught(Throwable cause) {
     if (cause instanceof IOException) {
-      LOGGER.debug("A connection broke: client={}", remoteAddress, cause);
+      LOGGER.debug("Connection lost: client={}", remoteAddress, cause);
     } else {
       LOGGER.error("A connection failed unexpectedly: client={}", remoteAddress, cause);
     }

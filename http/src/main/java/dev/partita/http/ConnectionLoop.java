@@ -297,7 +297,7 @@ final class ConnectionLoop {
           try {
             result = work.get();
           } catch (RuntimeException | Error e) {
-            LOGGER.error("Processing a large body failed", e);
+            LOGGER.error("Failed to process a large body", e);
           }
           T outcome = result;
           try {

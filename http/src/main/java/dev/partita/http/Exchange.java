@@ -240,7 +240,7 @@ final class Exchange implements Responder {
     try {
       return answer.produce();
     } catch (RuntimeException | Error e) {
-      LOGGER.error("A response could not be rendered: request={}", id.text(), e);
+      LOGGER.error("Failed to render a response: request={}", id.text(), e);
       return connection.loop().errorPages().internalError();
     }
   }

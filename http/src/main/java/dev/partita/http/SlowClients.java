@@ -69,7 +69,7 @@ final class SlowClients {
       try {
         client.connection.loop().eventLoop().execute(() -> cutOff(client));
       } catch (RejectedExecutionException e) {
-        LOGGER.debug("A slow client was not disconnected, because the server is closed", e);
+        LOGGER.debug("Failed to disconnect a slow client: the server is closed", e);
       }
     }
     return !leaving.isEmpty();

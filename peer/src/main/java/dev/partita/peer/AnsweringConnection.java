@@ -84,7 +84,7 @@ final class AnsweringConnection extends Connection {
       }
     }
     if (objection != null) {
-      endWith(Hello.refusal(objection), hello.node() + " is refused, as " + objection);
+      endWith(Hello.refusal(objection), hello.node() + " is rejected: " + objection);
       return;
     }
     from = hello.node();
@@ -157,7 +157,7 @@ final class AnsweringConnection extends Connection {
     try {
       receiver.received(sender, request.request(), request);
     } catch (RuntimeException | Error failed) {
-      LOGGER.error("A request of {} failed unforeseen: kind={}", sender, request.kind(), failed);
+      LOGGER.error("Failed to handle a request from {}: kind={}", sender, request.kind(), failed);
       fail(request, Reason.FAILED);
     }
   }
@@ -170,7 +170,7 @@ final class AnsweringConnection extends Connection {
     }
     if (answer.length > request.answerBytesMax()) {
       LOGGER.error(
-          "An answer is longer than its request allows: kind={} bytes={} bytesMax={}",
+          "Response exceeds the size limit of its request: kind={} bytes={} bytesMax={}",
           request.kind(),
           answer.length,
           request.answerBytesMax());

@@ -95,11 +95,11 @@ final class AskingConnection extends Connection {
       }
       case FrameType.REFUSAL -> {
         lane.refused();
-        end("it refuses this node: " + Hello.readRefusal(content));
+        end("rejected by the peer: " + Hello.readRefusal(content));
       }
       default -> {
         lane.refused();
-        end("it says something else than a node of Partita does");
+        end("protocol error: not a Partita node");
         content.skipBytes(content.readableBytes());
       }
     }
@@ -145,7 +145,7 @@ final class AskingConnection extends Connection {
     }
     IncomingMessage answer = request.answer();
     if (answer == null) {
-      throw new BrokenFrameException("more of an answer that has not begun");
+      throw new BrokenFrameException("continuation frame without a response");
     }
     if (answer.add(content)) {
       finish(number, new Reply.Answer(answer.body()));
@@ -206,7 +206,7 @@ final class AskingConnection extends Connection {
 
   @Override
   String textOfItsEnd() {
-    return welcome ? super.textOfItsEnd() : "it closed the connection at once; its log says why";
+    return welcome ? super.textOfItsEnd() : "it closed the connection during the handshake; see its log";
   }
 
   @Override

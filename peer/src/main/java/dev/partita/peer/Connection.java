@@ -87,7 +87,7 @@ abstract class Connection extends ByteToMessageDecoder {
     try {
       channel.eventLoop().execute(step);
     } catch (RejectedExecutionException ended) {
-      LOGGER.debug("A connection has ended before", ended);
+      LOGGER.debug("Connection already closed", ended);
     }
   }
 
@@ -95,7 +95,7 @@ abstract class Connection extends ByteToMessageDecoder {
   void tick() {
     long silentNanos = here.clock().monotonicNanos() - heardNanos;
     if (active && silentNanos > here.configuration().limits().silenceMax().toNanos()) {
-      end("nothing came from it for " + silentNanos / 1_000_000_000 + " seconds");
+      end("heartbeat timed out after " + silentNanos / 1_000_000_000 + " seconds");
     }
   }
 
@@ -188,7 +188,7 @@ abstract class Connection extends ByteToMessageDecoder {
       end(
           length >>> 16 == TLS_HANDSHAKE
               ? "it speaks TLS, and this node has no certificates"
-              : "it says something else than a node of Partita does");
+              : "protocol error: not a Partita node");
       return;
     }
     if (in.readableBytes() < Frames.LENGTH_BYTES + length) {
@@ -200,8 +200,8 @@ abstract class Connection extends ByteToMessageDecoder {
       received(frame.readByte(), frame);
       BrokenFrameException.check(!frame.isReadable(), "more than there should be");
     } catch (BrokenFrameException | IndexOutOfBoundsException broken) {
-      LOGGER.debug("A broken frame came", broken);
-      end("it sent a broken frame: " + broken.getMessage());
+      LOGGER.debug("Received a malformed frame", broken);
+      end("it sent a malformed frame: " + broken.getMessage());
     }
   }
 

@@ -17,7 +17,7 @@ final class Failures {
       Pattern.compile("fatal alert: (bad_|unsupported_)?certificate|fatal alert: unknown_ca");
 
   /** The node is down, or not there yet. */
-  static final String NOTHING_LISTENS = "nothing listens there";
+  static final String NOTHING_LISTENS = "connection refused";
 
   private Failures() {}
 
@@ -34,14 +34,14 @@ final class Failures {
     }
     Throwable cause = failure.getCause() instanceof SSLException ssl ? ssl : failure;
     return switch (cause) {
-      case UnknownHostException unknown -> "there is no host " + unknown.getMessage();
+      case UnknownHostException unknown -> "unknown host " + unknown.getMessage();
       case ConnectTimeoutException _ -> "no answer";
       case ConnectException _ -> NOTHING_LISTENS;
       case NotSslRecordException _ -> "it does not speak TLS";
       case SSLException ssl when CERTIFICATE_ALERT.matcher(ssl.getMessage()).find() ->
           "it does not accept the certificate of this node";
       case SSLException ssl -> "TLS failed: " + ssl.getMessage();
-      case IOException io -> "the connection broke: " + io.getMessage();
+      case IOException io -> "connection lost: " + io.getMessage();
       default -> "the connection failed: " + cause;
     };
   }

@@ -49,7 +49,7 @@ record Hello(Formats formats, ClusterId cluster, NodeId node, NodeId to, long pr
       return new Hello(
           formats, new ClusterId(parts[0]), new NodeId(parts[1]), new NodeId(parts[2]), process);
     } catch (IllegalArgumentException wrongName) {
-      throw new BrokenFrameException("a hello with wrong names");
+      throw new BrokenFrameException("invalid names in the handshake");
     }
   }
 

@@ -151,7 +151,7 @@ final class Lane {
       return;
     }
     if (address.isUnresolved()) {
-      failed("there is no host " + address.getHostString());
+      failed("unknown host " + address.getHostString());
       return;
     }
     String objection = sockets.objection(address);

@@ -161,7 +161,7 @@ final class Peer {
     try {
       request.callback().replied(reply);
     } catch (RuntimeException | Error failed) {
-      LOGGER.error("Whoever asked {} fails at the reply", node, failed);
+      LOGGER.error("Reply callback for node {} threw", node, failed);
     }
   }
 
@@ -186,7 +186,7 @@ final class Peer {
   void disconnected(String why) {
     connected = false;
     if (!here.connections().isClosing() && isNews(why)) {
-      here.notices().say(subject(), ": no connection, as " + why);
+      here.notices().say(subject(), ": failed to connect: " + why);
     }
   }
 

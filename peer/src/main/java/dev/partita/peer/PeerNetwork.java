@@ -130,7 +130,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     InetSocketAddress address = new InetSocketAddress(configuration.host(), configuration.port());
     String objection =
         address.isUnresolved()
-            ? "there is no host " + configuration.host()
+            ? "unknown host " + configuration.host()
             : sockets.objection(address);
     if (objection != null) {
       throw new IOException("Cannot listen for other nodes: " + objection);
@@ -165,7 +165,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     @Override
     protected void initChannel(Channel channel) {
       if (here.connections().isFull()) {
-        here.notices().say("Connections", ": too many, further ones are refused");
+        here.notices().say("Connections", ": connection limit reached");
         var _ = channel.close();
         return;
       }
@@ -197,7 +197,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
       here.notices().say("New certificates", " cannot be used: " + wrong.getMessage());
     }
     if (tls.daysLeft() < CERTIFICATE_DAYS_MIN) {
-      here.notices().say("Certificates", " of this node end in " + tls.daysLeft() + " days");
+      here.notices().say("Certificates", " of this node expire in " + tls.daysLeft() + " days");
     }
     here.scheduler().schedule(this::reload, RELOAD_MILLIS);
   }

@@ -63,7 +63,7 @@ class CertificatesTest {
   private void assertRefused(PeerNetwork alice, PeerNetwork bob, String hers, String his) {
     alice.know(BOB, nodes.address(bob));
     nodes.awaitLog(
-        "bob at 127.0.0.1:" + nodes.address(bob).getPort() + ": no connection, as " + hers);
+        "bob at 127.0.0.1:" + nodes.address(bob).getPort() + ": failed to connect: " + hers);
     nodes.awaitLog("bob | Connection from 127.0.0.1: " + his);
     assertFalse(TestNodes.isConnected(alice, BOB));
   }
@@ -103,7 +103,7 @@ class CertificatesTest {
         alice,
         bob,
         "it ", // does not accept the certificate, or only closed: what it says may not arrive
-        "its certificate was valid until");
+        "its certificate expired at");
   }
 
   @Test
@@ -148,14 +148,14 @@ class CertificatesTest {
     byte[] newKey = Files.readAllBytes(files.key());
     Files.write(files.key(), oldKey);
     String message = assertThrows(IOException.class, tls::reload).getMessage();
-    assertEquals(files.key() + " has a private key that does not fit the certificate", message);
+    assertEquals(files.key() + " has a private key that does not match the certificate", message);
     assertEquals(10, tls.daysLeft());
     Files.write(files.key(), newKey);
     tls.reload();
     assertEquals(20, tls.daysLeft());
     Files.delete(files.certificate());
     assertEquals(
-        "there is no file " + files.certificate(),
+        "no such file: " + files.certificate(),
         assertThrows(IOException.class, tls::reload).getMessage());
   }
 

@@ -50,8 +50,8 @@ class HelloTest {
     PeerNetwork bob = nodes.start(with(new ClusterId("bank"), "bob", Formats.CURRENT));
     alice.know(BOB, nodes.address(bob));
     nodes.awaitLog(
-        "no connection, as it refuses this node: alice belongs to cluster shop, not bank");
-    nodes.awaitLog("alice is refused, as alice belongs to cluster shop, not bank");
+        "failed to connect: rejected by the peer: alice belongs to cluster shop, not bank");
+    nodes.awaitLog("alice is rejected: alice belongs to cluster shop, not bank");
     awaitAttempts(4);
     assertEquals(2, nodes.log.size(), nodes.log.toString());
     assertFalse(TestNodes.isConnected(alice, BOB));
@@ -83,7 +83,7 @@ class HelloTest {
     PeerNetwork alice = nodes.start("alice");
     PeerNetwork bob = nodes.start(with(TestNodes.CLUSTER, "bob", new Formats(3, 5)));
     alice.know(BOB, nodes.address(bob));
-    nodes.awaitLog("it refuses this node: alice speaks format 2, and bob speaks formats 3 to 5");
+    nodes.awaitLog("rejected by the peer: alice speaks format 2, and bob speaks formats 3 to 5");
   }
 
   @Test
@@ -100,8 +100,8 @@ class HelloTest {
     nodes.connect(bob, "alice", alice);
     other.know(ALICE, nodes.address(alice));
     nodes.awaitLog(
-        "alice | Connection from 127.0.0.1: bob is refused, as two nodes are called bob, one at"
-            + " 127.0.0.1 and one at 127.0.0.1");
+        "alice | Connection from 127.0.0.1: bob is rejected: two nodes are called bob, "
+ + "one at 127.0.0.1 and one at 127.0.0.1");
     nodes.awaitLog("bob | alice at 127.0.0.1");
     assertFalse(TestNodes.isConnected(other, ALICE));
     bob.close();
@@ -114,14 +114,14 @@ class HelloTest {
     PeerNetwork other = nodes.start("alice");
     assertThrows(IllegalArgumentException.class, () -> other.know(ALICE, nodes.address(alice)));
     other.know(BOB, nodes.address(alice));
-    nodes.awaitLog("it refuses this node: alice looks for bob, and this is alice");
+    nodes.awaitLog("rejected by the peer: alice looks for bob, and this is alice");
   }
 
   @Test
   void theAddressOfThisNodeIsNoOthers() throws IOException {
     PeerNetwork alice = nodes.start("alice");
     alice.know(BOB, nodes.address(alice));
-    nodes.awaitLog("it refuses this node: alice looks for bob, and this is alice");
+    nodes.awaitLog("rejected by the peer: alice looks for bob, and this is alice");
     try (WireNode wire = WireNode.connect(nodes.address(alice))) {
       wire.send(WireNode.hello("alice", "alice").frame(FrameType.HELLO));
       String why = StandardCharsets.UTF_8.decode(wire.read(FrameType.REFUSAL)).toString();
@@ -142,9 +142,9 @@ class HelloTest {
         }
       }
     }
-    nodes.awaitLog("no connection, as it says something else than a node of Partita does");
-    nodes.awaitLog("no connection, as nothing listens there");
-    assertEquals(1, count("something else"), nodes.log.toString());
+    nodes.awaitLog("failed to connect: protocol error: not a Partita node");
+    nodes.awaitLog("failed to connect: connection refused");
+    assertEquals(1, count("protocol error"), nodes.log.toString());
   }
 
   /** One that gives up soon. */
@@ -168,9 +168,9 @@ class HelloTest {
     try (ServerSocket server = WireNode.listen();
         WireNode wire = WireNode.connect(nodes.address(alice))) {
       alice.know(BOB, WireNode.address(server));
-      nodes.awaitLog("no connection, as nothing came from it for");
+      nodes.awaitLog("failed to connect: heartbeat timed out after");
       wire.awaitEnd();
-      nodes.awaitLog("Connection from 127.0.0.1: nothing came from it for");
+      nodes.awaitLog("Connection from 127.0.0.1: heartbeat timed out after");
     }
   }
 
@@ -179,8 +179,8 @@ class HelloTest {
     PeerNetwork alice = nodes.start("alice");
     alice.know(BOB, new InetSocketAddress("192.0.2.1", 4711));
     nodes.awaitLog(
-        "bob at 192.0.2.1:4711: no connection, as without certificates nodes talk on loopback"
-            + " addresses only, and 192.0.2.1 is none");
+        "bob at 192.0.2.1:4711: failed to connect: without certificates nodes talk on "
+ + "loopback addresses only, and 192.0.2.1 is none");
     PeerConfiguration everywhere =
         new PeerConfiguration(
             TestNodes.CLUSTER, BOB, "0.0.0.0", 0, Formats.CURRENT, null, TestNodes.LIMITS);
@@ -192,6 +192,6 @@ class HelloTest {
   void anUnknownHostIsNamed() {
     PeerNetwork alice = nodes.start("alice");
     alice.know(BOB, InetSocketAddress.createUnresolved("no-such-host.invalid", 4711));
-    nodes.awaitLog("no connection, as there is no host no-such-host.invalid");
+    nodes.awaitLog("failed to connect: unknown host no-such-host.invalid");
   }
 }

@@ -135,7 +135,7 @@ class VanishingNodesTest {
         wire.read(FrameType.HELLO);
         wire.send(WireNode.hello("bob", "hasty").frame(FrameType.WELCOME));
       }
-      nodes.awaitLog(server.getLocalPort() + ": no connection, as nothing came from it for");
+      nodes.awaitLog(server.getLocalPort() + ": failed to connect: heartbeat timed out after");
       first.awaitEnd();
       second.awaitEnd();
     }

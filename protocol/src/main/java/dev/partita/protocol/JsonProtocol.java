@@ -202,7 +202,7 @@ public final class JsonProtocol {
             ? encoded(error, contentType)
             : new WireResponse(200, contentType, ResponseEncoder.encode(completed, names));
       } catch (RuntimeException defect) {
-        LOGGER.error("A response could not be encoded", defect);
+        LOGGER.error("Failed to encode a response", defect);
         return encoded(internalError(), contentType);
       }
     }

@@ -35,7 +35,7 @@ final class DirectoryWatch {
       start();
     } else {
       fatalErrorHandler.fatal(
-          "the data directory was taken away",
+          "the data directory was removed",
           new DataDirectoryException(missing + " is gone or was replaced", null));
     }
   }

@@ -147,7 +147,7 @@ public final class DiskSpace {
     } catch (IOException e) {
       freeBytesAtProbe = Long.MAX_VALUE / 2;
       if (!probeFails) {
-        LOGGER.warn("free space is unknown: {}", e.toString());
+        LOGGER.warn("failed to read free disk space: {}", e.toString());
         probeFails = true;
       }
     }

@@ -39,7 +39,7 @@ final class BoundedHttp implements AutoCloseable {
     try {
       return call.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new InterruptedIOException("no answer within " + timeout.toMillis() + " ms");
+      throw new InterruptedIOException("timed out after " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
       throw new IOException(explain(e.getCause() == null ? e : e.getCause()), e);
     } finally {

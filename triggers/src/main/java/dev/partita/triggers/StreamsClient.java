@@ -96,7 +96,7 @@ final class StreamsClient implements AutoCloseable {
         return new StreamDescription(page.status(), List.copyOf(shards));
       }
       if (after.equals(start)) {
-        throw new IOException("DescribeStream does not come to an end at " + after.get());
+        throw new IOException("DescribeStream pagination does not terminate at " + after.get());
       }
     }
   }
@@ -165,7 +165,7 @@ final class StreamsClient implements AutoCloseable {
       Duration delay = backoff.next();
       // Occasional throttling is normal, an unreachable endpoint is not: warn about it at once.
       if (backoff.attempts() % ATTEMPTS_PER_WARNING == (unreachable ? 1 : 0)) {
-        LOGGER.warn("{} at {} failed, trying again: {}", target, endpoint, failure.getMessage());
+        LOGGER.warn("{} at {} failed, retrying: {}", target, endpoint, failure.getMessage());
       }
       pause.pause(delay);
     }

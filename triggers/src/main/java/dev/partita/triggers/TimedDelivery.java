@@ -41,7 +41,7 @@ final class TimedDelivery {
     } catch (TimeoutException e) {
       thread.interrupt();
       awaitEnd(thread, batch);
-      return new DeliveryOutcome.Failed("no answer within " + timeout.toMillis() + " ms");
+      return new DeliveryOutcome.Failed("timed out after " + timeout.toMillis() + " ms");
     } catch (InterruptedException e) {
       thread.interrupt();
       if (!thread.join(ABANDON_MAX)) {

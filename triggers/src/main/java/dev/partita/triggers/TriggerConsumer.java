@@ -120,7 +120,7 @@ public final class TriggerConsumer {
     try (StreamsClient client = new StreamsClient(settings.source(), random, pause)) {
       return consume(client);
     } catch (StreamsException e) {
-      throw new TriggerException("the endpoint refuses: " + e.getMessage(), e);
+      throw new TriggerException("request rejected: " + e.getMessage(), e);
     } catch (IOException e) {
       throw new TriggerException(String.valueOf(e.getMessage()), e);
     } catch (InterruptedException e) {

@@ -100,9 +100,9 @@ public record TriggerSettings(
 
     /** Checks the ranges. */
     public Batching {
-      require(recordsMax >= 1 && recordsMax <= 10_000, "the batch size is 1 to 10000");
+      require(recordsMax >= 1 && recordsMax <= 10_000, "the batch size must be 1 to 10000");
       require(
-          !window.isNegative() && window.toMillis() <= 300_000, "the batch window is 0 to 300 s");
+          !window.isNegative() && window.toMillis() <= 300_000, "the batch window must be 0 to 300 s");
       require(!events.isEmpty(), "no kind of event is selected");
       events = Set.copyOf(events);
     }
@@ -153,8 +153,8 @@ public record TriggerSettings(
 
     /** Checks the ranges. */
     public Pace {
-      require(pollInterval.toMillis() >= 1, "the poll interval is at least 1 ms");
-      require(discoveryInterval.toMillis() >= 1, "the discovery interval is at least 1 ms");
+      require(pollInterval.toMillis() >= 1, "the poll interval must be at least 1 ms");
+      require(discoveryInterval.toMillis() >= 1, "the discovery interval must be at least 1 ms");
       require(!stopTimeout.isNegative(), "the stop timeout is negative");
     }
   }

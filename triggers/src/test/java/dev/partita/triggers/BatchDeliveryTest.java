@@ -269,6 +269,6 @@ class BatchDeliveryTest {
         });
     assertEquals(List.of("interrupted"), ends);
     assertEquals(List.of("RetryAttemptsExhausted 1 1-1"), deadRanges());
-    assertTrue(Files.readString(deadLetters()).contains("no answer within 50 ms"));
+    assertTrue(Files.readString(deadLetters()).contains("timed out after 50 ms"));
   }
 }

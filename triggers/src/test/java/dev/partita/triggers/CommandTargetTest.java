@@ -105,7 +105,7 @@ class CommandTargetTest {
     for (int millis = 1000; !Files.exists(started) || Files.size(started) == 0; millis *= 2) {
       DeliveryOutcome outcome =
           new TimedDelivery(target, Duration.ofMillis(millis)).deliver(Records.batch(1, 1));
-      assertEquals(new DeliveryOutcome.Failed("no answer within " + millis + " ms"), outcome);
+      assertEquals(new DeliveryOutcome.Failed("timed out after " + millis + " ms"), outcome);
     }
     ProcessHandle.of(Long.parseLong(Files.readString(started).strip()))
         .ifPresent(child -> child.onExit().join());

@@ -213,7 +213,7 @@ class TriggerDeliveryTest extends TriggerConsumerFixture {
             checkpoint());
     assertEquals("there is no stream " + FakeStreams.ARN + "9", refusal(otherStream));
     streams.fail("DescribeTable", 1, 400, "AccessDeniedException");
-    assertEquals("the endpoint refuses: AccessDeniedException: so it is", refusal(usual));
+    assertEquals("request rejected: AccessDeniedException: so it is", refusal(usual));
     streams.tableWithoutStream();
     assertEquals("the table Orders has no stream; enable one with UpdateTable", refusal(usual));
   }

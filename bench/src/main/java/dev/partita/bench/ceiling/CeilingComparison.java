@@ -46,7 +46,7 @@ public final class CeilingComparison {
       throw new IllegalArgumentException("the bare server has no global indexes and no streams");
     }
     if (rounds < 1 || rounds > 100) {
-      throw new IllegalArgumentException("the rounds are 1 to 100");
+      throw new IllegalArgumentException("the rounds must be 1 to 100");
     }
     this.settings = settings;
     this.rounds = rounds;

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 /** {@code partita cert}: makes certificates for the nodes of a cluster; docs/operate/cluster.md. */
 @Command(
     name = "cert",
-    description = "Makes the certificates with which the nodes of a cluster recognise each other.",
+    description = "Creates the certificates for mutual TLS between the nodes of a cluster.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
       "  partita cert authority shop",
       "  partita cert node node-1 node-2 node-3",
       "A node needs authority.pem and its own two files. authority.key belongs on none of them:",
-      "whoever has it can add nodes.",
+      "anyone who has it can add nodes.",
       "Exit code: 0, 1 for a failure, 2 for wrong options."
     })
 public final class CertCommand {
@@ -53,14 +53,14 @@ public final class CertCommand {
       names = "--directory",
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
-      description = "Where the files are and come. Default: the current directory.")
+      description = "Directory of the certificates. Default: the current directory.")
   private Path directory = Path.of("");
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
       scope = ScopeType.INHERIT,
-      description = "Says what there is.")
+      description = "Shows the available commands.")
   @SuppressWarnings("UnusedVariable") // The parser reads it.
   private boolean help;
 
@@ -89,9 +89,9 @@ public final class CertCommand {
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command(), wrong.getMessage(), wrong);
     } catch (FileAlreadyExistsException there) {
-      failure = there.getFile() + " is there already";
+      failure = there.getFile() + " already exists";
     } catch (NoSuchFileException missing) {
-      failure = "there is no file " + missing.getFile();
+      failure = "no such file: " + missing.getFile();
     } catch (IOException failed) {
       failure = String.valueOf(failed.getMessage());
     }
@@ -118,11 +118,11 @@ public final class CertCommand {
             "%s  %s, valid until %s"
                 .formatted(
                     file,
-                    name == null ? "for nobody in a cluster" : name,
+                    name == null ? "not a cluster certificate" : name,
                     certificate.getNotAfter().toInstant().atZone(ZoneOffset.UTC).toLocalDate()));
   }
 
-  @Command(name = "authority", description = "Makes the authority of a new cluster.")
+  @Command(name = "authority", description = "Creates the certificate authority (CA) of a new cluster.")
   int authority(
       @Parameters(paramLabel = "CLUSTER", description = "The cluster's id, such as shop.")
           String cluster,
@@ -142,7 +142,7 @@ public final class CertCommand {
 
   @Command(
       name = "node",
-      description = "Makes certificates for nodes, with the authority in the same directory.")
+      description = "Creates certificates for nodes, with the authority in the same directory.")
   int node(
       @Parameters(arity = "1..*", paramLabel = "NODE", description = "Ids, such as node-1.")
           List<String> names,
@@ -157,7 +157,7 @@ public final class CertCommand {
       @Option(
               names = "--renew",
               description =
-                  "Replaces files that are there. A node that runs uses them within a minute.")
+                  "Replaces existing files. A running node reloads them within a minute.")
           boolean renew) {
     return run(() -> {
       Duration validity = validity(days);
@@ -168,21 +168,21 @@ public final class CertCommand {
       CertificateDirectory files = new CertificateDirectory(directory);
       ClusterAuthority authority = files.authority();
       if (!authority.end().isAfter(now())) {
-        throw new IOException("the authority was valid until " + authority.end());
+        throw new IOException("the CA certificate expired at " + authority.end());
       }
       for (NodeId node : nodes) {
         Issued issued = authority.issue(node, now(), validity);
         try {
           files.write(node.text(), issued, renew);
         } catch (FileAlreadyExistsException there) {
-          throw new IOException(there.getFile() + " is there already; --renew replaces it", there);
+          throw new IOException(there.getFile() + " already exists; --renew replaces it", there);
         }
         report(files.certificate(node.text()), issued.certificate());
       }
     });
   }
 
-  @Command(name = "show", description = "Says whose certificates these are, and until when.")
+  @Command(name = "show", description = "Shows the subject and expiry of certificates.")
   int show(
       @Parameters(arity = "1..*", paramLabel = "FILE", description = "Such as node-1.pem.")
           List<Path> paths) {

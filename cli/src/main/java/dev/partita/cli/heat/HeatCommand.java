@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "heat",
     description = {
       "Shows which partitions and keys of a table are busy, what is throttled, and what helps.",
-      "In a terminal again every second, until Ctrl-C."
+      "On a terminal, refreshes every second, until Ctrl-C."
     },
     footer = {"", "Exit code: 0, 1 if the command failed, 2 for wrong options."})
 public final class HeatCommand implements Callable<Integer> {
@@ -46,7 +46,7 @@ public final class HeatCommand implements Callable<Integer> {
   @Option(names = "--once", description = "Measures for one second, and ends.")
   private boolean isOnce;
 
-  @Option(names = "--json", description = "For programs. Once.")
+  @Option(names = "--json", description = "Prints one measurement as JSON.")
   private boolean isJson;
 
   @Option(
@@ -104,7 +104,7 @@ public final class HeatCommand implements Callable<Integer> {
     try {
       return AdminJson.read(answer.getBytes(StandardCharsets.UTF_8));
     } catch (AdminException malformed) {
-      throw new IOException("the server is of another version", malformed);
+      throw new IOException("incompatible server version", malformed);
     }
   }
 }

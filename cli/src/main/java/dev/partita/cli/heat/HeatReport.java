@@ -63,7 +63,7 @@ final class HeatReport {
               .formatted(time(change), change.get("Resource"), change.get("Description")));
     }
     if (heat.get("SilentNodes") instanceof List<?> silent) {
-      text.append("\nWithout an answer of node ").append(silent).append('\n');
+      text.append("\nNo response from node ").append(silent).append('\n');
     }
     if (heat.get("Advice") instanceof List<?> advice) {
       advice.forEach(line -> text.append('\n').append(surroundings.bold("> " + line)).append('\n'));

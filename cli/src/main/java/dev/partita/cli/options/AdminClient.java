@@ -99,6 +99,6 @@ public final class AdminClient {
     } catch (AdminException isNone) {
       // The response of another program.
     }
-    return "answered with status " + status + "; is it a server of Partita?";
+    return "answered with status " + status + "; is it a Partita server?";
   }
 }

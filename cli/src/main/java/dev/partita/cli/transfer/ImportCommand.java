@@ -103,7 +103,7 @@ public final class ImportCommand implements Callable<Integer> {
       String target = table;
       return target == null || importAll(client, target, err) ? 0 : 1;
     } catch (NoSuchFileException missing) {
-      err.println(surroundings.alarming("partita import: there is no file " + missing.getFile()));
+      err.println(surroundings.alarming("partita import: no such file: " + missing.getFile()));
     } catch (IOException failed) {
       err.println(surroundings.alarming("partita import: " + failed.getMessage()));
     }

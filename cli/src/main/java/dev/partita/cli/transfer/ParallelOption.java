@@ -9,7 +9,7 @@ final class ParallelOption {
   @Option(
       names = "--parallel",
       paramLabel = "N",
-      description = "Requests at a time, 1 to 64. Default: 4.")
+      description = "Concurrent requests, 1 to 64. Default: 4.")
   private int requests = 4;
 
   /**
@@ -19,7 +19,7 @@ final class ParallelOption {
    */
   int read() {
     if (requests < 1 || requests > REQUESTS_MAX) {
-      throw new IllegalArgumentException("--parallel is 1 to " + REQUESTS_MAX);
+      throw new IllegalArgumentException("--parallel must be 1 to " + REQUESTS_MAX);
     }
     return requests;
   }

@@ -30,7 +30,7 @@ final class TableMaker {
   void make(List<TableSchema> schemas) throws IOException, InterruptedException {
     for (TableSchema schema : schemas) {
       if (isThere(schema)) {
-        report.accept("table " + schema.name() + " is there already");
+        report.accept("table " + schema.name() + " already exists");
         continue;
       }
       send("CreateTable", schema.request());

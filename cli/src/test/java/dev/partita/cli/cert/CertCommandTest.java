@@ -89,7 +89,7 @@ class CertCommandTest {
     byte[] node = Files.readAllBytes(files().resolve("node-1.key"));
     assertEquals(1, run("authority", "shop"));
     assertEquals(1, run("node", "node-1"));
-    assertTrue(err.toString().contains("is there already; --renew replaces it"), err.toString());
+    assertTrue(err.toString().contains("already exists; --renew replaces it"), err.toString());
     assertEquals(2, run("node", "authority", "--renew"));
     assertArrayEquals(authority, Files.readAllBytes(files().resolve("authority.key")));
     assertArrayEquals(node, Files.readAllBytes(files().resolve("node-1.key")));
@@ -106,7 +106,7 @@ class CertCommandTest {
     assertTrue(tls("node-1").daysLeft() <= 100);
     clock.shift(Duration.ofDays(101));
     assertEquals(1, run("node", "node-2"));
-    assertTrue(err.toString().contains("the authority was valid until "), err.toString());
+    assertTrue(err.toString().contains("the CA certificate expired at "), err.toString());
     assertFalse(Files.exists(files().resolve("node-2.pem")));
   }
 
@@ -129,6 +129,6 @@ class CertCommandTest {
     assertEquals(1, run("show", files().resolve("authority.key").toString()));
     assertTrue(err.toString().contains("authority.key has no certificate in PEM"), err.toString());
     assertEquals(1, run("show", files().resolve("none.pem").toString()));
-    assertTrue(err.toString().contains("there is no file"), err.toString());
+    assertTrue(err.toString().contains("no such file:"), err.toString());
   }
 }

@@ -43,7 +43,7 @@ class DeletedDirectoryTest {
       assertEquals(HALTED, server.awaitExit());
       List<String> lines = server.output().stream().filter(line -> line.contains("halt")).toList();
       assertEquals(1, lines.size(), () -> String.join("\n", server.output()));
-      assertTrue(lines.getFirst().contains("the data directory was taken away: "), lines::getFirst);
+      assertTrue(lines.getFirst().contains("the data directory was removed: "), lines::getFirst);
     }
   }
 

@@ -40,7 +40,7 @@ class FullDiskTest {
   private static final long REFUSAL_PAUSE_MILLIS = 150;
   private static final long RECOVERY_MILLIS_MAX = 60_000;
   private static final String DISK_FULL =
-      "503 ServiceUnavailable: The server takes no writes now: the disk is full";
+      "503 ServiceUnavailable: The server is rejecting writes: the disk is full";
 
   @TempDir Path mountPoint;
   private SmallDisk disk;

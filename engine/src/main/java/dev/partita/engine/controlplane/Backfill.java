@@ -208,7 +208,7 @@ final class Backfill {
     } catch (DamagedFileException | DamagedValueException damage) {
       stopAt(damage);
     } catch (InvariantBrokenException broken) {
-      fatalErrorHandler.fatal("stored data is not what it must be", broken);
+      fatalErrorHandler.fatal("stored data is corrupt", broken);
     } catch (RuntimeException defect) {
       // The index stays CREATING; the next start continues it.
       LOGGER.error("a backfill of table {} stopped", table.name(), defect);

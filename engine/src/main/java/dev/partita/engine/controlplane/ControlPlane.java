@@ -178,7 +178,7 @@ public final class ControlPlane implements AutoCloseable {
 
     @Override
     public void broken(RuntimeException defect) {
-      LOGGER.error("a change of tables failed", defect);
+      LOGGER.error("table operation failed", defect);
       fail(new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error"));
     }
   }

@@ -24,7 +24,7 @@ final class GroupAnswers {
     this.missing = new AtomicInteger(count);
     this.end = new AtomicReference<>(end);
     scheduler.schedule(
-        () -> end(new StepOutcome.Unavailable("no answer in time")), ANSWER_MILLIS_MAX);
+        () -> end(new StepOutcome.Unavailable("timed out")), ANSWER_MILLIS_MAX);
   }
 
   /** Takes the answer to one of the commands. */

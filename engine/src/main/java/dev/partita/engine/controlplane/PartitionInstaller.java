@@ -131,7 +131,7 @@ final class PartitionInstaller {
       case CompletionException wrapper when wrapper.getCause() != null ->
           reason(wrapper.getCause());
       case NotLeadingException _ -> "a replication group has no leader";
-      default -> "a replication group cannot be asked: " + failure;
+      default -> "a replication group is unavailable: " + failure;
     };
   }
 
@@ -196,7 +196,8 @@ final class PartitionInstaller {
             "partition %d of table %s is missing from replication group %d"
                     .formatted(
                         partition.descriptor.id().value(), table.name(), partition.group.value())
-                + "; if it was lost with durability async, start so once to begin it empty",
+                + "; if it was lost with durability async, start once with that setting to "
+ + "recreate it empty",
             null);
       }
     }

@@ -124,7 +124,7 @@ final class TableJobs implements Backfill.Listener {
             }
             retry(name);
           } else if (hindrances.remove(name) != null) {
-            LOGGER.info("table {} goes on", name);
+            LOGGER.info("status change of table {} resumed", name);
           }
           turn.end();
           ended.run();
@@ -423,7 +423,7 @@ final class TableJobs implements Backfill.Listener {
       removeUnfilled(turn, table, end);
     } else {
       LOGGER.warn(
-          "table {} may have lost writes: what follows from its items is made anew", table.name());
+          "table {} may have lost writes: rebuilding its derived data", table.name());
       store(turn, repaired, StepOutcome.then(() -> removeUnfilled(turn, repaired, end), end));
     }
   }

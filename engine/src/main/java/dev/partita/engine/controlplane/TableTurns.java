@@ -36,7 +36,7 @@ final class TableTurns {
 
     /** Called when a step threw {@code defect}, which has ended the turn. */
     default void broken(RuntimeException defect) {
-      LOGGER.error("a table could not change its status", defect);
+      LOGGER.error("failed to change table status", defect);
     }
   }
 

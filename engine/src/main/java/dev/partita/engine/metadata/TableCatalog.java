@@ -426,7 +426,7 @@ public final class TableCatalog {
       Thread.currentThread().interrupt();
       throw new MetadataUnavailableException("interrupted");
     } catch (TimeoutException late) {
-      throw new MetadataUnavailableException("no answer in time");
+      throw new MetadataUnavailableException("timed out");
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);
     }

@@ -73,30 +73,30 @@ public final class OperationErrors {
   }
 
   public static ApiError unavailable(String reason) {
-    return new ApiError(ErrorType.SERVICE_UNAVAILABLE, "The server takes no writes now: " + reason);
+    return new ApiError(ErrorType.SERVICE_UNAVAILABLE, "The server is rejecting writes: " + reason);
   }
 
   /** The error for a request that needs the leader of a replication group; nothing changed. */
   public static ApiError noLeader() {
     return new ApiError(
-        ErrorType.SERVICE_UNAVAILABLE, "A replication group has no leader at present: try again");
+        ErrorType.SERVICE_UNAVAILABLE, "A replication group has no leader; retry the request");
   }
 
   /** The error for a request that met another version of its table; nothing changed. */
   public static ApiError tableIsChanging() {
-    return new ApiError(ErrorType.SERVICE_UNAVAILABLE, "The table is being changed: try again");
+    return new ApiError(ErrorType.SERVICE_UNAVAILABLE, "The table is being changed; retry the request");
   }
 
   /** The error for a read that another node did not answer. */
   public static ApiError noAnswer() {
     return new ApiError(
-        ErrorType.SERVICE_UNAVAILABLE, "A node of the cluster does not answer: try again");
+        ErrorType.SERVICE_UNAVAILABLE, "A node of the cluster is unreachable; retry the request");
   }
 
   /** The error for a read of a store that was replaced meanwhile. */
   public static ApiError storeReplaced() {
     return new ApiError(
-        ErrorType.SERVICE_UNAVAILABLE, "The data was replaced by a newer copy: try again");
+        ErrorType.SERVICE_UNAVAILABLE, "The replica installed a snapshot; retry the request");
   }
 
   /**

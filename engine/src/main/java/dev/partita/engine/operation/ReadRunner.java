@@ -103,7 +103,7 @@ public final class ReadRunner {
     } catch (ThrottledException refused) {
       callback.failed(ThrottleErrors.of(refused, router, identity));
     } catch (UnreachableException lost) {
-      LOGGER.debug("a read was not answered", lost);
+      LOGGER.debug("failed to complete a read", lost);
       callback.failed(OperationErrors.noAnswer());
     } catch (StoreClosedException replaced) {
       callback.failed(OperationErrors.storeReplaced());
@@ -111,7 +111,7 @@ public final class ReadRunner {
       callback.failed(OperationErrors.damaged(router.describe(damage)));
     } catch (InvariantBrokenException broken) {
       callback.failed(OperationErrors.internal());
-      fatalErrorHandler.fatal("stored data is not what it must be", broken);
+      fatalErrorHandler.fatal("stored data is corrupt", broken);
     } catch (RuntimeException defect) {
       LOGGER.error("a request failed", defect);
       callback.failed(OperationErrors.internal());

@@ -27,7 +27,7 @@ public final class IndexScrubber implements AutoCloseable {
   public static final int LISTED_MAX = 100;
 
   private static final Logger LOGGER = LoggerFactory.getLogger(IndexScrubber.class);
-  private static final String STOPPING = "the server stops";
+  private static final String STOPPING = "the server is stopping";
   private static final String GONE = "the table was deleted during the check";
   private static final long WAIT_MILLIS = 50;
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -128,7 +128,7 @@ public final class IndexScrubber implements AutoCloseable {
       } catch (StoreClosedException stopping) {
         finish(STOPPING);
       } catch (RuntimeException broken) {
-        LOGGER.error("checking a table failed: table={}", name(), broken);
+        LOGGER.error("failed to check table: table={}", name(), broken);
         finish(String.valueOf(broken.getMessage()));
       }
       return ScrubPart.Progress.MORE;

@@ -53,7 +53,7 @@ public final class ChangeLogUpkeep {
         new StreamExpiry(catalog, serviceClock, scheduler, settings, forgetter, retention);
     this.upkeep =
         new SideFlow(
-            "the upkeep of change logs",
+            "change log maintenance",
             scheduler,
             (group, steps) ->
                 new GroupUpkeep(catalog, group, serviceClock, steps, settings, retention).begin());

@@ -202,7 +202,7 @@ final class GroupUpkeep {
   /** What failed now is decided again in the next round. */
   private static void logUnlessApplied(Outcome outcome) {
     if (!(outcome instanceof Outcome.Applied)) {
-      LOGGER.debug("upkeep of a change log has to wait: {}", outcome);
+      LOGGER.debug("change log maintenance deferred: {}", outcome);
     }
   }
 

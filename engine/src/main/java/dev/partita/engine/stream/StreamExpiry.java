@@ -50,7 +50,7 @@ final class StreamExpiry {
         catalog.tables().values().forEach(table -> forget(table, now));
       }
     } catch (RuntimeException defect) {
-      LOGGER.error("looking for old streams failed", defect);
+      LOGGER.error("failed to expire old streams", defect);
     }
     begin();
   }

@@ -65,7 +65,7 @@ final class GroupRecovery {
   void begin() {
     int found = round(0);
     if (found > 0) {
-      LOGGER.info("finishing {} transactions that were under way", found);
+      LOGGER.info("recovering {} in-flight transactions", found);
     }
     steps.schedule(this::nextRound, ROUND_MILLIS);
   }
@@ -134,7 +134,7 @@ final class GroupRecovery {
   private void end(TransactionId id, Outcome outcome) {
     resolving.remove(id);
     if (!(outcome instanceof Outcome.TransactionFinished)) {
-      LOGGER.warn("a transaction could not be finished yet: {}", outcome);
+      LOGGER.warn("failed to recover a transaction, will retry: {}", outcome);
     }
   }
 

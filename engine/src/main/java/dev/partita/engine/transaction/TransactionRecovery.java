@@ -13,7 +13,7 @@ public final class TransactionRecovery implements AutoCloseable {
     this.groups = coordinator.groups();
     this.recovery =
         new SideFlow(
-            "the recovery of transactions",
+            "transaction recovery",
             coordinator.scheduler(),
             (group, steps) -> new GroupRecovery(coordinator, group.id(), clock, steps).begin());
   }

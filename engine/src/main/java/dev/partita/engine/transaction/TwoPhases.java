@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class TwoPhases {
   private static final Logger LOGGER = LoggerFactory.getLogger(TwoPhases.class);
   private static final Outcome GIVEN_UP =
-      new Outcome.Unavailable("a transaction took too long and was given up");
+      new Outcome.Unavailable("a transaction timed out and was aborted");
 
   private final TransactionCoordinator coordinator;
   private final TransactionId id;

@@ -190,7 +190,7 @@ final class ExpiryPages {
       // An item neither deleted nor refused has another expiry time by now, and another mark.
       if (due.items().size() == pageItems && count == 0) {
         LOGGER.warn(
-            "a page of expired items of table {} had none that is still there", table.name());
+            "a page of expired items of table {} had only stale expiry marks", table.name());
       }
       done.accept(new Page(count, isLast || count == 0, due.nextSecond()));
     }

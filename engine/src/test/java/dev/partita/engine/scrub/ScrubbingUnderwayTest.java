@@ -112,7 +112,7 @@ class ScrubbingUnderwayTest extends ScrubberFixture {
     assertFalse(table.scrubber.start(List.of(table.table()), null, reports::addAll));
     table.scheduler.runOne();
     table.scrubber.close();
-    assertEquals("the server stops", reports.getFirst().failure());
+    assertEquals("the server is stopping", reports.getFirst().failure());
     table.scheduler.run(1_000);
     assertEquals(1, reports.size());
     assertFalse(table.scrubber.start(List.of(table.table()), null, reports::addAll));

@@ -38,7 +38,7 @@ public record ApiError(
   /** The error for more concurrent work than the server accepts. The client may try again later. */
   public static ApiError overloaded() {
     return new ApiError(
-        ErrorType.SERVICE_UNAVAILABLE, "Too many requests are waiting; send this one again later");
+        ErrorType.SERVICE_UNAVAILABLE, "Too many requests are waiting; retry later");
   }
 
   /** The error for a cancelled transaction, with a reason for each of its parts in order. */

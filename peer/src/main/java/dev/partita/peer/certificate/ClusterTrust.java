@@ -24,15 +24,15 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     this.clock = clock;
   }
 
-  /** Throws if it is not valid now, or nobody who is has signed it. */
+  /** Throws if it is not valid now, or no valid CA signed it. */
   void check(X509Certificate certificate) throws RefusedCertificateException {
     Instant now = Instant.ofEpochMilli(clock.wallMillis());
     if (now.isAfter(end(certificate))) {
-      throw new RefusedCertificateException("its certificate was valid until " + end(certificate));
+      throw new RefusedCertificateException("its certificate expired at " + end(certificate));
     }
     if (now.isBefore(begin(certificate))) {
       throw new RefusedCertificateException(
-          "its certificate is valid from " + begin(certificate) + " on");
+          "its certificate is not valid before " + begin(certificate));
     }
     X509Certificate authority = authorityOf(certificate);
     if (authority == null) {

@@ -116,7 +116,7 @@ public final class MutualTls {
     } catch (SSLPeerUnverifiedException none) {
       throw new RefusedCertificateException("it has no certificate");
     }
-    throw new RefusedCertificateException("its certificate is for no node");
+    throw new RefusedCertificateException("its certificate identifies no node");
   }
 
   /**
@@ -144,7 +144,7 @@ public final class MutualTls {
     try {
       return Files.readAllBytes(file);
     } catch (NoSuchFileException missing) {
-      throw new IOException("there is no file " + file, missing);
+      throw new IOException("no such file: " + file, missing);
     } catch (IOException failed) {
       throw new IOException("cannot read " + file + ": " + failed, failed);
     }

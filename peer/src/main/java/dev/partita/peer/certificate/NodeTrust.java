@@ -30,7 +30,7 @@ final class NodeTrust extends X509ExtendedTrustManager {
     trust.get().check(chain[0]);
     CertificateName name = CertificateName.of(chain[0]);
     if (name == null || name.node() == null || !name.cluster().equals(cluster)) {
-      throw new RefusedCertificateException("its certificate is for no node of this cluster");
+      throw new RefusedCertificateException("its certificate identifies no node of this cluster");
     }
   }
 

@@ -62,7 +62,7 @@ public final class Pem {
         }
       }
     } catch (GeneralSecurityException | IllegalArgumentException broken) {
-      throw new IOException("has a broken certificate", broken);
+      throw new IOException("has a malformed certificate", broken);
     }
     if (found.isEmpty()) {
       throw new IOException("has no certificate in PEM");
@@ -89,9 +89,9 @@ public final class Pem {
         return key;
       }
     } catch (GeneralSecurityException | IllegalArgumentException broken) {
-      throw new IOException("has a private key that does not fit the certificate", broken);
+      throw new IOException("has a private key that does not match the certificate", broken);
     }
-    throw new IOException("has a private key that does not fit the certificate");
+    throw new IOException("has a private key that does not match the certificate");
   }
 
   private static boolean fit(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {

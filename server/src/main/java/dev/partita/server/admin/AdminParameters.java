@@ -38,7 +38,7 @@ public final class AdminParameters {
       Object value = member.getValue();
       if (!(value instanceof String || value instanceof Number || value instanceof Boolean)) {
         throw AdminException.badRequest(
-            member.getKey() + " must be a text, a number or true or false");
+            member.getKey() + " must be a string, a number or a boolean");
       }
       put(values, known, member.getKey(), value.toString());
     }

@@ -61,7 +61,7 @@ final class MetricsCommand implements AdminCommand.Action {
     ClusterPlace place =
         Objects.requireNonNullElse(parts.place(), new ClusterPlace("", "", "", "", 0));
     String info = "partita_node_info";
-    text.gauge(info, "Always 1; its labels say what runs here.")
+    text.gauge(info, "Always 1; its labels identify the node.")
         .sample(
             info,
             1,
@@ -96,7 +96,7 @@ final class MetricsCommand implements AdminCommand.Action {
         runtime.totalMemory() - runtime.freeMemory());
     text.gauge("partita_heap_max_bytes", "Maximum size of the Java heap.", runtime.maxMemory());
     String collection = "partita_gc_seconds_total";
-    text.counter(collection, "Time that the server stood still for garbage collection.")
+    text.counter(collection, "Total garbage collection pause time.")
         .sample(collection, gcSeconds());
   }
 

@@ -42,7 +42,7 @@ final class PeerMetrics {
         "Requests and answers between nodes that this node holds.",
         network.heldBytes());
     String certificate = "partita_certificate_days";
-    text.gauge(certificate, "Whole days until the node's certificate ends.");
+    text.gauge(certificate, "Whole days until the node's certificate expires.");
     network.certificateDaysLeft().ifPresent(days -> text.sample(certificate, days));
   }
 

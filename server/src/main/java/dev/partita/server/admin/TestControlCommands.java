@@ -106,7 +106,7 @@ final class TestControlCommands {
     if (result.problem() != null) {
       reply.failed(
           UNAVAILABLE,
-          "these nodes were not reached, all others have the test control: " + result.problem());
+          "these nodes are unreachable, all others have the test control: " + result.problem());
       return false;
     }
     return true;

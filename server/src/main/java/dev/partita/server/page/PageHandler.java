@@ -72,7 +72,7 @@ public final class PageHandler implements RequestHandler {
     try {
       page = page(request, tables, counts);
     } catch (RuntimeException defect) {
-      LOGGER.error("a page could not be created: {}", request.path(), defect);
+      LOGGER.error("failed to render page: {}", request.path(), defect);
       page = HttpResponse.text(500, "text/plain", "This page could not be created.");
     }
     HttpResponse made = page;

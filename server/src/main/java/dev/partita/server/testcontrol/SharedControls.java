@@ -155,7 +155,7 @@ public final class SharedControls {
           .settings()
           .forEach(setting -> here.set(setting, this::counter));
     } catch (TimeoutException | ExecutionException failed) {
-      LOGGER.warn("Other nodes did not say which test controls are set", failed);
+      LOGGER.warn("Failed to fetch test controls from peers", failed);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -96,7 +96,7 @@ final class CompactionGuard extends AbstractEventListener {
       Thread.currentThread().interrupt();
     } catch (RocksDBException | RuntimeException failed) {
       // The compaction continues. If it finds damage, RocksDB refuses further writes.
-      LOGGER.error("store {}: the files of a compaction could not be checked", directory, failed);
+      LOGGER.error("store {}: failed to verify the files of a compaction", directory, failed);
     }
   }
 

@@ -119,7 +119,7 @@ final class DeletedRanges implements AutoCloseable {
       database.deleteFilesInRanges(family, List.of(range.start, range.end), false);
       database.compactRange(family, range.start, range.end, options);
     } catch (RocksDBException e) {
-      LOGGER.info("the space of deleted keys is not free yet: {}", e.getMessage());
+      LOGGER.info("failed to reclaim the space of deleted keys: {}", e.getMessage());
       if (RocksDbErrors.isNoSpace(e)) {
         add(range, RETRY_MILLIS);
       }

@@ -61,7 +61,7 @@ final class Leases {
     while (inside() > 0) {
       if (clock.monotonicNanos() - start > nanosMax) {
         throw new StorageException(
-            "store %s was not closed: %d readers or cursors are still inside"
+            "failed to close store %s: %d readers or cursors are still open"
                 .formatted(name, inside()),
             null);
       }

@@ -138,7 +138,7 @@ final class UncompactedFamilies implements AutoCloseable {
       database.compactFiles(options, family, merged, 0, -1, null);
     } catch (RocksDBException failed) {
       // One of them is damaged too, or the store is closing.
-      LOGGER.info("store {}: new files were not merged: {}", directory, failed.getMessage());
+      LOGGER.info("store {}: failed to compact new files: {}", directory, failed.getMessage());
     }
   }
 
