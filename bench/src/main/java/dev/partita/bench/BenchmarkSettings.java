@@ -176,8 +176,8 @@ public record BenchmarkSettings(
 
     /** Checks the ranges. */
     public Pace {
-      ratePerSecond.ifPresent(
-          rate -> require(rate > 0 && rate <= 10_000_000, "the rate must be above 0 and at most 10^7"));
+      ratePerSecond.ifPresent(rate ->
+          require(rate > 0 && rate <= 10_000_000, "the rate must be above 0 and at most 10^7"));
       require(connections >= 1 && connections <= 20_000, "connections must be 1 to 20000");
       require(threads >= 1 && threads <= 64, "threads must be 1 to 64");
       require(threads <= connections, "there are more threads than connections");

@@ -20,7 +20,8 @@ public record OperationMix(Map<Operation, Integer> weights) {
     }
     for (Map.Entry<Operation, Integer> entry : weights.entrySet()) {
       if (entry.getValue() < 1 || entry.getValue() > 1_000_000) {
-        throw new IllegalArgumentException("a weight must be 1 to 1000000, not " + entry.getValue());
+        throw new IllegalArgumentException(
+            "a weight must be 1 to 1000000, not " + entry.getValue());
       }
     }
     weights = Collections.unmodifiableMap(new EnumMap<>(weights));

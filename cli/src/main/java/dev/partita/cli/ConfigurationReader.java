@@ -383,7 +383,8 @@ final class ConfigurationReader {
     long bytes = (tenths << (size.group(3).equalsIgnoreCase("G") ? 30 : 20)) / 10;
     if (bytes < NodeConfiguration.MEMORY_BYTES_MIN) {
       wrong(
-          value, "is too small; the minimum is " + (NodeConfiguration.MEMORY_BYTES_MIN >> 20) + "M");
+          value,
+          "is too small; the minimum is " + (NodeConfiguration.MEMORY_BYTES_MIN >> 20) + "M");
     }
     return OptionalLong.of(bytes);
   }

@@ -43,16 +43,14 @@ enum StartOption {
       Setting.CAPACITY,
       "observed|enforced",
       "Throttle requests beyond a table's throughput, or only count them; see"
- + " docs/use/capacity.md."),
+          + " docs/use/capacity.md."),
   PARTITION_LIMIT(
       Setting.PARTITION_LIMIT,
       "UNITS",
       "Write units a second of a partition; read units are three times as many. Default: 1000."),
   LOG_REQUESTS(Setting.LOG_REQUESTS, "", "Log every request on one line."),
   TEST_CONTROLS(
-      Setting.TEST_CONTROLS,
-      "",
-      "Enable fault injection for tests; see docs/use/testing.md."),
+      Setting.TEST_CONTROLS, "", "Enable fault injection for tests; see docs/use/testing.md."),
   CONFIG(null, "FILE", "A properties file; also PARTITA_CONFIG.", "--config"),
   HELP(null, "", "Show this.", "-h", "--help", "-help"),
   SHARED_DATABASE(

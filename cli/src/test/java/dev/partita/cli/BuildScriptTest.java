@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,6 +134,7 @@ class BuildScriptTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void aSecondCallWaitsForTheBuildOfTheFirst(boolean withFlock) throws Exception {
     Process first = start(withFlock);
     readUntil(first, "building: module 5 of 12, partita-storage");
@@ -148,6 +150,7 @@ class BuildScriptTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void aFirstCallThatWasKilledBlocksNobody(boolean withFlock) throws Exception {
     Process first = start(withFlock);
     readUntil(first, "building: module");

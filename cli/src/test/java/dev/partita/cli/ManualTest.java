@@ -21,7 +21,8 @@ import picocli.CommandLine;
 /** Checks the manual against the settings and the command-line parser, without running anything. */
 class ManualTest {
   private static final Path DOCS = Path.of("..", "docs");
-  private static final Pattern SETTING = Pattern.compile("(?m)^\\| `([a-z][a-z-]*)` \\| `?([^`| ]*)");
+  private static final Pattern SETTING =
+      Pattern.compile("(?m)^\\| `([a-z][a-z-]*)` \\| `?([^`| ]*)");
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^ *```sh.*?^ *```$");
   private static final String QUOTED = "'[^']*'|\"[^\"]*\"";
   private static final Pattern COMMAND =
@@ -68,7 +69,8 @@ class ManualTest {
     }
     PartitaCommand program = new PartitaCommand(RunningServer::start, Map.of(), Runnable::run);
     new CommandLine(program)
-        .addSubcommand(program.commands(Surroundings.ofProcess(Map.of())).get(words.getFirst()).get())
+        .addSubcommand(
+            program.commands(Surroundings.ofProcess(Map.of())).get(words.getFirst()).get())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .parseArgs(words.toArray(String[]::new));
   }

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
     named = "partita.cluster",
     matches = "\\d+",
     disabledReason = "is about the connections and the memory of one process")
+@Tag("slow")
 class BadInputTest {
   /** A heap of 512 MB, plus caches, write buffers, network buffers and the JVM itself. */
   private static final long RESIDENT_BYTES_MAX = 1_600L << 20;

@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
     named = "partita.cluster",
     matches = "\\d+",
     disabledReason = "kills one process; NemesisTest kills nodes")
+@Tag("slow")
 class CrashTest {
   private static final int ROUNDS = Integer.getInteger("partita.crash.rounds", 15);
   private static final int WRITERS = 24;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,7 @@ class DemoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void theCommandsOfTheAwsCliWorkToo() throws Exception {
     assumeTrue(shell("command -v aws").exitCode() == 0, "there is no AWS CLI");
     CommandRun demo = shell(partita + " demo --table shop_aws --aws-cli");

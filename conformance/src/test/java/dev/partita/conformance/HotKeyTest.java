@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The story of docs/use/capacity.md: what a hot key does, how {@code partita heat} shows it, relief.
+ * The story of docs/use/capacity.md: what a hot key does, how {@code partita heat} shows it,
+ * relief.
  */
 class HotKeyTest {
   private static final int WRITERS = 4;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,7 @@ class LinearizabilityTest {
   }
 
   @Test
+  @Tag("slow")
   void acrossKills(@TempDir Path directory) throws Exception {
     for (long seed : Seeds.rounds(firstSeed)) {
       acrossKills(directory.resolve("data" + seed), seed);

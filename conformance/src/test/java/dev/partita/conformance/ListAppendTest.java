@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Dpartita.rounds=...} repeats the test with other seeds.
  */
 @ExtendWith(SharedServer.class)
+@Tag("slow")
 class ListAppendTest {
   private static final int CLIENTS = 8;
   private static final int OPERATIONS_PER_CLIENT = 200;

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.cloudwatch.CloudWatchClient;
@@ -24,6 +25,7 @@ import software.amazon.awssdk.services.cloudwatch.model.Statistic;
  * The capacity metrics are exactly what random operations cost by the reference model. {@code
  * -Dpartita.rounds=...} sets the number of seeds.
  */
+@Tag("slow")
 class MeteredUnitsTest {
   private static final int OPERATIONS = 3_000;
   private static final int CLIENTS = 8;

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,7 +78,8 @@ class MonitoringTest {
   @Test
   void thePageExplainsEveryMetricAndNoOther() throws IOException {
     Set<String> explained = new TreeSet<>();
-    find(ROW, file("docs/operate/monitoring.md")).forEach(names -> explained.addAll(find(METRIC, names)));
+    find(ROW, file("docs/operate/monitoring.md"))
+        .forEach(names -> explained.addAll(find(METRIC, names)));
     Set<String> declared = new TreeSet<>();
     Matcher declarations = DECLARED.matcher(get(0, "metrics").body());
     while (declarations.find()) {
@@ -117,6 +119,7 @@ class MonitoringTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeWithoutAMajorityIsLiveButNotReady() {
     for (int node = 0; node < 3; node++) {
       int probed = node;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
     matches = "\\d+",
     disabledReason = "is about the files of one process")
 @Timeout(120)
+@Tag("slow")
 class OpenFilesTest {
   private static final int FILES_MAX = 1024;
   private static final int WRITES = 120;

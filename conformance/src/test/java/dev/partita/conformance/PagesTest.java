@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,7 +94,8 @@ class PagesTest {
         }
       }
     }
-    assertTrue(seen.contains(server.address().resolve("/docs/reference/limits.md")), seen::toString);
+    assertTrue(
+        seen.contains(server.address().resolve("/docs/reference/limits.md")), seen::toString);
   }
 
   @Test
@@ -118,7 +120,13 @@ class PagesTest {
   @Test
   void nothingElseIsServedAndNothingIsTakenFromTheRequestUnescaped() throws Exception {
     for (String path :
-        List.of("/docs/none.md", "/docs/adr/none.md", "/docs/use/none.md", "/docs/../pom.xml", "/frame.html", "/favicon.ico")) {
+        List.of(
+            "/docs/none.md",
+            "/docs/adr/none.md",
+            "/docs/use/none.md",
+            "/docs/../pom.xml",
+            "/frame.html",
+            "/favicon.ico")) {
       assertEquals(404, page(path).statusCode(), path);
     }
     try (WireConnection connection = new WireConnection(server.address())) {
@@ -139,6 +147,7 @@ class PagesTest {
   }
 
   @Test
+  @Tag("slow")
   void aBrowserDrawsItAndItsScriptRuns(@TempDir Path profile) throws Exception {
     Optional<Path> browser =
         Stream.of(System.getenv("PATH").split(":", -1))

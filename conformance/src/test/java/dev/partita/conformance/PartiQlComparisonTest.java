@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementResponse;
  * Random WHERE clauses: a SELECT finds each matching item exactly once, whether it reads by keys or
  * scans, and whatever the page size. {@code -Dpartita.rounds=...} tries more seeds.
  */
+@Tag("slow")
 class PartiQlComparisonTest {
   private static final int CLAUSES = 200;
   private static final int DEPTH_MAX = 3;

@@ -7,6 +7,7 @@ import dev.partita.testing.comparison.HttpEndpoint;
 import dev.partita.testing.comparison.RandomisedComparison;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random operations: the server must return the same responses as the reference model. {@code
  * -Dpartita.rounds=...} sets the number of new seeds.
  */
+@Tag("slow")
 class RandomisedComparisonTest {
   private static final int OPERATIONS = 1_800;
   private static final long[] SEEDS = {1, 2, 3};

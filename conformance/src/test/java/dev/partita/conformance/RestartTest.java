@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
     named = "partita.cluster",
     matches = "\\d+",
     disabledReason = "starts one process with other options; NemesisTest restarts nodes")
+@Tag("slow")
 class RestartTest {
   private static final int ITEMS = 300;
   private static final String TABLE =

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -16,9 +17,10 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 /**
- * An operator restarts one node after the other, as docs/operate/deploy.md describes it. Clients with
- * the settings that an SDK has by itself notice nothing.
+ * An operator restarts one node after the other, as docs/operate/deploy.md describes it. Clients
+ * with the settings that an SDK has by itself notice nothing.
  */
+@Tag("slow")
 class RollingRestartTest {
   private static final int NODES = 3;
   private static final int CLIENTS = 4;

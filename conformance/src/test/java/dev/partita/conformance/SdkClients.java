@@ -69,7 +69,7 @@ public final class SdkClients {
   static DynamoDbClient asShipped(URI address, ExecutionInterceptor... interceptors) {
     return addressed(DynamoDbClient.builder(), address, "us-east-1")
         .httpClientBuilder(ApacheHttpClient.builder())
-.overrideConfiguration(settings -> settings.executionInterceptors(List.of(interceptors)))
+        .overrideConfiguration(settings -> settings.executionInterceptors(List.of(interceptors)))
         .build();
   }
 

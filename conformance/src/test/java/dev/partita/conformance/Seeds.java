@@ -1,6 +1,5 @@
 package dev.partita.conformance;
 
-import java.security.SecureRandom;
 import java.util.stream.LongStream;
 
 /** Seeds for random tests. */
@@ -11,7 +10,7 @@ public final class Seeds {
    * The seed given with {@code -Dpartita.seed=...}, or a fixed one. Prints it with the test's name.
    */
   public static long next(String test) {
-    long seed = Long.getLong("partita.seed", 1);
+    long seed = Long.getLong("partita.seed", 20_261_225);
     System.out.println(test + ": repeat with -Dpartita.seed=" + seed);
     return seed;
   }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -121,6 +122,7 @@ class StreamAgeTest {
   }
 
   @Test
+  @Tag("slow")
   void recordsGoAfterADay() {
     StreamReader reader = new StreamReader(streams, arn);
     put("one");
@@ -153,6 +155,7 @@ class StreamAgeTest {
   }
 
   @Test
+  @Tag("slow")
   void aDisabledStreamIsForgottenAfterADay() {
     put("one");
     client.updateTable(r -> r.tableName("abc").streamSpecification(s -> s.streamEnabled(false)));

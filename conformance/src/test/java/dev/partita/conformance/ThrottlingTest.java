@@ -414,7 +414,8 @@ class ThrottlingTest {
     ExecutionInterceptor repayDebt =
         new ExecutionInterceptor() {
           @Override
-          public void afterTransmission(Context.AfterTransmission attempt, ExecutionAttributes all) {
+          public void afterTransmission(
+              Context.AfterTransmission attempt, ExecutionAttributes all) {
             if (attempt.httpResponse().statusCode() == 400) {
               throttled.incrementAndGet();
               admin.control("shift-clock", "'By':'10m'");

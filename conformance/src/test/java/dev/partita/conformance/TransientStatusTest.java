@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -21,6 +22,7 @@ import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
 /** Tests a server on which creating and deleting tables takes time, as on AWS. */
+@Tag("slow")
 class TransientStatusTest {
   private static final Duration DELAY = Duration.ofSeconds(5);
   private static final Map<String, AttributeValue> ITEM = Values.item("p", Values.string("x"));

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * does not depend on the order of attributes.
  *
  * <p>For an encoded item, {@link #get}, {@link #contains}, {@link #size} and {@link #walk} read the
- * body directly, without decoding all of it. {@code docs/internals/formats.md} describes the format.
+ * body directly, without decoding all of it. {@code docs/internals/formats.md} describes the
+ * format.
  */
 public final class Item {
   /** An item without attributes. Conditions are evaluated on it if there is no item. */

@@ -14,9 +14,10 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the body format of {@code docs/internals/formats.md}. Every length is checked before it is used.
- * Damaged bytes therefore cause an {@link InvariantBrokenException}, never an endless loop, a read
- * outside the body, or an allocation larger than the body. An instance is used once, by one thread.
+ * Reads the body format of {@code docs/internals/formats.md}. Every length is checked before it is
+ * used. Damaged bytes therefore cause an {@link InvariantBrokenException}, never an endless loop, a
+ * read outside the body, or an allocation larger than the body. An instance is used once, by one
+ * thread.
  */
 final class ItemDecoder {
   private final byte[] source;

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * Writes the body format of {@code docs/internals/formats.md} into a growing array. An instance is used
- * once.
+ * Writes the body format of {@code docs/internals/formats.md} into a growing array. An instance is
+ * used once.
  */
 final class ItemEncoder {
   static final int STRING = 1;

@@ -206,7 +206,9 @@ final class AskingConnection extends Connection {
 
   @Override
   String textOfItsEnd() {
-    return welcome ? super.textOfItsEnd() : "it closed the connection during the handshake; see its log";
+    return welcome
+        ? super.textOfItsEnd()
+        : "it closed the connection during the handshake; see its log";
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.partita.peer;
 
 /**
- * The first byte of each frame after its length. docs/internals/formats.md has them all with their contents;
- * what is here never changes its meaning.
+ * The first byte of each frame after its length. docs/internals/formats.md has them all with their
+ * contents; what is here never changes its meaning.
  */
 final class FrameType {
   /** First frame of who opens a connection. */

@@ -101,7 +101,7 @@ class HelloTest {
     other.know(ALICE, nodes.address(alice));
     nodes.awaitLog(
         "alice | Connection from 127.0.0.1: bob is rejected: two nodes are called bob, "
- + "one at 127.0.0.1 and one at 127.0.0.1");
+            + "one at 127.0.0.1 and one at 127.0.0.1");
     nodes.awaitLog("bob | alice at 127.0.0.1");
     assertFalse(TestNodes.isConnected(other, ALICE));
     bob.close();
@@ -180,7 +180,7 @@ class HelloTest {
     alice.know(BOB, new InetSocketAddress("192.0.2.1", 4711));
     nodes.awaitLog(
         "bob at 192.0.2.1:4711: failed to connect: without certificates nodes talk on "
- + "loopback addresses only, and 192.0.2.1 is none");
+            + "loopback addresses only, and 192.0.2.1 is none");
     PeerConfiguration everywhere =
         new PeerConfiguration(
             TestNodes.CLUSTER, BOB, "0.0.0.0", 0, Formats.CURRENT, null, TestNodes.LIMITS);

@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * cut, changed, repeated and mixed up. Whatever comes, the node goes on to serve others and in the
  * end holds nothing. Another seed is tried with {@code -Dpartita.fuzz.seed=N}.
  */
+@Tag("slow")
 class PeerFuzzTest {
   private static final int CONNECTIONS = 600;
   private static final int KIND = 3;

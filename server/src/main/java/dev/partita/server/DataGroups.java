@@ -254,7 +254,7 @@ final class DataGroups implements AutoCloseable {
     DamagedData names = damagedData;
     LOGGER.error(
         "{}. Therefore {} cannot be read. All other data can be used; docs/operate/recovery.md"
- + " explains"
+            + " explains"
             + " what to do",
         damage.getMessage(),
         names == null ? "a part of the tables' metadata" : names.describe(damage));

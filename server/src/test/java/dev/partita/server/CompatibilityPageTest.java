@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds docs/reference/compatibility.md to the API model and to the bindings: every operation and every
- * member of an implemented operation is there, and is called refused if and only if it is.
+ * Holds docs/reference/compatibility.md to the API model and to the bindings: every operation and
+ * every member of an implemented operation is there, and is called refused if and only if it is.
  */
 class CompatibilityPageTest {
   private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| ([^|]+) \\|.*\\|");
@@ -60,7 +60,8 @@ class CompatibilityPageTest {
     Path directory = Path.of("").toAbsolutePath();
     while (!Files.exists(directory.resolve("docs/reference/compatibility.md"))) {
       directory =
-          Objects.requireNonNull(directory.getParent(), "docs/reference/compatibility.md is nowhere above");
+          Objects.requireNonNull(
+              directory.getParent(), "docs/reference/compatibility.md is nowhere above");
     }
     try {
       return Files.readAllLines(directory.resolve(document));
@@ -124,7 +125,9 @@ class CompatibilityPageTest {
   }
 
   private static long countRows(String cells) {
-    return lines("docs/reference/compatibility.md").stream().filter(line -> line.contains(cells)).count();
+    return lines("docs/reference/compatibility.md").stream()
+        .filter(line -> line.contains(cells))
+        .count();
   }
 
   private long count(Set<String> operations, String target) {

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -153,6 +154,7 @@ class FinalizationTest {
   }
 
   @Test
+  @Tag("slow")
   void aNewFormatIsWrittenOnceAllNodesReadIt() throws Exception {
     found(OLD);
     assertEquals("{}", finalizeAt("a"));
@@ -179,6 +181,7 @@ class FinalizationTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatIsDownIsNamed() throws Exception {
     found(NEW);
     awaitFormat("a", 3);

@@ -172,11 +172,15 @@ class ArchitectureTest {
   static final ArchRule PACKAGES_FORM_NO_CIRCLES =
       SlicesRuleDefinition.slices().matching("dev.partita.(**)").should().beFreeOfCycles();
 
-  /** The table in docs/internals/architecture.md must name every package of the engine and be correct. */
+  /**
+   * The table in docs/internals/architecture.md must name every package of the engine and be
+   * correct.
+   */
   @ArchTest
   static void enginePackagesUseThoseBelowThem(JavaClasses classes) throws IOException {
     Map<String, Integer> floors = new TreeMap<>();
-    for (String line : Files.readAllLines(SourceTree.root().resolve("docs/internals/architecture.md"))) {
+    for (String line :
+        Files.readAllLines(SourceTree.root().resolve("docs/internals/architecture.md"))) {
       Matcher row = FLOOR.matcher(line);
       if (row.matches()) {
         Matcher name = PACKAGE.matcher(row.group(2));

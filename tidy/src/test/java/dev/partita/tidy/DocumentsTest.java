@@ -92,7 +92,9 @@ class DocumentsTest {
     for (Path file : decisions()) {
       Matcher head = DECISION_HEAD.matcher(SourceTree.read(file));
       assertTrue(head.lookingAt(), file + " has no status below its title");
-      String row = "| [%s](%s) | %s | %s |".formatted(head.group(1), file.getFileName(), head.group(2), head.group(3));
+      String row =
+          "| [%s](%s) | %s | %s |"
+              .formatted(head.group(1), file.getFileName(), head.group(2), head.group(3));
       assertTrue(index.contains(row), "the index lacks " + row);
     }
   }

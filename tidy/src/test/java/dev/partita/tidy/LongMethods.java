@@ -42,7 +42,8 @@ final class LongMethods extends TreeScanner<@Nullable Void, CompilationUnitTree>
   public @Nullable Void visitMethod(MethodTree method, CompilationUnitTree unit) {
     // The return type, where there is one, comes after the annotations.
     long start =
-        positions.getStartPosition(unit, method.getReturnType() == null ? method : method.getReturnType());
+        positions.getStartPosition(
+            unit, method.getReturnType() == null ? method : method.getReturnType());
     long end = positions.getEndPosition(unit, method);
     long lines = unit.getLineMap().getLineNumber(end) - unit.getLineMap().getLineNumber(start) + 1;
     if (lines > linesMax) {

@@ -102,7 +102,8 @@ public record TriggerSettings(
     public Batching {
       require(recordsMax >= 1 && recordsMax <= 10_000, "the batch size must be 1 to 10000");
       require(
-          !window.isNegative() && window.toMillis() <= 300_000, "the batch window must be 0 to 300 s");
+          !window.isNegative() && window.toMillis() <= 300_000,
+          "the batch window must be 0 to 300 s");
       require(!events.isEmpty(), "no kind of event is selected");
       events = Set.copyOf(events);
     }

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * consumers that start and stop: every change is delivered at least once, and the changes of an
  * item in order.
  */
+@Tag("slow")
 class RandomStreamTest {
   private static final int ITEMS = 20;
   private static final Pattern VALUE =

@@ -122,7 +122,9 @@ public final class CertCommand {
                     certificate.getNotAfter().toInstant().atZone(ZoneOffset.UTC).toLocalDate()));
   }
 
-  @Command(name = "authority", description = "Creates the certificate authority (CA) of a new cluster.")
+  @Command(
+      name = "authority",
+      description = "Creates the certificate authority (CA) of a new cluster.")
   int authority(
       @Parameters(paramLabel = "CLUSTER", description = "The cluster's id, such as shop.")
           String cluster,
@@ -156,8 +158,7 @@ public final class CertCommand {
           int days,
       @Option(
               names = "--renew",
-              description =
-                  "Replaces existing files. A running node reloads them within a minute.")
+              description = "Replaces existing files. A running node reloads them within a minute.")
           boolean renew) {
     return run(() -> {
       Duration validity = validity(days);

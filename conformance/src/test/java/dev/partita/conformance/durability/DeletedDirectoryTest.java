@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
     named = "partita.cluster",
     matches = "\\d+",
     disabledReason = "deletes the directory of one process")
+@Tag("slow")
 class DeletedDirectoryTest {
   private static final String TABLE = "gone";
   private static final int HALTED = 70;

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
     matches = "\\d+",
     disabledReason = "fills the disk of one process")
 @Timeout(600)
+@Tag("slow")
 class FullDiskTest {
   private static final String TABLE = "filling";
   private static final int DISK_MEBIBYTES = 288;

@@ -20,10 +20,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +66,7 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
     named = "partita.cluster",
     matches = "\\d+",
     disabledReason = "runs in memory, which a cluster does not")
+@Tag("slow")
 class KclTest {
   private static final int WRITERS = 3;
   private static final String APPLICATION = "consumer";

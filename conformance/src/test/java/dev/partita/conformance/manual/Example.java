@@ -14,7 +14,8 @@ record Example(String kind, String code, List<String> expected) {
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^ *```([^\n]*)\n(.*?)^ *```$(\n\nprints [^\n]*|)");
   private static final Pattern SPAN_OR_STOP = Pattern.compile("`([^`]+)`|[.:]");
-  private static final Set<String> DATA = Set.of("text", "json", "xml", "yaml", "hcl", "properties");
+  private static final Set<String> DATA =
+      Set.of("text", "json", "xml", "yaml", "hcl", "properties");
 
   /** Returns the blocks of a page that are neither data nor marked {@code manual}. */
   static List<Example> of(String page) {
@@ -22,7 +23,8 @@ record Example(String kind, String code, List<String> expected) {
         .matcher(page)
         .results()
         .filter(block -> !DATA.contains(block.group(1)) && !block.group(1).endsWith(" manual"))
-        .map(block -> new Example(block.group(1), block.group(2), firstSentenceSpans(block.group(3))))
+        .map(block ->
+            new Example(block.group(1), block.group(2), firstSentenceSpans(block.group(3))))
         .toList();
   }
 

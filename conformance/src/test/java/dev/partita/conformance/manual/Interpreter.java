@@ -16,9 +16,18 @@ final class Interpreter implements AutoCloseable {
   static final String DONE = "end-of-block";
 
   static final List<String> SHELL =
-      List.of("bash", "-eo", "pipefail", "-c", "while read -r block; do . \"$block\" </dev/null; echo " + DONE + "; done");
+      List.of(
+          "bash",
+          "-eo",
+          "pipefail",
+          "-c",
+          "while read -r block; do . \"$block\" </dev/null; echo " + DONE + "; done");
   static final List<String> PYTHON =
-      List.of("python3", "-uc", "import sys\nfor block in sys.stdin: exec(open(block.strip()).read()); print(sys.argv[1])", DONE);
+      List.of(
+          "python3",
+          "-uc",
+          "import sys\nfor f in sys.stdin: exec(open(f.strip()).read()); print(sys.argv[1])",
+          DONE);
 
   private final Path output;
   private final Process process;

@@ -37,7 +37,9 @@ class ManualExamplesTest {
   @MethodSource("pages")
   void examplesWorkWhenPasted(Path page) throws Exception {
     String tools = "command -v aws && command -v curl && python3 -c 'import boto3'";
-    assumeTrue(new ProcessBuilder("sh", "-c", tools).start().waitFor() == 0, "needs the AWS CLI, curl and boto3");
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", tools).start().waitFor() == 0,
+        "needs the AWS CLI, curl and boto3");
     paste(Files.readString(page));
   }
 

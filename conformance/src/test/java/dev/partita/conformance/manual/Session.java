@@ -23,7 +23,8 @@ final class Session implements AutoCloseable {
   Session(Path parent, String... serverOptions) throws IOException {
     directory = Files.createTempDirectory(parent, "session");
     Path launcher = directory.resolve("partita");
-    Files.writeString(launcher, "#!/bin/sh\nexec " + JAVA + "dev.partita.cli.PartitaCommand \"$@\"\n");
+    Files.writeString(
+        launcher, "#!/bin/sh\nexec " + JAVA + "dev.partita.cli.PartitaCommand \"$@\"\n");
     Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
     server = ServerProcess.start(directory.resolve("data"), serverOptions);
   }

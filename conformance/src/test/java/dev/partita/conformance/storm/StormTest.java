@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
     named = "partita.cluster",
     matches = "\\d+",
     disabledReason = "is about the memory of one process")
+@Tag("slow")
 class StormTest {
   private static final Duration DURATION =
       Duration.ofSeconds(Integer.getInteger("partita.storm.seconds", 30));

@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Writes a message: format version (1 byte), CRC32C of all that follows (4 bytes), then its parts
- * one after another, as docs/internals/formats.md lists them. Numbers are unsigned base-128 varints,
- * byte strings and lists begin with their length.
+ * one after another, as docs/internals/formats.md lists them. Numbers are unsigned base-128
+ * varints, byte strings and lists begin with their length.
  */
 final class MessageWriter {
   static final byte FORMAT_VERSION = 1;

@@ -20,8 +20,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of an {@link Outcome} within a message; see docs/internals/formats.md. Of items it has what
- * the command asked for: {@link Images}.
+ * The bytes of an {@link Outcome} within a message; see docs/internals/formats.md. Of items it has
+ * what the command asked for: {@link Images}.
  */
 final class OutcomeFormat {
   private static final int APPLIED = 1;

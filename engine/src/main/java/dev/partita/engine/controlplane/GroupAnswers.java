@@ -23,8 +23,7 @@ final class GroupAnswers {
   GroupAnswers(int count, Scheduler scheduler, Consumer<StepOutcome> end) {
     this.missing = new AtomicInteger(count);
     this.end = new AtomicReference<>(end);
-    scheduler.schedule(
-        () -> end(new StepOutcome.Unavailable("timed out")), ANSWER_MILLIS_MAX);
+    scheduler.schedule(() -> end(new StepOutcome.Unavailable("timed out")), ANSWER_MILLIS_MAX);
   }
 
   /** Takes the answer to one of the commands. */

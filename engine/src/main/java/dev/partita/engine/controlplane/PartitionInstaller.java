@@ -197,7 +197,7 @@ final class PartitionInstaller {
                     .formatted(
                         partition.descriptor.id().value(), table.name(), partition.group.value())
                 + "; if it was lost with durability async, start once with that setting to "
- + "recreate it empty",
+                + "recreate it empty",
             null);
       }
     }

@@ -422,8 +422,7 @@ final class TableJobs implements Backfill.Listener {
     if (repaired.equals(table)) {
       removeUnfilled(turn, table, end);
     } else {
-      LOGGER.warn(
-          "table {} may have lost writes: rebuilding its derived data", table.name());
+      LOGGER.warn("table {} may have lost writes: rebuilding its derived data", table.name());
       store(turn, repaired, StepOutcome.then(() -> removeUnfilled(turn, repaired, end), end));
     }
   }

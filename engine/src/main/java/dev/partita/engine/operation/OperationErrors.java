@@ -84,7 +84,8 @@ public final class OperationErrors {
 
   /** The error for a request that met another version of its table; nothing changed. */
   public static ApiError tableIsChanging() {
-    return new ApiError(ErrorType.SERVICE_UNAVAILABLE, "The table is being changed; retry the request");
+    return new ApiError(
+        ErrorType.SERVICE_UNAVAILABLE, "The table is being changed; retry the request");
   }
 
   /** The error for a read that another node did not answer. */

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
@@ -103,6 +104,7 @@ class MessagesTest {
   }
 
   @Test
+  @Tag("slow")
   void everyReadAndWhatItFindsIsTheSameOnAnotherNode() {
     Generated generated = new Generated(8);
     for (int round = 0; round < ROUNDS; round++) {

@@ -22,9 +22,11 @@ import dev.partita.storage.WriteSet;
 import dev.partita.storage.WriteSetVisitor;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation finds defects: each of these, planted in what the node is built of. */
+@Tag("slow")
 class PlantedDefectsTest {
   private static final int SEEDS_MAX = 25;
 

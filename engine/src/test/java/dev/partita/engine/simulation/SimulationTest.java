@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void everySeedKeepsItsPromises() {
     List<Simulation.Report> reports = new ArrayList<>();
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
@@ -42,6 +44,7 @@ class SimulationTest {
 
   /** A leader must not go on when it does not know what its last entry has become of. */
   @Test
+  @Tag("slow")
   void aLogThatTakesMoreAfterAnUnknownEntryDoesNoHarm() {
     Parts parts =
         new Parts() {

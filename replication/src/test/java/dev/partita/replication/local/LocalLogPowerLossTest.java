@@ -30,6 +30,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * directory. On a file system that guarantees no more than POSIX, the start may therefore be
  * refused, but nothing is silently missing.
  */
+@Tag("slow")
 class LocalLogPowerLossTest {
   private static final int ENTRIES = 150;
   private static final int CUTS = 40;

@@ -13,7 +13,9 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** {@code GET /_partita/metrics}: metrics for monitoring; docs/operate/monitoring.md describes them. */
+/**
+ * {@code GET /_partita/metrics}: metrics for monitoring; docs/operate/monitoring.md describes them.
+ */
 final class MetricsCommand implements AdminCommand.Action {
   private static final double MILLIS_PER_SECOND = 1_000;
 

@@ -27,7 +27,24 @@ final class Documents {
   /** The documents for newcomers, in reading order. */
   static final List<String> SHOWN =
       List.of(
-README, START,"/docs/use/testing.md","/docs/use/capacity.md","/docs/use/cloudwatch.md","/docs/use/triggers.md","/docs/operate/deploy.md","/docs/operate/cluster.md","/docs/operate/monitoring.md","/docs/operate/recovery.md","/docs/reference/configuration.md","/docs/reference/commands.md","/docs/reference/compatibility.md","/docs/reference/limits.md","/docs/reference/durability.md","/docs/reference/benchmarks.md","/docs/internals/architecture.md","/CHANGELOG.md");
+          README,
+          START,
+          "/docs/use/testing.md",
+          "/docs/use/capacity.md",
+          "/docs/use/cloudwatch.md",
+          "/docs/use/triggers.md",
+          "/docs/operate/deploy.md",
+          "/docs/operate/cluster.md",
+          "/docs/operate/monitoring.md",
+          "/docs/operate/recovery.md",
+          "/docs/reference/configuration.md",
+          "/docs/reference/commands.md",
+          "/docs/reference/compatibility.md",
+          "/docs/reference/limits.md",
+          "/docs/reference/durability.md",
+          "/docs/reference/benchmarks.md",
+          "/docs/internals/architecture.md",
+          "/CHANGELOG.md");
 
   private static final Pattern PATH =
       Pattern.compile("/(?:[A-Z]+|docs/[a-z]+/(?:adr/)?[A-Za-z0-9-]+)\\.md");

@@ -122,8 +122,7 @@ public final class PageHandler implements RequestHandler {
     if (tour != null) {
       page.markup("<h2>Five minutes</h2>")
           .markup(
-              documents.html(
-                  here(Documents.section(tour, "Five minutes"), url), Documents.START));
+              documents.html(here(Documents.section(tour, "Five minutes"), url), Documents.START));
     }
     page.markup("<h2>Documentation</h2><ul>");
     for (String path : Documents.SHOWN) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -213,6 +214,7 @@ class DamagedLogTest {
   }
 
   @Test
+  @Tag("slow")
   void aTornLastWriteIsCutOffWhereverItEnds() throws IOException {
     Path killed = killedStore();
     Path log = onlyLog(killed);

@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -169,6 +170,7 @@ class DamagedStoreTest {
 
   /** RocksDB alone refuses all writes once it has tried to compact a damaged file. */
   @Test
+  @Tag("slow")
   void writesGoOnWhenADamagedFileIsToBeCompacted() throws IOException {
     Path file = largestDataFile();
     byte[] damaged = Files.readAllBytes(file);

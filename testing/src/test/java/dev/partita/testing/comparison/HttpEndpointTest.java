@@ -35,6 +35,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -145,6 +146,7 @@ class HttpEndpointTest {
   }
 
   @Test
+  @Tag("slow")
   void answersComeBackUnchangedOverHttp() {
     ComparisonResult result =
         new RandomisedComparison(this::send, "http", 0, Duration.ZERO).run(11, 400);

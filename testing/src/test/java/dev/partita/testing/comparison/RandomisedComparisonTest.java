@@ -6,11 +6,13 @@ import dev.partita.testing.reference.Mutation;
 import dev.partita.testing.reference.ReferenceModel;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The comparison must accept the correct model and find every deliberate mistake. */
+@Tag("slow")
 class RandomisedComparisonTest {
 
   /** The same number of operations as the build compares with a server. */

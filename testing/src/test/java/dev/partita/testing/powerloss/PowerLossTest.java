@@ -23,10 +23,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plain files, written with and without force, on many possible disks. */
+@Tag("slow")
 class PowerLossTest {
   private static final int DISKS = 100;
   private static final String TEN = "0123456789";

@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the workload on correct, unreliable and faulty servers. */
+@Tag("slow")
 class ListAppendWorkloadTest {
 
   private static final long SEED = 11;

@@ -12,9 +12,11 @@ import dev.partita.testing.reference.Mutation;
 import dev.partita.testing.reference.Reply;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the bank on correct, unreliable and faulty servers. */
+@Tag("slow")
 class BankWorkloadTest {
 
   private static final long SEED = 7;
