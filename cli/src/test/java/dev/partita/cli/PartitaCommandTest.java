@@ -201,8 +201,8 @@ class PartitaCommandTest {
     assertEquals(2, run("bench", "--rate", "fast"));
     assertEquals(
         """
-        partita bench: --rate is a number or max, not 'fast'
-        partita bench --help says what there is
+        partita bench: --rate must be a number or max, not 'fast'
+        partita bench --help shows the usage
         """,
         err.toString());
     err.getBuffer().setLength(0);
