@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -165,6 +166,7 @@ final class AdminCommand {
       description = {
         "Copies everything readable from a damaged data directory to a new one. No server may"
             + " use the damaged one; it is not changed.",
+        "Exits with 1 if a replication group is missing.",
         "docs/operate/recovery.md explains when and how."
       })
   int salvage(
@@ -172,8 +174,10 @@ final class AdminCommand {
               names = "--data",
               required = true,
               paramLabel = "DIR",
-              description = "The damaged directory.")
-          Path data,
+              description =
+                  "The damaged directory. Repeat it for each surviving node of a cluster: every"
+                      + " replication group is taken from its most recent replica.")
+          List<Path> data,
       @Option(
               names = "--to",
               required = true,
@@ -182,9 +186,17 @@ final class AdminCommand {
           Path target) {
     PrintWriter err = command().getErr();
     try {
-      command().getOut().print(DirectorySalvage.run(data, target, err::println));
+      DirectorySalvage.Result result = DirectorySalvage.run(data, target, err::println);
+      command().getOut().print(result.report());
       command().getOut().flush();
-      return 0;
+      if (result.missingGroups().isEmpty()) {
+        return 0;
+      }
+      err.printf(
+          "partita admin: %s is incomplete: replication groups %s are missing. Repeat with"
+              + " --data for every surviving node and a new --to.%n",
+          target, result.missingGroups());
+      return 1;
     } catch (IOException | StorageException failed) {
       err.println("partita admin: " + failed.getMessage());
       return 1;

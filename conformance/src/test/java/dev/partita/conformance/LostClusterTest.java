@@ -1,8 +1,10 @@
 package dev.partita.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.testing.Directories;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -84,5 +86,28 @@ class LostClusterTest {
           server.output().stream().anyMatch(line -> line.contains("1 table with 500 items")),
           server.output().toString());
     }
+    assertFalse(salvage.output().contains("~partita"), salvage.output());
+    checkMissingGroups(directory);
+  }
+
+  /** As in a larger cluster, no node has a replica of every group. */
+  private static void checkMissingGroups(Path directory) throws Exception {
+    Directories.delete(directory.resolve("node0/groups/1"));
+    Directories.delete(directory.resolve("node0/groups/3"));
+    Directories.delete(directory.resolve("node1/groups/2"));
+    String first = "--data=" + directory.resolve("node0");
+    CommandRun partial =
+        CommandRun.of("admin", "salvage", first, "--to=" + directory.resolve("partial"));
+    assertEquals(1, partial.exitCode(), partial.output());
+    assertTrue(partial.output().contains("\"MissingGroups\" : [ 1, 3 ]"), partial.output());
+    CommandRun merged =
+        CommandRun.of(
+            "admin",
+            "salvage",
+            first,
+            "--data=" + directory.resolve("node1"),
+            "--to=" + directory.resolve("merged"));
+    assertEquals(0, merged.exitCode(), merged.output());
+    assertTrue(merged.output().contains("\"Items\" : " + ITEMS), merged.output());
   }
 }

@@ -10,13 +10,12 @@ import dev.partita.server.admin.AdminJson;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
 import dev.partita.storage.Durability;
-import dev.partita.storage.SalvagedDirectory;
 import dev.partita.storage.SalvagedStore;
-import dev.partita.storage.rocksdb.SalvagedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +38,14 @@ public final class DirectorySalvage {
   private DirectorySalvage() {}
 
   /**
+   * The outcome of a salvage.
+   *
+   * @param report as JSON
+   * @param missingGroups the replication groups of which no directory had a replica
+   */
+  public record Result(String report, List<Integer> missingGroups) {}
+
+  /**
    * Copies the readable data of {@code damaged} to {@code target}. No server may use {@code
    * damaged}; {@code target} must be empty or not exist.
    *
@@ -49,25 +56,51 @@ public final class DirectorySalvage {
    */
   public static String run(Path damaged, Path target, Consumer<String> progress)
       throws IOException {
+    return run(List.of(damaged), target, progress).report();
+  }
+
+  /** As above, from several nodes of one cluster: each group is taken from its best replica. */
+  public static Result run(List<Path> damaged, Path target, Consumer<String> progress)
+      throws IOException {
     Path name = target.toAbsolutePath().normalize();
     Path unfinished = name.resolveSibling(name.getFileName() + UNFINISHED);
     checkIsFree(name, "is there already, and not empty");
     checkIsFree(unfinished, "is left from an interrupted salvage: remove it first");
     Path copies = name.resolveSibling(name.getFileName() + COPIES);
     checkIsFree(copies, "is left from an interrupted salvage: remove it first");
-    try (SalvagedDirectory directory = SalvagedDirectory.open(damaged);
-        ReplayedStores replayed =
-            new ReplayedStores(damaged.resolve(ReplicatedStores.LOGS), copies)) {
-      Map<Integer, SalvagedStore> stores = new TreeMap<>();
-      for (int group : directory.replicationGroupIds()) {
-        stores.put(group, SalvagedFiles.find(replayed.add(group, directory.storeDirectory(group))));
+    try (SalvageSources sources = new SalvageSources(copies)) {
+      for (Path directory :
+          damaged.stream().map(path -> path.toAbsolutePath().normalize()).distinct().toList()) {
+        sources.add(directory);
       }
+      Map<Integer, SalvageSources.Replica> replicas = sources.best();
+      Map<Integer, SalvagedStore> stores = new TreeMap<>();
+      replicas.forEach((group, replica) -> stores.put(group, replica.store()));
       Salvage salvage = new Salvage(stores, Clock.SYSTEM.wallMillis(), progress);
-      String report = json(restore(salvage, unfinished), replayed.remarks());
+      Map<Integer, String> missing = missingGroups(salvage, replicas);
+      String report = json(restore(salvage, unfinished), replicas, missing);
       Files.writeString(unfinished.resolve(REPORT_FILE), report);
       DataDirectory.rename(unfinished, name);
-      return report;
+      return new Result(report, List.copyOf(missing.keySet()));
     }
+  }
+
+  /** A remark for each group that has no replica, or only an empty one although it had data. */
+  private static Map<Integer, String> missingGroups(
+      Salvage salvage, Map<Integer, SalvageSources.Replica> replicas) {
+    Map<Integer, String> missing = new TreeMap<>();
+    for (int group = 0; group <= salvage.groupCount(); group++) {
+      SalvageSources.Replica replica = replicas.get(group);
+      List<String> tables = salvage.tablesIn(group);
+      if (replica == null || (replica.isEmpty() && (group == 0 || !tables.isEmpty()))) {
+        missing.put(
+            group,
+            group == 0
+                ? "group 0 is missing: table names, settings and the number of groups are unknown"
+                : "group %d is missing; affected tables: %s".formatted(group, tables));
+      }
+    }
+    return missing;
   }
 
   private static void checkIsFree(Path directory, String otherwise) throws IOException {
@@ -100,13 +133,31 @@ public final class DirectorySalvage {
     }
   }
 
-  private static String json(SalvageReport report, List<String> remarks) {
+  private static String json(
+      SalvageReport report,
+      Map<Integer, SalvageSources.Replica> replicas,
+      Map<Integer, String> missing) {
+    List<String> remarks = new ArrayList<>(missing.values());
+    List<Map<String, Object>> sources = new ArrayList<>();
+    replicas.forEach((group, replica) -> {
+      remarks.addAll(replica.remarks());
+      sources.add(
+          map(
+              "Group",
+              group,
+              "Directory",
+              replica.directory().toString(),
+              "Entry",
+              replica.position().batchNumber()));
+    });
     Map<String, Object> json = new LinkedHashMap<>();
     json.put(
         "Tables",
         report.tables().stream()
             .map(table -> map("TableName", table.name(), "Items", table.items()))
             .toList());
+    json.put("MissingGroups", List.copyOf(missing.keySet()));
+    json.put("Sources", sources);
     json.put("LostRangeCount", report.lostRangeCount());
     json.put(
         "LostRanges",

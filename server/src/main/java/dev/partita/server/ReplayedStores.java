@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,46 +23,47 @@ final class ReplayedStores implements AutoCloseable {
   private static final long WRITE_BUFFER_BYTES = 128L << 20;
   private static final int FILES_MAX = 500;
 
-  private final Path logs;
   private final Path copies;
   private final SharedMemory memory = new SharedMemory(CACHE_BYTES, WRITE_BUFFER_BYTES);
-  private final List<String> remarks = new ArrayList<>();
+  private int count;
 
   /**
    * Copies nothing yet.
    *
-   * @param logs the directory of the node's logs; it need not exist
    * @param copies a directory that does not exist
    */
-  ReplayedStores(Path logs, Path copies) {
-    this.logs = logs;
+  ReplayedStores(Path copies) {
     this.copies = copies;
   }
 
-  /** The directory of a copy of {@code store}; {@code store} itself if nothing can be added. */
-  Path add(int group, Path store) throws IOException {
+  /**
+   * The directory of a copy of {@code store}; {@code store} itself if nothing can be added.
+   *
+   * @param logs the directory of the node's logs; it need not exist
+   * @param remarks receives what could not be added, in sentences for the operator
+   */
+  Path add(int group, Path store, Path logs, List<String> remarks) throws IOException {
     if (!Files.isDirectory(logs)) {
       return store;
     }
-    Path copy = copies.resolve(Integer.toString(group));
+    Path copy = copies.resolve(Integer.toString(count++));
     copy(store, copy);
     try (RocksDbStore opened =
         RocksDbStore.open(copy, Durability.LOGGED, memory, Clock.SYSTEM, FILES_MAX, damage -> {})) {
       String missing = LogReplay.run(logs, group, opened);
       if (missing != null) {
-        remark(group, "some", missing);
+        remarks.add(remark(group, "some", missing));
       }
       return copy;
     } catch (StorageException failed) {
-      remark(group, "all", String.valueOf(failed.getMessage()));
+      remarks.add(remark(group, "all", String.valueOf(failed.getMessage())));
       return store;
     }
   }
 
-  private void remark(int group, String howMany, String why) {
-    remarks.add(
-        "%s changes are missing that were only in the replicated log of group %d: %s"
-            .formatted(howMany, group, why));
+  private static String remark(int group, String howMany, String why) {
+    return "%s changes are missing that were only in the replicated log of group %d: %s"
+        .formatted(howMany, group, why);
   }
 
   private static void copy(Path store, Path copy) throws IOException {
@@ -87,11 +87,6 @@ final class ReplayedStores implements AutoCloseable {
     } catch (UnsupportedOperationException | FileSystemException notHere) {
       Files.copy(file, link);
     }
-  }
-
-  /** What could not be added, in sentences for the operator. */
-  List<String> remarks() {
-    return remarks;
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Deletes directories that a test has made. */
+/** Copies and deletes directories that a test has made. */
 public final class Directories {
   private Directories() {}
 
@@ -21,6 +21,16 @@ public final class Directories {
     try (Stream<Path> tree = Files.walk(directory)) {
       for (Path path : tree.skip(1).sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(path);
+      }
+    }
+  }
+
+  /** Copies the content of a directory into {@code target}, which is created if it is missing. */
+  public static void copy(Path directory, Path target) throws IOException {
+    Files.createDirectories(target);
+    try (Stream<Path> tree = Files.walk(directory)) {
+      for (Path path : tree.skip(1).toList()) {
+        Files.copy(path, target.resolve(directory.relativize(path)));
       }
     }
   }

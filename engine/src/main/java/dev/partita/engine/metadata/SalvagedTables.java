@@ -63,6 +63,24 @@ public final class SalvagedTables implements WriteSetVisitor {
   public void deleteRange(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {}
 
   /**
+   * The key of a random record of the metadata group that is the same on all nodes of a cluster.
+   */
+  public static byte[] secretKey() {
+    return TableCatalog.SECRET_KEY.clone();
+  }
+
+  /** The names of the user tables that have items in a data group. */
+  public List<String> namesIn(int group) {
+    return tables.values().stream()
+        .filter(
+            table -> table.partitions().stream().anyMatch(each -> each.group().value() == group))
+        .map(TableDescriptor::name)
+        .filter(name -> !name.equals(TableCatalog.INTERNAL_NAME))
+        .sorted()
+        .toList();
+  }
+
+  /**
    * Reads the records.
    *
    * @param groupsFound the highest number of a data group whose store was found

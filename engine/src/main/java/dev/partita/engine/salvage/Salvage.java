@@ -104,6 +104,11 @@ public final class Salvage {
     return isLost.get();
   }
 
+  /** The names of the user tables that have items in a data group. */
+  public List<String> tablesIn(int group) {
+    return tables.namesIn(group);
+  }
+
   /** How many data groups the node had; the new one needs as many. */
   public int groupCount() {
     return tables.groupCount();
@@ -140,7 +145,7 @@ public final class Salvage {
   private SalvageReport report(TableCatalog catalog, Groups groups, Items items) {
     DamagedData names = new DamagedData(catalog);
     List<SalvageReport.Table> kept = new ArrayList<>();
-    for (TableDescriptor table : catalog.allTables().values()) {
+    for (TableDescriptor table : catalog.tables().values()) {
       kept.add(new SalvageReport.Table(table.name(), itemCount(table, groups)));
     }
     List<SalvageReport.Loss> lost =
