@@ -1,10 +1,12 @@
 package dev.partita.storage;
 
 import dev.partita.base.Invariant;
+import dev.partita.storage.format.KeyRange;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -110,6 +112,24 @@ public final class WriteSet {
         case KIND_DELETE -> visitor.delete(family, first);
         case KIND_DELETE_RANGE -> visitor.deleteRange(family, first, reader.nextBytes());
         default -> throw new IllegalStateException("unknown kind of record: " + kind);
+      }
+    }
+  }
+
+  /** Calls {@code visitor} for each range deletion, without copying the other operations. */
+  public void forEachDeletedRange(BiConsumer<ColumnFamily, KeyRange> visitor) {
+    RecordReader reader = new RecordReader(buffer, size);
+    while (reader.hasNext()) {
+      int kind = reader.nextByte();
+      int family = reader.nextByte();
+      if (kind == KIND_DELETE_RANGE) {
+        visitor.accept(
+            ColumnFamily.ofId(family), KeyRange.of(reader.nextBytes(), reader.nextBytes()));
+      } else {
+        reader.skipBytes();
+        if (kind == KIND_PUT) {
+          reader.skipBytes();
+        }
       }
     }
   }

@@ -1,5 +1,7 @@
 package dev.partita.engine.change;
 
+import java.util.List;
+
 /**
  * What a partition must record of its changes.
  *
@@ -7,11 +9,22 @@ package dev.partita.engine.change;
  * @param streamId the stream that is open; 0 for none
  * @param oldImages whether a follower needs the item as it was
  * @param newImages whether a follower needs the item as it became
+ * @param indexNumbers the global indexes that follow the log; empty if there are none, or if an
+ *     earlier version wrote the descriptor
  */
 public record ChangeCapture(
-    boolean globalIndexes, long streamId, boolean oldImages, boolean newImages) {
+    boolean globalIndexes,
+    long streamId,
+    boolean oldImages,
+    boolean newImages,
+    List<Integer> indexNumbers) {
   /** Nothing is recorded: no index or stream follows. */
   public static final ChangeCapture NONE = new ChangeCapture(false, 0, false, false);
+
+  /** A capture that does not list its indexes. */
+  public ChangeCapture(boolean globalIndexes, long streamId, boolean oldImages, boolean newImages) {
+    this(globalIndexes, streamId, oldImages, newImages, List.of());
+  }
 
   /** Whether changes are recorded. */
   public boolean isOn() {

@@ -22,11 +22,17 @@ record InstalledPartitions(Map<PartitionId, PartitionFigures> byId) {
     return present != null && present.descriptor().says(partition.descriptor());
   }
 
+  /** A descriptor of an earlier version is not a lost write and must not cause index rebuilds. */
+  private boolean isIntact(Placed partition) {
+    return knows(partition)
+        || knows(new Placed(partition.group(), partition.descriptor().withoutIndexNumbers()));
+  }
+
   /** Whether all partitions of a table match its descriptor. */
   boolean matches(TableDescriptor table) {
-    return PartitionInstaller.ofTable(table).stream().allMatch(this::knows)
+    return PartitionInstaller.ofTable(table).stream().allMatch(this::isIntact)
         && PartitionInstaller.ofRetired(table, table.partitionMap().retired()).stream()
-            .allMatch(retired -> !has(retired) || knows(retired))
+            .allMatch(retired -> !has(retired) || isIntact(retired))
         && table.derived().propagatedIndexes().stream()
             .filter(PropagatedIndex::followsChanges)
             .flatMap(index -> PartitionInstaller.ofIndex(table, index).stream())

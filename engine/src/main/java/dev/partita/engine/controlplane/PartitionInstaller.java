@@ -264,4 +264,8 @@ final class PartitionInstaller {
   Group group(ReplicationGroupId id) {
     return groups.find(id);
   }
+
+  LostSplits lostSplits() {
+    return new LostSplits(groups);
+  }
 }

@@ -373,7 +373,16 @@ final class TableJobs implements Backfill.Listener {
     if (maySufferLoss && table.servesItems()) {
       turns.add(table.name(), this::repair);
     } else {
-      goOn(table.name());
+      turns.add(
+          table.name(),
+          turn -> {
+            TableDescriptor current = turn.look();
+            if (current != null && !installer.lostSplits().recover(current, 0).equals(current)) {
+              repair(turn);
+            } else {
+              advance(turn, table.name(), () -> {});
+            }
+          });
     }
   }
 
@@ -408,9 +417,11 @@ final class TableJobs implements Backfill.Listener {
   }
 
   private void repair(Turn turn, TableDescriptor table, boolean isComplete) {
+    TableDescriptor recovered = installer.lostSplits().recover(table, turn.writer().wallMillis());
+    DerivedData derived = recovered.derived();
     TableDescriptor repaired =
-        table.withDerived(
-            isComplete ? table.derived().withBackfills(List.of()) : table.derived().toMakeAgain());
+        recovered.withDerived(
+            isComplete ? derived.withBackfills(List.of()) : derived.toMakeAgain());
     Consumer<StepOutcome> end =
         outcome -> {
           switch (outcome) {

@@ -17,6 +17,7 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ public final class IndexPropagation implements ChangeListener {
    */
   public IndexPropagation(
       Scheduler scheduler, Clock clock, PropagationDelay delay, boolean holdsAnswers) {
-    this.flow = new SideFlow("carrying changes to global indexes", scheduler, this::begin);
+    this.flow = new SideFlow("global index propagation", scheduler, this::begin);
     this.clock = clock;
     this.delay = delay;
     this.holdsAnswers = holdsAnswers;
@@ -136,9 +137,7 @@ public final class IndexPropagation implements ChangeListener {
       PartitionDescriptor descriptor, List<LoggedChange> changes) {
     TableDescriptor table = tableHoldingAnswers(descriptor);
     IndexPropagator propagator = table == null ? null : propagator(descriptor);
-    return table == null || propagator == null || !propagator.isBesideIndexes(table)
-        ? null
-        : propagator.rows(table, descriptor.epoch(), changes);
+    return propagator == null ? null : propagator.rows(descriptor, changes);
   }
 
   private @Nullable IndexPropagator propagator(PartitionDescriptor descriptor) {
@@ -148,7 +147,7 @@ public final class IndexPropagation implements ChangeListener {
 
   private @Nullable IndexPropagator create(PartitionDescriptor descriptor) {
     int tableId = descriptor.tableId();
-    Led source = table(tableId) == null ? null : leader(descriptor.id());
+    Led source = leader(descriptor.id());
     return source == null
         ? null
         : propagators.compute(
@@ -178,6 +177,10 @@ public final class IndexPropagation implements ChangeListener {
   @Nullable TableDescriptor table(int tableId) {
     TableCatalog tables = catalog;
     return tables == null ? null : tables.find(tableId);
+  }
+
+  CatalogBarrier newBarrier() {
+    return new CatalogBarrier(Objects.requireNonNull(catalog), clock);
   }
 
   Group group(ReplicationGroupId id) {

@@ -18,6 +18,7 @@ import dev.partita.storage.DamagedFileException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the changes of one partition into the global indexes of its table, a chunk at a time: the
@@ -34,6 +35,7 @@ final class IndexPropagator {
   private final PartitionId source;
   private final ReplicationGroup group;
   private final Steps steps;
+  private final CatalogBarrier barrier;
 
   /** Changes up to this sequence may have been carried before, by an earlier leadership. */
   private final long carriedBefore;
@@ -60,6 +62,7 @@ final class IndexPropagator {
     this.source = source;
     this.group = group;
     this.steps = steps;
+    this.barrier = propagation.newBarrier();
     this.carriedBefore = group.lastSequence(source);
   }
 
@@ -107,8 +110,13 @@ final class IndexPropagator {
 
   private void step() {
     woken = false;
-    TableDescriptor table = propagation.table(tableId);
     PartitionDescriptor descriptor = group.descriptor(source);
+    if (descriptor != null && !barrier.isOpen(descriptor)) {
+      group.releaseAnswers(source);
+      stepLater(RETRY_MILLIS);
+      return;
+    }
+    TableDescriptor table = propagation.table(tableId);
     if (table == null || descriptor == null) {
       propagation.forget(this); // The table is gone.
       group.releaseAnswers(source);
@@ -145,7 +153,8 @@ final class IndexPropagator {
       return;
     }
     // Read after the changes, so that it has every index that must get them.
-    TableDescriptor latest = propagation.table(tableId);
+    PartitionDescriptor current = group.descriptor(source);
+    TableDescriptor latest = current == null ? null : barrier.table(current);
     if (latest == null) {
       steps.execute(this::step);
     } else {
@@ -182,9 +191,13 @@ final class IndexPropagator {
     return true;
   }
 
-  /** The rows that changes make in the indexes. */
-  List<ApplyIndexRows> rows(TableDescriptor table, long epoch, List<LoggedChange> changes) {
-    return new IndexRows(table, changes, carriedBefore).commands(source, epoch, _ -> {});
+  /** The index rows of changes; null if they cannot be written in the same log entry. */
+  @Nullable List<ApplyIndexRows> rows(PartitionDescriptor descriptor, List<LoggedChange> changes) {
+    TableDescriptor table = barrier.table(descriptor);
+    return table == null || !isBesideIndexes(table)
+        ? null
+        : new IndexRows(table, changes, carriedBefore)
+            .commands(source, descriptor.epoch(), _ -> {});
   }
 
   /** Some changes on their way to the index partitions. */

@@ -121,6 +121,20 @@ final class GroupState {
     return null;
   }
 
+  /** Whether a partition was split. Once it is removed, only its successors show that. */
+  boolean isRetired(PartitionDescriptor partition) {
+    PartitionState present = find(partition.id());
+    if (present != null) {
+      return present.descriptor.range().isEmpty();
+    }
+    for (PartitionState other : partitions.values()) {
+      if (other.descriptor.succeeds(partition.id(), partition.range())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   List<PartitionDescriptor> descriptors() {
     return partitions.values().stream().map(state -> state.descriptor).toList();
   }

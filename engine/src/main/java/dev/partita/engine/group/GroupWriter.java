@@ -304,7 +304,7 @@ final class GroupWriter {
       command.callback().accept(outcome);
     } catch (RuntimeException defect) {
       // The outcome is settled; a defect in answering must not stop the group.
-      LOGGER.error("answering a command failed", defect);
+      LOGGER.error("failed to complete a command callback", defect);
     }
   }
 

@@ -34,7 +34,7 @@ final class ItemEvaluator {
     } catch (InvariantBrokenException broken) {
       throw broken;
     } catch (RuntimeException defect) {
-      LOGGER.error("evaluating a write failed", defect);
+      LOGGER.error("failed to evaluate a write", defect);
       return new ItemEffect.Refused(
           new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error"));
     }

@@ -53,6 +53,17 @@ public record PartitionDescriptor(
     return equals(asked.withExpiryMarks(expiryMarks));
   }
 
+  /** This descriptor as stored by versions that did not list the global indexes. */
+  public PartitionDescriptor withoutIndexNumbers() {
+    return new PartitionDescriptor(
+        id, tableId, schemaVersion, epoch, range, schema.withoutIndexNumbers(), expiryMarks);
+  }
+
+  /** Whether this partition has taken over some of the keys that an older one had. */
+  public boolean succeeds(PartitionId older, KeyRange keys) {
+    return id.value() > older.value() && !range.isEmpty() && keys.contains(range);
+  }
+
   /** The record that is stored. */
   public byte[] encode() {
     return new FieldWriter()

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates commands on partitions as a whole. */
 final class PartitionEvaluator {
-  /** The space of a smaller partition is left to later compactions. */
-  private static final long RECLAIMED_BYTES_MIN = 1 << 20;
 
   private final KeyValueStore store;
   private final GroupState state;
@@ -50,6 +48,10 @@ final class PartitionEvaluator {
   private Outcome install(PartitionDescriptor asked, Batch batch) {
     PartitionId id = asked.id();
     PartitionState present = state.find(id);
+    if (!asked.range().isEmpty() && state.isRetired(asked)) {
+      // A delayed command, or one from a deposed leader of the catalog.
+      return new Outcome.WrongPartition();
+    }
     PartitionDescriptor descriptor =
         present == null ? asked : asked.withExpiryMarks(expiryMarks(present.descriptor, asked));
     batch.writeSet.put(ColumnFamily.META, GroupKeys.descriptor(id), descriptor.encode());
@@ -163,11 +165,7 @@ final class PartitionEvaluator {
       batch.writeSet.delete(ColumnFamily.META, GroupKeys.changeLog(id));
       batch.whenApplied(() -> {
         state.remove(id);
-        if (present.counters.itemBytes() >= RECLAIMED_BYTES_MIN && !range.isEmpty()) {
-          store.reclaim(ColumnFamily.ITEMS, start, end);
-          store.reclaim(ColumnFamily.LOCAL_INDEX_ROWS, start, end);
-          store.reclaim(ColumnFamily.CHANGES, first, after);
-        }
+        RemovedPartitions.reclaim(store, batch.writeSet);
       });
       batch.announce(present);
     }

@@ -33,6 +33,8 @@ public record PartitionSchema(
   private static final int OLD_IMAGES = 5;
   private static final int NEW_IMAGES = 6;
   private static final int TIME_TO_LIVE_ATTRIBUTE = 7;
+  private static final int GLOBAL_INDEX = 8;
+  private static final int GLOBAL_INDEX_NUMBER = 1;
 
   /** The key, for callers that depend on it. */
   KeySchema requireKey() {
@@ -40,6 +42,13 @@ public record PartitionSchema(
       throw new IllegalStateException("a partition with indexes or followers knows no key");
     }
     return key;
+  }
+
+  PartitionSchema withoutIndexNumbers() {
+    ChangeCapture unlisted =
+        new ChangeCapture(
+            changes.globalIndexes(), changes.streamId(), changes.oldImages(), changes.newImages());
+    return new PartitionSchema(key, localIndexes, unlisted, timeToLiveAttribute);
   }
 
   FieldWriter encode() {
@@ -58,6 +67,9 @@ public record PartitionSchema(
     if (timeToLiveAttribute != null) {
       fields.text(TIME_TO_LIVE_ATTRIBUTE, timeToLiveAttribute);
     }
+    for (int number : changes.indexNumbers()) {
+      fields.nested(GLOBAL_INDEX, new FieldWriter().integer(GLOBAL_INDEX_NUMBER, number));
+    }
     return fields;
   }
 
@@ -69,7 +81,10 @@ public record PartitionSchema(
             fields.integer(GLOBAL_INDEXES, 0) == 1,
             fields.integer(STREAM_ID, 0),
             fields.integer(OLD_IMAGES, 0) == 1,
-            fields.integer(NEW_IMAGES, 0) == 1),
+            fields.integer(NEW_IMAGES, 0) == 1,
+            fields.nested(GLOBAL_INDEX).stream()
+                .map(index -> (int) index.integer(GLOBAL_INDEX_NUMBER, 0))
+                .toList()),
         fields.has(TIME_TO_LIVE_ATTRIBUTE) ? fields.text(TIME_TO_LIVE_ATTRIBUTE) : null);
   }
 }

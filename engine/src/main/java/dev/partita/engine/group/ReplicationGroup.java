@@ -10,6 +10,7 @@ import dev.partita.replication.ReplicationLog;
 import dev.partita.replication.StoreChecksum;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreStatistics;
+import dev.partita.storage.WriteSet;
 import dev.partita.storage.format.KeyRange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,6 +103,11 @@ public final class ReplicationGroup implements Group {
           public void follows(@Nullable String hint) {
             leaderHint = hint;
             leader.end(hint);
+          }
+
+          @Override
+          public void applied(WriteSet writeSet) {
+            RemovedPartitions.reclaim(ReplicationGroup.this.store, writeSet);
           }
 
           @Override

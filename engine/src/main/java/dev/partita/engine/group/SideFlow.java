@@ -102,7 +102,7 @@ public final class SideFlow implements AutoCloseable {
           fatalErrorHandler.fatal(name + " failed", broken);
         }
       } catch (RuntimeException defect) {
-        LOGGER.error("{} failed and begins anew", name, defect);
+        LOGGER.error("{} failed and will be restarted", name, defect);
         failed = true;
         scheduler.schedule(this::beginAnew, BEGIN_AGAIN_MILLIS);
       }

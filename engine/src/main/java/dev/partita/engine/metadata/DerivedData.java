@@ -92,7 +92,12 @@ public record DerivedData(
   public PartitionSchema partitionSchema(KeySchema key) {
     StreamDescriptor stream = enabledStream();
     StreamViewType view = stream == null ? StreamViewType.KEYS_ONLY : stream.viewType();
-    boolean indexed = propagatedIndexes().stream().anyMatch(PropagatedIndex::followsChanges);
+    List<Integer> numbers =
+        propagatedIndexes().stream()
+            .filter(PropagatedIndex::followsChanges)
+            .map(PropagatedIndex::number)
+            .toList();
+    boolean indexed = !numbers.isEmpty();
     boolean oldImages =
         switch (view) {
           case OLD_IMAGE, NEW_AND_OLD_IMAGES -> true;
@@ -106,7 +111,8 @@ public record DerivedData(
     return new PartitionSchema(
         key,
         indexes.stream().filter(LocalIndex.class::isInstance).map(Index::definition).toList(),
-        new ChangeCapture(indexed, stream == null ? 0 : stream.streamId(), oldImages, newImages),
+        new ChangeCapture(
+            indexed, stream == null ? 0 : stream.streamId(), oldImages, newImages, numbers),
         timeToLive != null && timeToLive.marksItems() ? timeToLive.attribute() : null);
   }
 

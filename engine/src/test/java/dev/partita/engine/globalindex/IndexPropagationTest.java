@@ -2,8 +2,10 @@ package dev.partita.engine.globalindex;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.DerivedData;
+import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -11,11 +13,14 @@ import dev.partita.model.AttributeValue.NumberValue;
 import dev.partita.model.AttributeValue.StringValue;
 import dev.partita.model.DecimalNumber;
 import dev.partita.model.Item;
+import dev.partita.model.api.IndexStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The items here lack the attribute of the index: it is enough that they are passed over. */
 class IndexPropagationTest {
@@ -117,5 +122,68 @@ class IndexPropagationTest {
     put(kept, "a", 2);
     node.scheduler.advance(Duration.ZERO);
     assertEquals(0, behind(kept));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void changesWaitUntilTheCatalogHasANewIndex(boolean hasOtherIndex) {
+    TableDescriptor table = node.create("abc", 1, hasOtherIndex ? indexed() : DerivedData.NONE);
+    TableDescriptor changed = with(table, node.index());
+    node.metadataLog.fallBehind(Long.MAX_VALUE);
+    node.install(changed);
+    put(table, "a", 1);
+    node.scheduler.advance(MINUTE);
+    assertEquals(1, behind(table));
+    node.put(changed);
+    node.scheduler.advance(Duration.ofSeconds(1));
+    assertEquals(0, behind(table));
+  }
+
+  @Test
+  void changesArePropagatedAsSoonAsTheCatalogHasTheTable() {
+    TableDescriptor table = node.create("abc", 1, indexed());
+    node.drop(table);
+    node.metadataLog.fallBehind(Long.MAX_VALUE);
+    node.install(table);
+    put(table, "a", 1);
+    node.scheduler.advance(Duration.ofSeconds(10));
+    assertEquals(1, behind(table));
+    node.put(table);
+    node.scheduler.advance(Duration.ofSeconds(1));
+    assertEquals(0, behind(table));
+  }
+
+  /** A format 2 node deletes one of two indexes without updating the partitions. */
+  @Test
+  void aDeletedIndexInTheDescriptorDoesNotBlockPropagation() {
+    TableDescriptor table = node.create("abc", 1, indexed());
+    node.install(with(table, node.index()));
+    put(table, "a", 1);
+    node.scheduler.advance(MINUTE);
+    assertEquals(0, behind(table));
+    put(table, "a", 2);
+    node.scheduler.advance(Duration.ZERO);
+    assertEquals(0, behind(table));
+  }
+
+  private static TableDescriptor with(TableDescriptor table, Index index) {
+    List<Index> indexes = new ArrayList<>(table.indexes());
+    indexes.add(index);
+    return table.withDerived(table.derived().withIndexes(indexes));
+  }
+
+  @Test
+  void aNewIndexGetsNoRowsBeforeTheDescriptorListsIt() throws Exception {
+    TableDescriptor table = node.create("abc", 1, indexed());
+    TableDescriptor changed = with(table, node.index().withStatus(IndexStatus.CREATING, false));
+    node.put(changed);
+    CatalogBarrier barrier = propagation.newBarrier();
+    assertEquals(
+        2, barrier.table(table.partitionDescriptor(0)).indexes().size(), "before format 3");
+    node.catalog().useFormat(3);
+    assertEquals(table.indexes(), barrier.table(table.partitionDescriptor(0)).indexes());
+    PartitionDescriptor stored =
+        PartitionDescriptor.decode(changed.partitionDescriptor(0).encode());
+    assertEquals(changed.indexes(), barrier.table(stored).indexes());
   }
 }

@@ -13,6 +13,7 @@ import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.WriteSetVisitor;
+import dev.partita.storage.format.KeyRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -32,6 +33,7 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
   private final Map<ColumnFamily, Set<Bytes>> damaged = new EnumMap<>(ColumnFamily.class);
   private @Nullable Runnable afterNextCursor;
   private int cursorCount;
+  final List<KeyRange> reclaimedItems = new ArrayList<>();
   private boolean closed;
 
   /** Runs {@code action} once, when the next cursor has seen what it will see. */
@@ -201,6 +203,13 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
 
   @Override
   public void flush() {}
+
+  @Override
+  public synchronized void reclaim(ColumnFamily family, byte[] start, byte[] end) {
+    if (family == ColumnFamily.ITEMS) {
+      reclaimedItems.add(KeyRange.of(start, end));
+    }
+  }
 
   @Override
   public void checkpoint(Path target) {

@@ -62,7 +62,7 @@ public final class MemoryNode {
   public ChangeListener changeListener = ChangeListener.NONE;
 
   private final MemoryStore metadataStore = new MemoryStore();
-  private final MemoryLog metadataLog = new MemoryLog(metadataStore);
+  public final MemoryLog metadataLog = new MemoryLog(metadataStore);
   private final Executor writer;
   private TableCatalog catalog;
   private Groups groups;

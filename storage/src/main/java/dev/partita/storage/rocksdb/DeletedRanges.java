@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * <p>Waits a moment and joins neighbouring ranges first: the partitions of a table are deleted one
  * after another and share files. Freeing a single one would rewrite the items of its neighbours,
  * and a full disk has no room for that.
+ *
+ * <p>Waiting ranges are not stored. A periodic sweep finds those that a restart has lost, and those
+ * that arrived in a snapshot.
  */
 final class DeletedRanges implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(DeletedRanges.class);
@@ -35,11 +38,15 @@ final class DeletedRanges implements AutoCloseable {
   /** A retry delays RocksDB's recovery from a full disk by some seconds, so retries are rare. */
   private static final long RETRY_MILLIS = 10_000;
 
-  private static final long IDLE_SECONDS_MAX = 1;
+  /** The interval doubles: sweeps matter most while the log is replayed after a start. */
+  private static final long SWEEP_SECONDS_MIN = 2;
+
+  private static final long SWEEP_SECONDS_MAX = 3_600;
 
   private final RocksDB database;
   private final ColumnFamilyHandle[] families;
   private final Leases leases;
+  private final DeadSpace deadSpace;
   private final CompactRangeOptions options =
       new CompactRangeOptions().setExclusiveManualCompaction(false);
   private final ScheduledThreadPoolExecutor thread =
@@ -56,8 +63,40 @@ final class DeletedRanges implements AutoCloseable {
     this.families = families;
     this.database = database;
     this.leases = leases;
-    thread.setKeepAliveTime(IDLE_SECONDS_MAX, TimeUnit.SECONDS);
-    thread.allowCoreThreadTimeOut(true);
+    this.deadSpace = new DeadSpace(database, families);
+    scheduleSweep(SWEEP_SECONDS_MIN);
+  }
+
+  private void scheduleSweep(long seconds) {
+    var _ =
+        thread.schedule(
+            () -> {
+              for (ColumnFamily family : ColumnFamily.values()) {
+                sweep(family);
+              }
+              scheduleSweep(Math.min(2 * seconds, SWEEP_SECONDS_MAX));
+            },
+            seconds,
+            TimeUnit.SECONDS);
+  }
+
+  private void sweep(ColumnFamily family) {
+    int lease;
+    try {
+      lease = leases.enter();
+    } catch (StoreClosedException closing) {
+      return;
+    }
+    try {
+      for (DeletedRange gap : deadSpace.find(family)) {
+        // Files must not be deleted outright here: a gap can receive keys at any time.
+        database.compactRange(families[family.id()], gap.start, gap.end, options);
+      }
+    } catch (RocksDBException e) {
+      LOGGER.debug("failed to sweep {} for deleted ranges: {}", family, e.getMessage());
+    } finally {
+      leases.exit(lease);
+    }
   }
 
   /** Frees the space of a range soon. Its keys must have been deleted. */
@@ -113,6 +152,9 @@ final class DeletedRanges implements AutoCloseable {
       return;
     }
     try {
+      if (!deadSpace.isLarge(range)) {
+        return;
+      }
       ColumnFamilyHandle family = families[range.family.id()];
       // Deletes the files that lie completely within the range. The compaction below rewrites the
       // others.

@@ -98,4 +98,20 @@ class DeletedRangesTest {
       assertEquals("behind", opened.get("z"));
     }
   }
+
+  @Test
+  void spaceIsReclaimedAfterARestart() throws Exception {
+    try (OpenedStore opened = new OpenedStore(directory)) {
+      writeAndDelete(opened);
+    }
+    assertTrue(fileBytes() > VALUES * VALUE_BYTES);
+    try (OpenedStore opened = new OpenedStore(directory)) {
+      for (long waited = 0; fileBytes() > VALUE_BYTES; waited += 10) {
+        assertTrue(waited < WAIT_MILLIS_MAX, "the space was not reclaimed");
+        Thread.sleep(10);
+      }
+      assertEquals("before", opened.get("a"));
+      assertEquals("behind", opened.get("z"));
+    }
+  }
 }
