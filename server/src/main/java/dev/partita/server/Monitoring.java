@@ -118,8 +118,11 @@ final class Monitoring implements RequestHandler {
 
   private void look(SeriesReader reader) {
     Services present = services();
-    present.alarms.check(reader);
-    present.scaler.run(reader);
+    try {
+      present.alarms.check(reader);
+    } finally {
+      present.scaler.run(reader);
+    }
   }
 
   private Services services() {

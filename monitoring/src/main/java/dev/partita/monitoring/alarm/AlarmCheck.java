@@ -7,6 +7,8 @@ import dev.partita.monitoring.series.Series;
 import dev.partita.monitoring.series.SeriesReader;
 import dev.partita.monitoring.series.Statistic;
 import dev.partita.monitoring.wire.Parameters;
+import dev.partita.monitoring.wire.ServiceException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -24,6 +26,12 @@ import java.util.TreeMap;
 final class AlarmCheck {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("dd/MM/yy HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** Above AWS's limits, which earlier versions did not enforce when they stored an alarm. */
+  private static final long WINDOW_SECONDS_MAX = Duration.ofDays(31).toSeconds();
+
+  private static final long PERIODS_MAX = WINDOW_SECONDS_MAX / 60;
+  private static final int QUOTED_POINTS_MAX = 20;
 
   private AlarmCheck() {}
 
@@ -81,10 +89,12 @@ final class AlarmCheck {
     if (settings.has("Metrics")) {
       MetricQueries queries = new MetricQueries(settings, "Metrics");
       long length = queries.alarmPeriod();
+      checkWindow(periods, length);
       long end = reader.now() / length * length;
-      return queries.run(reader, end - periods * length, end).getFirst().points();
+      return queries.runForAlarm(reader, end - periods * length, end);
     }
     long period = settings.integer("Period");
+    checkWindow(periods, period);
     NavigableMap<Long, Double> values = new TreeMap<>();
     Series series = Series.of(settings);
     Statistic statistic =
@@ -98,6 +108,13 @@ final class AlarmCheck {
     return values;
   }
 
+  private static void checkWindow(long periods, long period) {
+    if (periods > Math.min(PERIODS_MAX, WINDOW_SECONDS_MAX / period)) {
+      throw new ServiceException(
+          ServiceException.Kind.WRONG_QUERY, "EvaluationPeriods * Period is too large");
+    }
+  }
+
   private static String noDatapoints(long periods, String meaning) {
     return ("Threshold Crossed: no datapoints were received for %d period%s and %d missing"
             + " datapoint%s treated as [%s].")
@@ -107,6 +124,7 @@ final class AlarmCheck {
 
   private static String text(Map<Long, Double> values) {
     return values.entrySet().stream()
+        .skip(Math.max(0, values.size() - QUOTED_POINTS_MAX))
         .map(value ->
             value.getValue() + " (" + TIME.format(Instant.ofEpochSecond(value.getKey())) + ")")
         .toList()

@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.monitoring.alarm.Alarm.State;
 import dev.partita.monitoring.documents.Documents;
+import dev.partita.monitoring.documents.RecordFailures;
 import dev.partita.monitoring.series.Series;
 import dev.partita.monitoring.series.SeriesReader;
 import dev.partita.monitoring.wire.Parameters;
@@ -25,10 +26,12 @@ public final class Alarms {
   private static final String KIND = "alarm";
   private static final String TAGS = "alarm-tags";
   private static final int PAGE_MAX = 100;
+  private static final int REASON_LENGTH_MAX = 1_023;
 
   private final Documents documents;
   private final ServerIdentity identity;
   private final Clock clock;
+  private final RecordFailures failures = new RecordFailures();
 
   /** The alarms in {@code documents}. */
   public Alarms(Documents documents, ServerIdentity identity, Clock clock) {
@@ -83,6 +86,8 @@ public final class Alarms {
   public @Nullable Map<String, ?> execute(String operation, Parameters asked) {
     return switch (operation) {
       case "PutMetricAlarm" -> {
+        // Not in put: the generated names of scaling alarms can exceed the limit for clients.
+        AlarmRules.check(asked);
         put(asked);
         yield Map.of();
       }
@@ -155,6 +160,7 @@ public final class Alarms {
           Kind.INVALID_VALUE,
           "The value of StateValue is not one of OK, ALARM, INSUFFICIENT_DATA.");
     }
+    AlarmRules.checkLength("StateReason", asked.text("StateReason"), 0, REASON_LENGTH_MAX);
     keep(alarm.in(state, asked.text("StateReason"), now()));
   }
 
@@ -165,7 +171,8 @@ public final class Alarms {
     long limit = Math.clamp(asked.integer("MaxRecords", PAGE_MAX), 1, PAGE_MAX);
     List<Map<String, Object>> found = new ArrayList<>();
     Map<String, Object> answer = new LinkedHashMap<>();
-    for (Parameters document : documents.list(KIND, prefix)) {
+    for (var all = documents.stream(KIND, prefix).iterator(); all.hasNext(); ) {
+      Parameters document = all.next();
       Alarm alarm = Alarm.read(document);
       boolean isWanted =
           (names.isEmpty() || names.contains(alarm.name()))
@@ -190,7 +197,7 @@ public final class Alarms {
     Series series = Series.of(asked);
     return Map.of(
         "MetricAlarms",
-        documents.list(KIND, "").stream()
+        documents.stream(KIND, "")
             .filter(document ->
                 series != null && document.has("MetricName") && series.equals(Series.of(document)))
             .map(document -> Alarm.read(document).members())
@@ -199,14 +206,28 @@ public final class Alarms {
 
   /** Looks at all alarms, and keeps those whose state has changed. */
   public void check(SeriesReader reader) {
-    for (Parameters document : documents.list(KIND, "")) {
-      Alarm before = Alarm.read(document);
-      Alarm now = AlarmCheck.of(before, reader);
-      if (now.state() != before.state()) {
-        keep(now);
-        if (!before.name().startsWith("TargetTracking-")) {
-          LOGGER.info("alarm {} is in state {}: {}", now.name(), now.state(), now.reason());
-        }
+    documents.stream(KIND, "")
+        .forEach(document ->
+            failures.isolate(
+                "alarm " + document.optionalText("AlarmName"),
+                () -> check(Alarm.read(document), reader)));
+  }
+
+  private void check(Alarm before, SeriesReader reader) {
+    Alarm after;
+    try {
+      after = AlarmCheck.of(before, reader);
+    } catch (ServiceException invalid) {
+      String reason = "Failed to evaluate the alarm: " + RecordFailures.message(invalid);
+      if (!reason.equals(before.reason())) {
+        keep(before.in(State.INSUFFICIENT_DATA, reason, now()));
+      }
+      throw invalid;
+    }
+    if (after.state() != before.state()) {
+      keep(after);
+      if (!before.name().startsWith("TargetTracking-")) {
+        LOGGER.info("alarm {} is in state {}: {}", after.name(), after.state(), after.reason());
       }
     }
   }

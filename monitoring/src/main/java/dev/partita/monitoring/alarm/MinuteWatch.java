@@ -82,7 +82,9 @@ public final class MinuteWatch {
         try {
           work.accept(readers.get());
         } catch (RuntimeException failed) {
-          LOGGER.warn("alarms are looked at again in a minute: {}", failed.toString());
+          LOGGER.warn(
+              "failed to evaluate alarms or auto scaling, retrying in a minute: {}",
+              failed.toString());
         } finally {
           isRunning.set(false);
         }

@@ -8,11 +8,11 @@ import dev.partita.monitoring.wire.ServiceException.Kind;
 import dev.partita.monitoring.wire.TreeCodec;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +28,7 @@ public final class Documents {
   private static final String END = "\uffff";
 
   private final InternalTable records;
+  private final RecordFailures failures = new RecordFailures();
 
   /** The documents in {@code records}. */
   public Documents(InternalTable records) {
@@ -84,12 +85,22 @@ public final class Documents {
    * @param prefix with which their names begin; empty for all
    */
   public List<Parameters> list(String kind, String prefix) {
-    List<Parameters> documents = new ArrayList<>();
-    records
-        .read(kind, prefix.isEmpty() ? " " : prefix, prefix + END)
-        .join()
-        .forEach(kept -> documents.add(read(kept)));
-    return documents;
+    return stream(kind, prefix).toList();
+  }
+
+  /** Like {@link #list}, in bounded memory. Unreadable documents are logged and skipped. */
+  public Stream<Parameters> stream(String kind, String prefix) {
+    return records.stream(kind, prefix.isEmpty() ? " " : prefix, prefix + END)
+        .mapMulti((kept, next) -> {
+          Parameters document;
+          try {
+            document = read(kept);
+          } catch (ServiceException unreadable) {
+            failures.add(kind + " " + kept.key(), unreadable);
+            return;
+          }
+          next.accept(document);
+        });
   }
 
   /**

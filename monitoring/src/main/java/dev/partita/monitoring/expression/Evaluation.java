@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates the queries of one request. */
 final class Evaluation {
-  /** Keeps a request below a hundred megabytes. */
-  private static final long POINTS_MAX = 1_000_000;
+  /** Of operations and references between queries together; bounds the stack. */
+  private static final int DEPTH_MAX = 600;
+
+  private static final int ARRAY_LENGTH_MAX = 5_000;
 
   /** AWS's limit for SEARCH. */
   private static final int FOUND_MAX = 500;
@@ -36,7 +38,10 @@ final class Evaluation {
   private final long to;
   private final Map<String, Value> values = new HashMap<>();
   private final Deque<String> under = new ArrayDeque<>();
+  private final long pointsMax;
   private long points;
+  private long generatedPoints;
+  private int depth;
 
   /**
    * An evaluation for the time from {@code from} to {@code to}, in seconds since 1970.
@@ -44,7 +49,12 @@ final class Evaluation {
    * @param source null to check the expressions without reading anything
    */
   Evaluation(
-      Map<String, MetricQueries.Query> queries, @Nullable SeriesSource source, long from, long to) {
+      Map<String, MetricQueries.Query> queries,
+      @Nullable SeriesSource source,
+      long from,
+      long to,
+      long pointsMax) {
+    this.pointsMax = pointsMax;
     this.queries = queries;
     this.source = source;
     this.from = from;
@@ -79,6 +89,9 @@ final class Evaluation {
   }
 
   private Value of(Node node, MetricQueries.Query query) {
+    if (++depth > DEPTH_MAX) {
+      throw new ExpressionException("The expression is nested too deeply");
+    }
     Value value =
         switch (node) {
           case Node.Constant constant -> new Scalar(constant.number());
@@ -92,16 +105,30 @@ final class Evaluation {
           }
           case Node.Array array -> new Many(flat(all(array.elements(), query)));
           case Node.Operation(Operator operator, Node left, Node right) ->
-              Functions.operate(operator, of(left, query), of(right, query));
+              operate(operator, of(left, query), of(right, query));
           case Node.Call(String function, List<Node> arguments) ->
               call(function, all(arguments, query), query);
         };
+    depth--;
     count(value);
     return value;
   }
 
+  private Value operate(Operator operator, Value left, Value right) {
+    if (left instanceof Many many && right instanceof Line line) {
+      reserve((long) many.elements().size() * line.points().size());
+    } else if (right instanceof Many many && left instanceof Line line) {
+      reserve((long) many.elements().size() * line.points().size());
+    }
+    return Functions.operate(operator, left, right);
+  }
+
   private List<Value> all(List<Node> nodes, MetricQueries.Query query) {
-    return nodes.stream().map(node -> of(node, query)).toList();
+    List<Value> all = new ArrayList<>();
+    for (Node node : nodes) {
+      all.add(of(node, query));
+    }
+    return all;
   }
 
   private static List<Value> flat(List<Value> values) {
@@ -113,11 +140,26 @@ final class Evaluation {
 
   private void count(Value value) {
     if (value instanceof Line line) {
-      points += line.points().size();
+      points += Math.max(1, line.points().size());
     } else if (value instanceof Many many) {
+      if (many.elements().size() > ARRAY_LENGTH_MAX) {
+        throw new ExpressionException("Too many time series");
+      }
       many.elements().forEach(this::count);
+    } else {
+      points++;
     }
-    if (points > POINTS_MAX) {
+    checkPoints(points);
+  }
+
+  /** Counts the points that a function is about to generate. */
+  private void reserve(long count) {
+    generatedPoints += count;
+    checkPoints(generatedPoints);
+  }
+
+  private void checkPoints(long count) {
+    if (count > pointsMax) {
       throw new ExpressionException("Too many datapoints: decrease the time range");
     }
   }
@@ -135,7 +177,8 @@ final class Evaluation {
     } else if (function.equals("SEARCH")) {
       return search(arguments, query);
     }
-    Value called = new Functions(new Grid(from, to, query.period())).call(function, arguments);
+    Value called =
+        new Functions(new Grid(from, to, query.period()), this::reserve).call(function, arguments);
     if (called == null) {
       throw new ExpressionException("Function '" + function + "' not found");
     }

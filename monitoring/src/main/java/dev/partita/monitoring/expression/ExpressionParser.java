@@ -11,7 +11,7 @@ final class ExpressionParser {
       Pattern.compile(
           "\\s*(?:(?<number>\\d+(?:\\.\\d*)?(?:[eE][+-]?\\d+)?|\\.\\d+)"
               + "|(?<name>[a-zA-Z][a-zA-Z0-9_]*)"
-              + "|'(?<single>(?:[^'\\\\]|\\\\.)*)'|\"(?<quoted>(?:[^\"\\\\]|\\\\.)*)\""
+              + "|'(?<single>(?:[^'\\\\]|\\\\.)*+)'|\"(?<quoted>(?:[^\"\\\\]|\\\\.)*+)\""
               + "|(?<sign>==|!=|<=|>=|&&|\\|\\||[-+*/^<>(),\\[\\]]))");
 
   /** AWS's limit is not known; this one keeps the stack small. */

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.LongConsumer;
+import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -27,9 +29,18 @@ import org.jspecify.annotations.Nullable;
 final class Functions {
   private final Grid grid;
 
+  /** Is told of generated points before they are allocated, and throws if they are too many. */
+  private final LongConsumer reserve;
+
   /** Functions that give values to the periods of {@code grid}. */
-  Functions(Grid grid) {
+  Functions(Grid grid, LongConsumer reserve) {
     this.grid = grid;
+    this.reserve = reserve;
+  }
+
+  private NavigableMap<Long, Double> generate(LongToDoubleFunction value) {
+    reserve.accept(grid.size());
+    return grid.fill(value);
   }
 
   static ExpressionException unsupported(String function, List<Value> arguments) {
@@ -110,7 +121,7 @@ final class Functions {
       case "EPOCH" -> times(name, arguments, ZonedDateTime::toEpochSecond);
       case "TIME_SERIES" -> {
         double number = number(name, arguments, 0);
-        yield new Line(null, grid.fill(_ -> number));
+        yield new Line(null, generate(_ -> number));
       }
       case "PERIOD" -> {
         if (arguments.size() == 1
@@ -240,7 +251,7 @@ final class Functions {
         line ->
             new Line(
                 line.metric(),
-                grid.fill(
+                generate(
                     at -> part.applyAsDouble(Instant.ofEpochSecond(at).atZone(ZoneOffset.UTC)))));
   }
 
@@ -253,6 +264,7 @@ final class Functions {
         "FILL",
         arguments.subList(0, 1),
         line -> {
+          reserve.accept(grid.size());
           NavigableMap<Long, Double> points = new TreeMap<>(line.points());
           for (long at = grid.from(); at < grid.to(); at += grid.period()) {
             Double value = line.points().containsKey(at) ? null : filling(line, at, filler);

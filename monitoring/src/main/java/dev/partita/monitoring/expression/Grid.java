@@ -21,4 +21,9 @@ record Grid(long from, long to, long period) {
     }
     return points;
   }
+
+  /** The number of periods. */
+  long size() {
+    return Math.max(0, Math.ceilDiv(to - from, period));
+  }
 }

@@ -19,7 +19,14 @@ final class Labels {
   private static final Pattern DYNAMIC =
       Pattern.compile("\\$\\{(?:PROP\\(['\"]([^'\"]+)['\"]\\)|([A-Z_]+))\\}");
 
+  /** Longer labels are truncated: each placeholder can expand to another long text. */
+  private static final int LENGTH_MAX = 1_024;
+
   private Labels() {}
+
+  private static String truncate(String text) {
+    return text.substring(0, Math.min(text.length(), LENGTH_MAX));
+  }
 
   /** The label of the only result of a query. */
   static String ofOne(MetricQueries.Query query, Line line) {
@@ -34,19 +41,23 @@ final class Labels {
     if (label == null) {
       return own;
     }
-    return DYNAMIC.matcher(label).find() ? dynamic(label, own, line) : (label + " " + own).strip();
+    return DYNAMIC.matcher(label).find()
+        ? dynamic(label, own, line)
+        : truncate((label + " " + own).strip());
   }
 
   private static String dynamic(String label, String own, Line line) {
-    return DYNAMIC
-        .matcher(label)
-        .replaceAll(part -> {
-          String value =
-              part.group(1) != null
-                  ? property(part.group(1), line.metric())
-                  : part.group(2).equals("LABEL") ? own : live(part.group(2), line);
-          return Matcher.quoteReplacement(value == null ? part.group() : value);
-        });
+    String expanded =
+        DYNAMIC
+            .matcher(truncate(label))
+            .replaceAll(part -> {
+              String value =
+                  part.group(1) != null
+                      ? property(part.group(1), line.metric())
+                      : part.group(2).equals("LABEL") ? own : live(part.group(2), line);
+              return Matcher.quoteReplacement(value == null ? part.group() : truncate(value));
+            });
+    return truncate(expanded);
   }
 
   private static @Nullable String property(String name, @Nullable Source metric) {

@@ -15,12 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Queries as GetMetricData and alarms have them: metrics, and expressions over them. */
 public final class MetricQueries {
   private static final long MINUTE = 60;
   private static final int QUERIES_MAX = 500;
+
+  /** Keeps a request below a hundred megabytes. */
+  private static final long REQUEST_POINTS_MAX = 1_000_000;
+
+  /** Alarms run unattended and must fit into the smallest heap. */
+  private static final long ALARM_POINTS_MAX = 200_000;
+
   private static final int EXPRESSION_LENGTH_MAX = 2_048;
   private static final String EXPRESSION = "Expression";
   private static final String METRIC = "MetricStat";
@@ -94,7 +102,7 @@ public final class MetricQueries {
    * @throws ServiceException unless {@code seconds} are whole minutes
    */
   public static long checkedPeriod(long seconds) {
-    if (seconds < 1 || seconds % MINUTE != 0) {
+    if (seconds < 1 || seconds > Integer.MAX_VALUE || seconds % MINUTE != 0) {
       throw new ServiceException(
           Kind.INVALID_VALUE, "The parameter Period must be a multiple of 60, is " + seconds);
     }
@@ -175,7 +183,16 @@ public final class MetricQueries {
    * @throws ServiceException if an expression is wrong
    */
   public List<Result> run(@Nullable SeriesSource source, long from, long to) {
-    Evaluation evaluation = new Evaluation(queries, source, from, to);
+    return results(new Evaluation(queries, source, from, to, REQUEST_POINTS_MAX));
+  }
+
+  /** Like {@link #run}, for the one time series that an alarm watches. */
+  public NavigableMap<Long, Double> runForAlarm(SeriesSource source, long from, long to) {
+    List<Result> results = results(new Evaluation(queries, source, from, to, ALARM_POINTS_MAX));
+    return results.isEmpty() ? new TreeMap<>() : results.getFirst().points();
+  }
+
+  private List<Result> results(Evaluation evaluation) {
     List<Result> results = new ArrayList<>();
     for (Query query : queries.values()) {
       if (query.isReturned) {

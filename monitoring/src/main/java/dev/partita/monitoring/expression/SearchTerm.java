@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SearchTerm {
   private static final Pattern TOKEN =
-      Pattern.compile("\\s*(\"(?:[^\"\\\\]|\\\\.)*\"|[(){},=]|[^\\s\"(){},=]+)");
+      Pattern.compile("\\s*(\"(?:[^\"\\\\]|\\\\.)*+\"|[(){},=]|[^\\s\"(){},=]+)");
 
   /** Where the letters of a name begin a new word. */
   private static final Pattern WORD = Pattern.compile("[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\\d+");

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,6 +200,36 @@ public final class InternalTable {
 
   private CompletableFuture<List<Kept>> read(
       String kind, String first, String last, @Nullable Item start, List<Kept> found) {
+    return readPage(kind, first, last, start)
+        .thenCompose(page -> {
+          found.addAll(page.records);
+          return page.next == null
+              ? CompletableFuture.completedFuture(found)
+              : read(kind, first, last, page.next, found);
+        });
+  }
+
+  /** Up to 1 MB of records, and the key to continue from; null after the last page. */
+  private record Page(List<Kept> records, @Nullable Item next) {}
+
+  /** Like {@link #read(String, String, String)}, but blocks and holds only one page in memory. */
+  public Stream<Kept> stream(String kind, String first, String last) {
+    TableDescriptor table = catalog.find(TableCatalog.INTERNAL_NAME);
+    if (table == null || !table.servesItems()) {
+      return Stream.empty();
+    }
+    return Stream.iterate(
+            readPage(kind, first, last, null).join(),
+            page -> page.next != null || !page.records.isEmpty(),
+            page ->
+                page.next == null
+                    ? new Page(List.of(), null)
+                    : readPage(kind, first, last, page.next).join())
+        .flatMap(page -> page.records.stream());
+  }
+
+  private CompletableFuture<Page> readPage(
+      String kind, String first, String last, @Nullable Item start) {
     Map<String, AttributeValue> values =
         Map.of(
             ":p",
@@ -227,16 +258,15 @@ public final class InternalTable {
             null,
             values);
     return this.<QueryResponse>execute(request)
-        .thenCompose(page -> {
+        .thenApply(page -> {
+          List<Kept> found = new ArrayList<>();
           for (Item item : page.items() == null ? List.<Item>of() : page.items()) {
             if (item.get(KEY) instanceof StringValue(String key)
                 && item.get(CONTENT) instanceof BinaryValue(Bytes content)) {
               found.add(new Kept(key, content.array()));
             }
           }
-          return page.lastEvaluatedKey() == null
-              ? CompletableFuture.completedFuture(found)
-              : read(kind, first, last, page.lastEvaluatedKey(), found);
+          return new Page(found, page.lastEvaluatedKey());
         });
   }
 

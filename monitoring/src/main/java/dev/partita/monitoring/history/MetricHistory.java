@@ -137,12 +137,12 @@ public final class MetricHistory {
                 sum,
                 failure -> {
                   if (failure != null) {
-                    LOGGER.warn("metrics are not summed up: {}", failure.message());
+                    LOGGER.warn("failed to aggregate metrics: {}", failure.message());
                   }
                 });
           })
           .exceptionally(failed -> {
-            LOGGER.warn("metrics are not summed up: {}", failed.toString());
+            LOGGER.warn("failed to aggregate metrics: {}", failed.toString());
             return null;
           });
     }

@@ -145,7 +145,7 @@ public final class InsightRecorder {
         failure -> {
           waiting.remove(counted);
           if (failure != null) {
-            LOGGER.warn("keys of a minute are lost: {}", failure.message());
+            LOGGER.warn("failed to store a minute of Contributor Insights: {}", failure.message());
           }
         });
   }

@@ -5,16 +5,22 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.monitoring.alarm.Alarm.State;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.documents.Documents;
+import dev.partita.monitoring.documents.RecordFailures;
 import dev.partita.monitoring.metric.MetricPoint;
 import dev.partita.monitoring.scaling.ScalingPolicy.AlarmKind;
 import dev.partita.monitoring.series.Series;
 import dev.partita.monitoring.series.SeriesReader;
 import dev.partita.monitoring.wire.Parameters;
+import dev.partita.monitoring.wire.ServiceException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +45,7 @@ public final class Scaler {
   private final Activities activities;
   private final ProvisionedUnits.TableUpdater updater;
   private final Clock clock;
+  private final RecordFailures failures = new RecordFailures();
 
   /** The last minute that was looked at, in seconds since 1970; 0 for none. */
   private long lastMinute;
@@ -85,6 +92,7 @@ public final class Scaler {
   }
 
   private static long within(long units, Parameters target) {
+    ScalingService.checkBounds(target.integer("MinCapacity"), target.integer("MaxCapacity"));
     return Math.clamp(units, target.integer("MinCapacity"), target.integer("MaxCapacity"));
   }
 
@@ -98,13 +106,33 @@ public final class Scaler {
             ? minute
             : Math.max(lastMinute + MINUTE, minute - MISSED_SECONDS_MAX);
     lastMinute = minute;
-    for (Parameters target : documents.list(ScalingService.TARGET, "")) {
-      ScalableResource resource = ScalableResource.of(target);
-      if (catalog.find(resource.table()) != null) {
-        Parameters present = runActions(resource, target, first, minute);
-        track(resource, present, reader);
-      }
+    documents.stream(ScalingService.TARGET, "")
+        .forEach(target ->
+            failures.isolate(
+                "scalable target "
+                    + target.optionalText("ResourceId")
+                    + " "
+                    + target.optionalText("ScalableDimension"),
+                () -> scale(target, first, minute, reader)));
+  }
+
+  private void scale(Parameters target, long first, long last, SeriesReader reader) {
+    ScalableResource resource = ScalableResource.of(target);
+    if (catalog.find(resource.table()) != null) {
+      track(resource, runActions(resource, target, first, last), reader);
     }
+  }
+
+  /** The valid actions or policies of a resource. Earlier versions also stored invalid ones. */
+  private <T> List<T> load(
+      String kind, String nameMember, ScalableResource resource, Function<Parameters, T> parser) {
+    List<T> valid = new ArrayList<>();
+    documents.stream(kind, resource.key() + "|")
+        .forEach(document ->
+            failures.isolate(
+                kind + " " + document.optionalText(nameMember) + " of " + resource.key(),
+                () -> valid.add(parser.apply(document))));
+    return valid;
   }
 
   /**
@@ -116,35 +144,43 @@ public final class Scaler {
    */
   private Parameters runActions(
       ScalableResource resource, Parameters target, long first, long last) {
-    List<Parameters> actions = documents.list(ScalingService.ACTION, resource.key() + "|");
+    List<ScheduledAction> actions =
+        load(ScalingService.ACTION, "ScheduledActionName", resource, ScheduledAction::of);
     Parameters present = target;
     if (target.structure("SuspendedState").flag("ScheduledScalingSuspended", false)) {
       return present;
     }
     for (long second = first; second <= last && !actions.isEmpty(); second += MINUTE) {
-      for (Parameters action : actions) {
-        if (isDue(action, Instant.ofEpochSecond(second))) {
-          Map<String, Object> changed = present.members();
-          if (action.has("ScalableTargetAction")) {
-            changed.putAll(action.structure("ScalableTargetAction").members());
-          }
-          present = new Parameters(changed);
-          documents.put(ScalingService.TARGET, resource.key(), changed);
-          keepInRange(
-              resource,
-              present,
-              "scheduled action name " + action.text("ScheduledActionName") + " was triggered");
+      for (ScheduledAction action : actions) {
+        if (action.isDue(Instant.ofEpochSecond(second))) {
+          present = runAction(resource, present, action);
         }
       }
     }
     return present;
   }
 
-  private static boolean isDue(Parameters action, Instant minute) {
-    return (!action.has("StartTime") || !minute.isBefore(action.time("StartTime")))
-        && (!action.has("EndTime") || minute.isBefore(action.time("EndTime")))
-        && new Schedule(action.text("Schedule"), ScalingService.zone(action))
-            .isDue(minute, action.time("CreationTime"));
+  /** Returns the new target. An action with one bound fails if that conflicts with the other. */
+  private Parameters runAction(
+      ScalableResource resource, Parameters target, ScheduledAction action) {
+    Map<String, Object> members = target.members();
+    members.putAll(action.bounds());
+    Parameters changed = new Parameters(members);
+    String cause = "scheduled action name " + action.name() + " was triggered";
+    try {
+      ScalingService.checkBounds(changed.integer("MinCapacity"), changed.integer("MaxCapacity"));
+    } catch (ServiceException conflict) {
+      activities.add(
+          resource,
+          Collections.min(action.bounds().values()),
+          cause,
+          RecordFailures.message(conflict),
+          Instant.ofEpochMilli(clock.wallMillis()));
+      return target;
+    }
+    documents.put(ScalingService.TARGET, resource.key(), members);
+    keepInRange(resource, changed, cause);
+    return changed;
   }
 
   /** What a policy asks for. */
@@ -153,18 +189,21 @@ public final class Scaler {
   private void track(ScalableResource resource, Parameters target, SeriesReader reader) {
     ProvisionedUnits units = ProvisionedUnits.of(catalog, resource);
     List<ScalingPolicy> policies =
-        documents.list(ScalingService.POLICY, resource.key() + "|").stream()
-            .map(ScalingPolicy::of)
-            .toList();
+        load(
+            ScalingService.POLICY,
+            "PolicyName",
+            resource,
+            document -> ScalingPolicy.of(document).validated());
     if (units == null || policies.isEmpty()) {
       return;
     }
     long present = units.of(resource.access());
-    List<Wish> wishes =
-        policies.stream()
-            .map(policy -> wish(policy, target, reader))
-            .filter(Objects::nonNull)
-            .toList();
+    List<Wish> wishes = new ArrayList<>();
+    for (ScalingPolicy policy : policies) {
+      failures.isolate(
+          "the alarms of policy " + policy.name() + " of " + resource.key(),
+          () -> Optional.ofNullable(wish(policy, target, reader)).ifPresent(wishes::add));
+    }
     Wish most = null;
     for (Wish wish : wishes) {
       most = most == null || wish.units > most.units ? wish : most;

@@ -53,6 +53,32 @@ record ScalingPolicy(ScalableResource resource, Parameters document) {
     return new ScalingPolicy(ScalableResource.of(document), document);
   }
 
+  /** A copy with only what the scaler needs; throws if any of that is invalid. */
+  ScalingPolicy validated() {
+    double percent = configuration().number("TargetValue");
+    ScalingService.checkTarget(percent);
+    Map<String, Object> settings =
+        Map.of(
+            "TargetValue",
+            percent,
+            "ScaleOutCooldown",
+            cooldownSeconds(true),
+            "ScaleInCooldown",
+            cooldownSeconds(false),
+            "DisableScaleIn",
+            !mayScaleIn());
+    return new ScalingPolicy(
+        resource,
+        new Parameters(
+            Map.of(
+                "PolicyName",
+                name(),
+                "PolicyARN",
+                document.text("PolicyARN"),
+                "TargetTrackingScalingPolicyConfiguration",
+                settings)));
+  }
+
   String name() {
     return document.text("PolicyName");
   }

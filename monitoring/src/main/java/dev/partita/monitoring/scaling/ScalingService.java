@@ -24,6 +24,7 @@ public final class ScalingService implements ServiceHandler.Service {
   private static final String TAGS = "scaling-tags";
   private static final double TARGET_LEAST = 20;
   private static final double TARGET_MOST = 90;
+  private static final int NAME_LENGTH_MAX = 256;
 
   private final TableCatalog catalog;
   private final Documents documents;
@@ -118,8 +119,23 @@ public final class ScalingService implements ServiceHandler.Service {
     }
   }
 
+  static void checkCooldown(long seconds) {
+    if (seconds < 0) {
+      throw new ServiceException(Kind.VALIDATION, "A cooldown must not be negative");
+    }
+  }
+
+  private static String checkedName(Parameters asked, String member) {
+    String name = asked.text(member);
+    if (name.isEmpty() || name.length() > NAME_LENGTH_MAX) {
+      throw new ServiceException(
+          Kind.VALIDATION, member + " must have 1 to " + NAME_LENGTH_MAX + " characters");
+    }
+    return name;
+  }
+
   static void checkTarget(double percent) {
-    if (percent < TARGET_LEAST || percent > TARGET_MOST) {
+    if (Double.isNaN(percent) || percent < TARGET_LEAST || percent > TARGET_MOST) {
       throw new ServiceException(
           Kind.VALIDATION, "TargetValue must be between 20 and 90, is " + percent);
     }
@@ -235,7 +251,9 @@ public final class ScalingService implements ServiceHandler.Service {
           "A policy for " + resource.dimension() + " needs the predefined metric " + metric);
     }
     checkTarget(configuration.number("TargetValue"));
-    String name = asked.text("PolicyName");
+    checkCooldown(configuration.integer("ScaleInCooldown", 0));
+    checkCooldown(configuration.integer("ScaleOutCooldown", 0));
+    String name = checkedName(asked, "PolicyName");
     String key = name(asked, "PolicyName");
     Parameters before = documents.find(POLICY, key);
     Map<String, Object> policy = resource.members();
@@ -294,7 +312,7 @@ public final class ScalingService implements ServiceHandler.Service {
   private Map<String, ?> putAction(Parameters asked) {
     ScalableResource resource = ScalableResource.of(asked);
     target(resource);
-    String name = asked.text("ScheduledActionName");
+    String name = checkedName(asked, "ScheduledActionName");
     Map<String, Object> action = resource.members();
     Parameters before = documents.find(ACTION, name(asked, "ScheduledActionName"));
     if (before != null) {
@@ -315,14 +333,15 @@ public final class ScalingService implements ServiceHandler.Service {
     for (String member : List.of("StartTime", "EndTime")) {
       if (asked.has(member)) {
         action.put(member, asked.time(member));
+      } else {
+        action.remove(member);
       }
     }
     if (asked.has("ScalableTargetAction")) {
       action.put("ScalableTargetAction", asked.structure("ScalableTargetAction").members());
     }
     action.putIfAbsent("CreationTime", now());
-    Parameters made = new Parameters(action);
-    new Schedule(made.text("Schedule"), zone(made));
+    action.put("ScalableTargetAction", ScheduledAction.of(new Parameters(action)).bounds());
     documents.put(ACTION, name(asked, "ScheduledActionName"), action);
     return Map.of();
   }

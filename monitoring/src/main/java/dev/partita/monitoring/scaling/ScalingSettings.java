@@ -102,6 +102,10 @@ final class ScalingSettings {
         change.most != null ? change.most : bound(present, "MaxCapacity"));
     if (change.policy != null) {
       ScalingService.checkTarget(change.policy.tracking.target);
+      ScalingService.checkCooldown(
+          Objects.requireNonNullElse(change.policy.tracking.inCooldown, 0));
+      ScalingService.checkCooldown(
+          Objects.requireNonNullElse(change.policy.tracking.outCooldown, 0));
     }
   }
 

@@ -29,6 +29,7 @@ final class Schedule {
       List.of(
           "", "JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC");
   private static final int CRON_FIELDS = 6;
+  private static final int LENGTH_MAX = 1_600;
   private static final int DAYS_A_WEEK = 7;
   private static final int YEAR_MAX = 2199;
   private static final long MINUTE_SECONDS = 60;
@@ -42,6 +43,10 @@ final class Schedule {
    * @throws ServiceException if the text is none
    */
   Schedule(String text, String zone) {
+    if (text.length() > LENGTH_MAX) {
+      throw new ServiceException(
+          Kind.VALIDATION, "Schedule must have at most " + LENGTH_MAX + " characters");
+    }
     this.text = text;
     try {
       this.zone = ZoneId.of(zone);
@@ -112,10 +117,12 @@ final class Schedule {
           bounds.length == 2
               ? number(bounds[1], names)
               : isAll || stepped.length == 2 ? most : first;
-      if (step < 1 || first < least || last > most) {
+      if (step < 1 || Math.min(first, last) < least || Math.max(first, last) > most) {
         throw new IllegalArgumentException(field);
       }
-      isMatch |= value >= first && value <= last && (value - first) % step == 0;
+      // A range such as FRI-MON wraps around.
+      int offset = Math.floorMod(value - first, most - least + 1);
+      isMatch |= offset <= Math.floorMod(last - first, most - least + 1) && offset % step == 0;
     }
     return isMatch;
   }

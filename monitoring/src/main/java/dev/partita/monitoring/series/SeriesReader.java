@@ -14,6 +14,7 @@ import dev.partita.monitoring.metric.MetricKey;
 import dev.partita.monitoring.metric.MetricPoint;
 import dev.partita.monitoring.metric.TablePoints;
 import dev.partita.monitoring.requests.TableRequestPoints;
+import dev.partita.monitoring.wire.ServiceException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,6 +33,9 @@ public final class SeriesReader implements SeriesSource {
 
   /** Some ten megabytes. Beyond it, tables are read again. */
   private static final long POINTS_HELD_MAX = 200_000;
+
+  /** The minutes in CloudWatch's retention of 455 days. */
+  private static final long FILLED_POINTS_MAX = 455 * 24 * 60;
 
   private final TableCatalog catalog;
   private final MetricHistory history;
@@ -161,6 +165,10 @@ public final class SeriesReader implements SeriesSource {
       last = MetricPoint.ZERO;
     } else {
       return;
+    }
+    if ((Math.min(to, now) - first) / period > FILLED_POINTS_MAX) {
+      throw new ServiceException(
+          ServiceException.Kind.WRONG_QUERY, "Too many datapoints: decrease the time range");
     }
     for (long second = first; second < Math.min(to, now); second += period) {
       MetricPoint present = values.putIfAbsent(second, last);

@@ -112,11 +112,11 @@ public final class ServiceHandler implements RequestHandler {
           new ServiceException(Kind.INVALID_VALUE, "The request is malformed."),
           request.requestId());
     } catch (CompletionException unavailable) {
-      LOGGER.warn("records of metrics cannot be read: {}", unavailable.toString());
+      LOGGER.warn("failed to read monitoring records: {}", unavailable.toString());
       return protocol.error(
           new ServiceException(Kind.INTERNAL, "Internal service error"), request.requestId());
     } catch (RuntimeException defect) {
-      LOGGER.error("a request for metrics failed", defect);
+      LOGGER.error("failed to handle a monitoring request", defect);
       return protocol.error(
           new ServiceException(Kind.INTERNAL, "Internal service error"), request.requestId());
     } finally {

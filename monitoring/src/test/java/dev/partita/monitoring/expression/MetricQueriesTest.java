@@ -208,4 +208,30 @@ class MetricQueriesTest {
         labels(search, "${LABEL}|&|${PROP('Dim.TableName')} ${MAX}"));
     assertEquals(List.of("Rate"), labels("a / b", "Rate"));
   }
+
+  /** Each query applies {@code step} to the previous one, which is written as {@code #}. */
+  private static MetricQueries chain(int length, String step) {
+    List<Object> queries = new ArrayList<>(List.of(metric("e0", "A")));
+    for (int index = 1; index <= length; index++) {
+      queries.add(
+          Map.of(
+              "Id",
+              "e" + index,
+              "Expression",
+              step.replace("#", "e" + (index - 1)),
+              "ReturnData",
+              index == length));
+    }
+    return new MetricQueries(new Parameters(Map.of("Queries", queries)), "Queries");
+  }
+
+  @Test
+  void expressionsCannotExhaustStackOrHeap() {
+    assertThrows(ServiceException.class, () -> chain(400, "#" + "+1".repeat(500)).checkForAlarm());
+    assertThrows(ServiceException.class, () -> chain(40, "[#,#,#]").checkForAlarm());
+    for (String step : List.of("TIME_SERIES(1)", "FILL(#, 0)", "MINUTE(#)")) {
+      assertThrows(ServiceException.class, () -> chain(1, step).run(SOURCE, -1L << 40, 0));
+    }
+    assertEquals(1, run("SUM(METRICS('" + "x".repeat(2_000) + "'))").size());
+  }
 }

@@ -26,6 +26,8 @@ class ScheduleTest {
         "rate(1 hour)                    | UTC           | 2026-12-24T05:57:00Z | true",
         "cron(0 18 ? * MON-FRI *)        | UTC           | 2026-12-24T18:00:00Z | true",
         "cron(0 18 ? * MON-FRI *)        | UTC           | 2026-12-26T18:00:00Z | false",
+        "cron(0 18 ? * FRI-MON *)        | UTC           | 2026-12-27T18:00:00Z | true",
+        "cron(0 18 ? * FRI-MON *)        | UTC           | 2026-12-24T18:00:00Z | false",
         "cron(0 18 ? * 5 *)              | UTC           | 2026-12-24T18:00:00Z | true",
         "cron(0/15 8-17 * * ? *)         | UTC           | 2026-12-24T08:45:00Z | true",
         "cron(0/15 8-17 * * ? *)         | UTC           | 2026-12-24T08:50:00Z | false",
@@ -46,6 +48,7 @@ class ScheduleTest {
         "rate(5 seconds)",
         "cron(0 18 * * *)",
         "cron(60 18 * * ? *)",
+        "cron(70-5 18 * * ? *)",
         "cron(0 18 L * ? *)",
         "cron(0 18 ? * MO *)"
       })
