@@ -25,7 +25,19 @@ spec:
   ports:
     - {name: api, port: 8000}
 ---
-# Two of three nodes must stay.
+# A restarted pod has a new address. By default the JVM caches the old one for 30 s, and a failed
+# lookup for 10 s.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: partita-java
+  labels: {app: partita}
+data:
+  dns.security: |
+    networkaddress.cache.ttl=2
+    networkaddress.cache.negative.ttl=1
+---
+# Two of three nodes must stay. A pod is ready, and counts here, only once it has caught up.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -42,16 +54,19 @@ metadata:
   labels: {app: partita}
 spec:
   serviceName: partita-peers
+  # One pod per zone. For more nodes than zones, see docs/operate/deploy.md.
   replicas: 3
   # A node is ready once most nodes are there, so none may wait for the one before.
   podManagementPolicy: Parallel
-  # In a rolling update a node has this time to catch up before the next one stops.
+  # A rolling update continues when the restarted node has been caught up for this long.
   minReadySeconds: 30
   selector:
     matchLabels: {app: partita}
   template:
     metadata:
-      labels: {app: partita}
+      # The alert rules select job=~"partita.*". A scrape configuration that copies pod labels
+      # (labelmap), as the usual kubernetes-pods job does, takes the job from here.
+      labels: {app: partita, job: partita, partita-zone-anchor: "true"}
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
@@ -66,12 +81,18 @@ spec:
         runAsGroup: 1000
         fsGroup: 1000
         seccompProfile: {type: RuntimeDefault}
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: DoNotSchedule
-          labelSelector:
-            matchLabels: {app: partita}
+      # Partita treats each of these pods as a zone, so two of them must never share a real one.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: topology.kubernetes.io/zone
+              labelSelector:
+                matchLabels: {partita-zone-anchor: "true"}
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - {key: topology.kubernetes.io/zone, operator: Exists}
       containers:
         - name: partita
           # Made by .ci/image/build; push it to a registry that the machines reach.
@@ -84,11 +105,15 @@ spec:
             - name: PARTITA_CLUSTER
               value: shop
             # The whole names: a node finds its own in /etc/hosts, before there is one in DNS.
+            # name/zone=address. A zone is named after the pod of this set that runs in it.
             - name: PARTITA_NODES
               value: >-
-                partita-0=partita-0.partita-peers.$(NAMESPACE).svc.cluster.local:7000,
-                partita-1=partita-1.partita-peers.$(NAMESPACE).svc.cluster.local:7000,
-                partita-2=partita-2.partita-peers.$(NAMESPACE).svc.cluster.local:7000
+                partita-0/partita-0=partita-0.partita-peers.$(NAMESPACE).svc.cluster.local:7000,
+                partita-1/partita-1=partita-1.partita-peers.$(NAMESPACE).svc.cluster.local:7000,
+                partita-2/partita-2=partita-2.partita-peers.$(NAMESPACE).svc.cluster.local:7000
+            # The second option is for gRPC, which has its own DNS cache.
+            - name: PARTITA_JAVA_OPTIONS
+              value: -Djava.security.properties=/java-config/dns.security -Dnetworkaddress.cache.ttl=2
             - name: PARTITA_CERTIFICATES
               value: /certificates
             - name: PARTITA_DATA
@@ -129,9 +154,12 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: certificates, mountPath: /certificates, readOnly: true}
+            - {name: java-config, mountPath: /java-config, readOnly: true}
       volumes:
         - name: certificates
           secret: {secretName: partita-certificates, defaultMode: 0440}
+        - name: java-config
+          configMap: {name: partita-java}
   volumeClaimTemplates:
     - metadata:
         name: data
