@@ -15,15 +15,19 @@ import java.util.zip.CRC32C;
  * A text file of one line, with its checksum on the second line. It is replaced as a whole: a
  * reader finds the old or the new text, also after power loss.
  */
-final class ChecksummedFile {
+public final class ChecksummedFile {
   private static final int BYTES_MAX = 4096;
 
   private ChecksummedFile() {}
 
   /** Writes {@code line} to a temporary file, forces it to disk and renames it to {@code file}. */
-  static void write(Path file, String line) throws IOException {
+  public static void write(Path file, String line) throws IOException {
+    replace(file, (line + "\n" + checksumLine(line) + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Atomically and durably replaces a file whose content has its own format. */
+  public static void replace(Path file, byte[] text) throws IOException {
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    byte[] text = (line + "\n" + checksumLine(line) + "\n").getBytes(StandardCharsets.UTF_8);
     try (FileChannel channel =
         FileChannel.open(
             fresh,
@@ -45,7 +49,7 @@ final class ChecksummedFile {
    *
    * @throws DamagedFileException if the file contains anything else
    */
-  static String read(Path file) throws IOException {
+  public static String read(Path file) throws IOException {
     byte[] bytes;
     try (var input = Files.newInputStream(file)) {
       bytes = input.readNBytes(BYTES_MAX);

@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Creates directories so that they survive power loss, and deletes them. */
-final class Directories {
+public final class Directories {
   private static final boolean CAN_FORCE = File.separatorChar == '/';
 
   private Directories() {}
@@ -23,7 +23,7 @@ final class Directories {
   /**
    * Forces the entries of {@code directory} to disk. Windows has no call for this and needs none.
    */
-  static void force(Path directory) throws IOException {
+  public static void force(Path directory) throws IOException {
     if (CAN_FORCE) {
       try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
         channel.force(true);
@@ -40,7 +40,7 @@ final class Directories {
   }
 
   /** Creates {@code directory} and its missing parents, and forces each to disk. */
-  static void createDurably(Path directory) throws IOException {
+  public static void createDurably(Path directory) throws IOException {
     List<Path> missing = new ArrayList<>();
     Path candidate = directory.toAbsolutePath().normalize();
     while (candidate != null && !Files.isDirectory(candidate)) {
@@ -54,7 +54,7 @@ final class Directories {
   }
 
   /** Deletes {@code directory} and everything in it. Does not follow links. */
-  static void deleteTree(Path directory) throws IOException {
+  public static void deleteTree(Path directory) throws IOException {
     if (!Files.exists(directory)) {
       return;
     }
@@ -90,7 +90,7 @@ final class Directories {
   }
 
   /** The names of the entries of {@code directory}, sorted. */
-  static List<String> names(Path directory) throws IOException {
+  public static List<String> names(Path directory) throws IOException {
     List<String> names = new ArrayList<>();
     try (var entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {

@@ -1,5 +1,7 @@
 package dev.partita.storage;
 
+import java.util.function.LongConsumer;
+
 /** The write access to a store. Only the replication log of its group may use it. */
 public interface WritableStore extends KeyValueStore {
 
@@ -13,4 +15,25 @@ public interface WritableStore extends KeyValueStore {
    * @throws StorageException if writing or forcing to disk failed. Do not write to this store again
    */
   void write(WriteSet first, WriteSet second);
+
+  /**
+   * Verifies the checksums of all data. By default, reads every key.
+   *
+   * @param progress receives the bytes verified since its last call; may wait, or throw to cancel
+   * @throws DamagedFileException at the first damage
+   */
+  default void verify(LongConsumer progress) {
+    for (ColumnFamily family : ColumnFamily.values()) {
+      verify(family, progress);
+    }
+  }
+
+  /** Reads every key of one family, as above. */
+  default void verify(ColumnFamily family, LongConsumer progress) {
+    try (Cursor cursor = cursor(family, new byte[0], new byte[0], Direction.FORWARD)) {
+      for (; cursor.isValid(); cursor.next()) {
+        progress.accept(cursor.value().length);
+      }
+    }
+  }
 }

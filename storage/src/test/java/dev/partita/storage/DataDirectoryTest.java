@@ -85,7 +85,8 @@ class DataDirectoryTest {
       assertEquals(3, directory.format());
     }
     DataDirectoryException refusal =
-        assertThrows(DataDirectoryException.class, () -> DataDirectory.open(temporary));
+        assertThrows(
+            DataDirectoryException.class, () -> DataDirectory.open(temporary, new Formats(2, 2)));
     assertTrue(
         refusal
             .getMessage()

@@ -113,7 +113,7 @@ final class LogFileCheck {
   }
 
   /** Checks the MANIFEST and returns the number of the first log that the store still needs. */
-  private static long checkManifest(Path directory) throws IOException {
+  static long checkManifest(Path directory) throws IOException {
     Path current = directory.resolve("CURRENT");
     if (!Files.exists(current)) {
       refuseIfHoldsData(directory, current);

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
@@ -341,6 +342,11 @@ public final class RocksDbStore implements WritableStore {
     } finally {
       leases.exit(lease);
     }
+  }
+
+  @Override
+  public void verify(LongConsumer progress) {
+    new FileVerification(directory, database, leases, damagedRanges).run(progress);
   }
 
   @Override
