@@ -24,7 +24,7 @@ public interface ReplicationLog extends AutoCloseable {
 
   /**
    * The same for threads that may wait as for the disk: a log that fetches a lease only when
-   * somebody reads waits here until it has one, for a tenth of a second at most.
+   * somebody reads waits here until it has one, for 1.5 seconds at most.
    */
   default boolean awaitLease() {
     return holdsLease();

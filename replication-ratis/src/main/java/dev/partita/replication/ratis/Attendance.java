@@ -1,13 +1,12 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.storage.StorageException;
-import java.util.LinkedHashMap;
+import dev.partita.storage.StoreClosedException;
+import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +28,7 @@ final class Attendance {
   private final NodeParts node;
   private final int groupId;
   private final RaftSeat seat;
+  private final RatisLog log;
 
   /** Held while the seat is taken or left. */
   private final ReentrantLock changing = new ReentrantLock();
@@ -46,7 +46,8 @@ final class Attendance {
 
   private volatile boolean isOver;
 
-  Attendance(NodeParts node, int groupId, RaftSeat seat) {
+  Attendance(NodeParts node, int groupId, RaftSeat seat, RatisLog log) {
+    this.log = log;
     this.node = node;
     this.groupId = groupId;
     this.seat = seat;
@@ -61,7 +62,7 @@ final class Attendance {
       return;
     }
     if (!RaftFiles.isNoSpace(cause)) {
-      node.fatalErrorHandler().fatal("the Raft log could not be written", cause);
+      node.fatalErrorHandler().fatal("failed to write the Raft log", cause);
     } else if (isAway.compareAndSet(false, true)) {
       isFull = true;
       LOGGER.error("group {}: the disk of the Raft log is full, the group waits for room", groupId);
@@ -74,7 +75,12 @@ final class Attendance {
     if (isWithoutLeader && member != null && !isAway.get()) {
       tickWithoutLeader(member, nowNanos);
     }
-    if (member != null && member.isClosed() && !isOver && isAway.compareAndSet(false, true)) {
+    if (member != null
+        && member.isClosed()
+        && !log.isFenced()
+        && !changing.isLocked()
+        && !isOver
+        && isAway.compareAndSet(false, true)) {
       LOGGER.debug("group {}: this replica was removed from the group", groupId);
       node.background().execute(() -> leaveFor(REMOVED_PAUSE_MILLIS));
     }
@@ -99,10 +105,46 @@ final class Attendance {
     }
   }
 
+  /** Changes the files of a replica. */
+  interface Maintenance {
+    void run() throws IOException;
+  }
+
+  /** Stops the replica, runs {@code maintenance}, and restarts it unless it is fenced. */
+  void restart(Maintenance maintenance) throws IOException {
+    changing.lock();
+    try {
+      if (isOver) {
+        throw new StoreClosedException("group " + groupId + " is closed");
+      }
+      seat.leave();
+      maintenance.run();
+    } finally {
+      isAway.set(true);
+      takeAgain();
+      changing.unlock();
+    }
+  }
+
+  /** Starts the replica, or fences it if its files fail verification. */
+  void take() {
+    changing.lock();
+    try {
+      Fault fault = log.isFenced() ? null : seat.take();
+      if (fault != null) {
+        log.repair().fence(fault);
+      }
+    } finally {
+      changing.unlock();
+    }
+  }
+
   private void leaveFor(long millis) {
     changing.lock();
     try {
       seat.leave();
+    } catch (StorageException e) {
+      LOGGER.error("group {}: {}", groupId, e.getMessage());
     } finally {
       changing.unlock();
     }
@@ -116,8 +158,8 @@ final class Attendance {
         if (isOver) {
           return;
         }
-        if (!node.diskSpace().isLow() && (!isFull || seat.hasRoom())) {
-          seat.takeAgain();
+        if (log.isFenced() || (!node.diskSpace().isLow() && (!isFull || seat.hasRoom()))) {
+          take();
           if (isFull) {
             LOGGER.warn("group {}: the Raft log has room again", groupId);
             isWithoutLeader = true;
@@ -126,7 +168,7 @@ final class Attendance {
           isAway.set(false);
           return;
         }
-      } catch (StorageException e) {
+      } catch (RuntimeException e) {
         LOGGER.error("group {}: {}", groupId, e.getMessage());
       } finally {
         changing.unlock();
@@ -136,24 +178,15 @@ final class Attendance {
   }
 
   /** As {@link RatisLog#isRemoved}. */
-  boolean isRemoved(@Nullable RaftMember member, List<Member> named) {
-    Member self = node.self();
-    List<Member> known = member == null ? List.of() : member.members().voters();
-    // Where both name a node, the caller knows its address better.
-    Map<RaftPeerId, Member> byId = new LinkedHashMap<>();
-    Stream.concat(named.stream(), known.stream())
-        .forEach(other -> byId.putIfAbsent(other.raftId(), other));
-    byId.remove(self.raftId());
-    List<Member> others = List.copyOf(byId.values());
+  boolean isRemoved(List<Member> others) {
     if (isOver || others.isEmpty()) {
       return isOver;
     }
-    try (MembershipQuestion question = new MembershipQuestion(node, groupId, others)) {
-      if (question.isRemoved()) {
-        leaveIfRemoved(question);
-      }
-      return isOver;
+    MembershipQuestion question = new MembershipQuestion(node, groupId, others);
+    if (question.isRemoved()) {
+      leaveIfRemoved(question);
     }
+    return isOver;
   }
 
   /**

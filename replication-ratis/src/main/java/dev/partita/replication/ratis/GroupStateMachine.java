@@ -1,11 +1,12 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.integrity.ReplicaRecord;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -21,7 +22,6 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,12 +34,15 @@ final class GroupStateMachine extends BaseStateMachine {
 
   private final RatisLog log;
   private final Replica replica;
-  private volatile boolean paused;
+  private final EntryPipeline entries;
+  private final ReplicaRecord record;
 
   /** Of the last configuration that was applied. */
   private volatile long configurationTerm;
 
-  GroupStateMachine(RatisLog log, Replica replica) {
+  GroupStateMachine(RatisLog log, Replica replica, EntryPipeline entries, ReplicaRecord record) {
+    this.entries = entries;
+    this.record = record;
     this.log = log;
     this.replica = replica;
   }
@@ -66,7 +69,7 @@ final class GroupStateMachine extends BaseStateMachine {
 
   @Override
   public LifeCycle.State getLifeCycleState() {
-    return paused ? LifeCycle.State.PAUSED : LifeCycle.State.RUNNING;
+    return LifeCycle.State.RUNNING;
   }
 
   @Override
@@ -101,29 +104,38 @@ final class GroupStateMachine extends BaseStateMachine {
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
-    log.apply(TermIndex.valueOf(entry), entry.getStateMachineLogEntry().getLogData());
+    update(() -> record.commit(entry.getIndex()));
+    entries.apply(TermIndex.valueOf(entry), entry.getStateMachineLogEntry().getLogData());
+    log.applied();
     return DONE;
   }
 
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
-    log.applyNothing(TermIndex.valueOf(term, index));
+    update(() -> record.commit(index));
+    entries.applyNothing(TermIndex.valueOf(term, index));
+    log.applied();
   }
 
   @Override
   public void notifyConfigurationChanged(
       long term, long index, RaftConfigurationProto configuration) {
     configurationTerm = term;
+    update(() -> record.configured(index, configuration));
   }
 
   /** Called right after the first configuration of this node's leadership was applied. */
   @Override
   public void notifyLeaderReady() {
-    log.ready(configurationTerm);
+    entries.ready(configurationTerm);
   }
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+    if (leader.equals(self.getPeerId())) {
+      // Ratis calls this before the new leader sends anything.
+      update(() -> record.voted(new ReplicaRecord.Vote(log.presentTerm(), leader.toString())));
+    }
     log.leadership().elected(leader, leader.equals(self.getPeerId()));
   }
 
@@ -144,25 +156,23 @@ final class GroupStateMachine extends BaseStateMachine {
       return CompletableFuture.completedFuture(Message.valueOf(log.answer(request.getContent())));
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(
-          new StateMachineException("no copy of the store: " + e.getMessage(), e, false));
+          new StateMachineException("request failed:  " + e.getMessage(), e, false));
     }
   }
 
   @Override
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLog) {
-    RaftPeerProto leader = role.getFollowerInfo().getLeaderInfo().getId();
-    return log.fellBehind(getGroupId(), ProtoUtils.toRaftPeer(leader), firstInLog.getIndex());
+    return log.fellBehind(firstInLog.getIndex());
   }
 
-  /** Called before what was copied from another replica takes the place of the Raft log. */
-  @Override
-  public void pause() {
-    paused = true;
-  }
-
-  @Override
-  public void reinitialize() {
-    paused = false;
+  /** A failure to write the record counts as a failure to write the log. */
+  private void update(Attendance.Maintenance change) {
+    try {
+      change.run();
+    } catch (IOException failed) {
+      log.attendance().logFailed(failed);
+      throw new UncheckedIOException(failed);
+    }
   }
 }

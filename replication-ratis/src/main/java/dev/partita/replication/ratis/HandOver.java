@@ -40,18 +40,27 @@ final class HandOver {
   }
 
   /** Hands over to any voter that has caught up. Returns whether it leads. */
-  boolean run() {
+  boolean run(String reason) {
     RaftMember member = leadership.member();
     if (member == null || leadership.term() == 0) {
       return false;
     }
     List<Member> able = member.members().voters().stream().filter(member::hasCaughtUp).toList();
     // Those of many groups go to different nodes.
-    return !able.isEmpty() && run(able.get(Math.floorMod(node.random().nextLong(), able.size())));
+    return !able.isEmpty()
+        && run(able.get(Math.floorMod(node.random().nextLong(), able.size())), reason);
+  }
+
+  /** Has a voter stand for election at once, if this fenced replica is still Raft's leader. */
+  void abdicate() {
+    RaftMember member = leadership.member();
+    if (member != null && member.leads()) {
+      var _ = member.members().voters().stream().anyMatch(member::elect);
+    }
   }
 
   /** Returns whether {@code next} leads. Takes up to 5 seconds. */
-  boolean run(Member next) {
+  boolean run(Member next, String reason) {
     long term = leadership.term();
     RaftMember member = leadership.member();
     if (term == 0
@@ -59,7 +68,7 @@ final class HandOver {
         || member.isChangingMembers()
         || !member.members().hasVoter(next)
         || !member.hasCaughtUp(next)
-        || !leadership.beginHandOver(term, next)) {
+        || !leadership.beginHandOver(term, next, reason)) {
       return false;
     }
     try {
@@ -68,9 +77,9 @@ final class HandOver {
               && hasLoggedFarewell(member, term)
               && isElected(member, next);
       LOGGER.info(
-          "group {}: the leadership was {} to {}",
+          "group {}: {} the leadership to {}",
           groupId,
-          isDone ? "handed over" : "not handed over",
+          isDone ? "handed over" : "failed to hand over",
           next.id());
       return isDone;
     } finally {

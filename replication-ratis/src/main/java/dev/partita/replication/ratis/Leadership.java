@@ -4,9 +4,12 @@ import dev.partita.replication.LeadershipListener;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.WriteSet;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,17 +23,20 @@ import org.slf4j.LoggerFactory;
 final class Leadership {
   private static final Logger LOGGER = LoggerFactory.getLogger(Leadership.class);
 
-  /** After this a message that asked for a lease is forgotten. */
-  private static final long RENEWAL_NANOS_MAX = 1_000_000_000;
+  private static final long BARRIER_SECONDS_MAX = 3;
+
+  /** After this long without a leader, the last one is no longer named. */
+  private static final long LEADERLESS_NANOS_MAX = 3_000_000_000L;
 
   private static final long LEASE_POLL_NANOS = 200_000;
-  private static final long LEASE_WAIT_NANOS_MAX = 100_000_000;
+  private static final long LEASE_WAIT_NANOS_MAX = 1_500_000_000;
 
   private final NodeParts node;
   private final int groupId;
   private final Replica replica;
   private final Lease lease = new Lease();
-  private final AtomicReference<@Nullable Renewal> renewal = new AtomicReference<>();
+  private final AtomicLong renewedAtNanos;
+  private final BooleanSupplier isFenced;
   private volatile @Nullable RaftMember member;
   private volatile @Nullable LeadershipListener listener;
   private volatile boolean closed;
@@ -56,10 +62,12 @@ final class Leadership {
   private volatile @Nullable String leaderName;
   private @Nullable String reportedName;
 
-  /** A message on its way that fetches a lease. */
-  private record Renewal(long id, Proposal proposal, long term, long sentAtNanos) {}
+  private volatile String endReason = "";
+  private volatile long leaderSeenAtNanos;
 
-  Leadership(NodeParts node, int groupId, Replica replica) {
+  Leadership(NodeParts node, int groupId, Replica replica, BooleanSupplier isFenced) {
+    this.isFenced = isFenced;
+    this.renewedAtNanos = new AtomicLong(node.clock().monotonicNanos());
     this.node = node;
     this.groupId = groupId;
     this.replica = replica;
@@ -68,6 +76,10 @@ final class Leadership {
   void start(LeadershipListener reported) {
     listener = reported;
     changed();
+  }
+
+  boolean followsLeader() {
+    return leaderName != null;
   }
 
   /** Null before Ratis has begun with the group. */
@@ -85,6 +97,7 @@ final class Leadership {
     if (isThisNode) {
       electedAtNanos = node.clock().monotonicNanos();
     }
+    leaderSeenAtNanos = node.clock().monotonicNanos();
     leaderName = isThisNode ? null : Member.nodeId(leader);
     changed();
   }
@@ -108,12 +121,12 @@ final class Leadership {
    *
    * @return false if the leadership is being handed over already
    */
-  boolean beginHandOver(long term, Member next) {
+  boolean beginHandOver(long term, Member next, String reason) {
     if (!isHandingOver.compareAndSet(false, true)) {
       return false;
     }
     leaderName = next.id();
-    end(term);
+    end(term, "handing over to " + next.id() + " because " + reason);
     return true;
   }
 
@@ -131,7 +144,8 @@ final class Leadership {
   }
 
   /** Ends a leadership, such as one in which nobody knows what became of an entry. */
-  void end(long term) {
+  void end(long term, String reason) {
+    endReason = reason;
     overTerm = term;
     changed();
   }
@@ -153,7 +167,11 @@ final class Leadership {
 
   private boolean mayLead(long term) {
     RaftMember present = member;
-    return !closed && term > overTerm && present != null && present.leads(term);
+    return !closed
+        && !isFenced.getAsBoolean()
+        && term > overTerm
+        && present != null
+        && present.leads(term);
   }
 
   private void report() {
@@ -176,10 +194,14 @@ final class Leadership {
         if (waitNanos > 0) {
           node.scheduler().schedule(this::report, waitNanos / 1_000_000 + 1);
         } else {
-          LOGGER.info("group {}: this node leads, in term {}", groupId, term);
+          LOGGER.info(
+              "group {}: this node leads, in term {}, after {}",
+              groupId,
+              term,
+              term == handedOverTerm ? "a handover" : "an election");
           reportedTerm = term;
           reportedName = null;
-          renew();
+          node.scheduler().execute(this::renew);
           told.leads(replica.epochOf(term));
         }
       }
@@ -188,11 +210,27 @@ final class Leadership {
     }
   }
 
+  private String stepDownReason() {
+    RaftMember present = member;
+    if (isFenced.getAsBoolean()) {
+      return "its replica is fenced";
+    }
+    if (overTerm >= reportedTerm) {
+      return endReason;
+    }
+    if (present == null || present.isClosed()) {
+      return "its log was closed";
+    }
+    return present.term() > reportedTerm
+        ? "an election started term " + present.term()
+        : "no quorum responded, or this process was paused";
+  }
+
   private void follow(LeadershipListener told) {
     String name = leaderName;
     if (reportedTerm != 0 || !Objects.equals(name, reportedName)) {
       if (reportedTerm != 0) {
-        LOGGER.info("group {}: this node leads no more", groupId);
+        LOGGER.info("group {}: this node stepped down: {}", groupId, stepDownReason());
       }
       reportedTerm = 0;
       reportedName = name;
@@ -233,22 +271,33 @@ final class Leadership {
       return false;
     }
     long now = node.clock().monotonicNanos();
-    if (lease.isDue(term, now) && renewal.get() == null) {
+    long renewed = renewedAtNanos.get();
+    if (lease.isDue(term, now)
+        && now - renewed >= Lease.RENEWAL_NANOS
+        && renewedAtNanos.compareAndSet(renewed, now)) {
       node.scheduler().execute(this::renew);
     }
     return lease.covers(term, now);
   }
 
-  /** Waits until there is a lease, if this node leads. */
+  /**
+   * Waits until it is certain that this node led when the call began. A confirmation proves that
+   * even if its round trip takes longer than a lease lasts.
+   */
   boolean awaitLease() {
+    long term = term();
     long begin = node.clock().monotonicNanos();
-    while (!holdsLease()) {
-      if (term() == 0 || node.clock().monotonicNanos() - begin > LEASE_WAIT_NANOS_MAX) {
-        return false;
+    while (term != 0 && term() == term) {
+      if (holdsLease() || lease.covers(term, begin)) {
+        return term() == term;
       }
-      LockSupport.parkNanos(LEASE_POLL_NANOS);
+      long waited = node.clock().monotonicNanos() - begin;
+      if (waited > LEASE_WAIT_NANOS_MAX) {
+        break;
+      }
+      LockSupport.parkNanos(LEASE_POLL_NANOS + waited / 16);
     }
-    return true;
+    return false;
   }
 
   /** An entry was committed that this node sent at {@code sentAtNanos} as leader. */
@@ -256,42 +305,54 @@ final class Leadership {
     lease.extend(term, sentAtNanos);
   }
 
-  /** Sends a message that fetches a lease, unless one is on its way. */
+  /** Extends the lease. No disk is involved, so slow disks do not delay reads. */
   private void renew() {
     long term = term();
     RaftMember present = member;
-    if (term == 0 || present == null) {
-      return;
-    }
-    long id = node.random().nextLong();
-    Proposal proposal = new Proposal(term, LogMessage.renewal(id));
-    Renewal next = new Renewal(id, proposal, term, node.clock().monotonicNanos());
-    if (renewal.compareAndSet(null, next)) {
-      Runnable send = () -> present.propose(proposal, () -> renewal.compareAndSet(next, null));
-      if (replica.applying.isHeldByCurrentThread()) {
-        // Ratis may hold its locks while it waits for the thread that applies.
-        node.scheduler().execute(send);
-      } else {
-        send.run();
-      }
+    if (term != 0 && present != null) {
+      long sentAtNanos = node.clock().monotonicNanos();
+      present.confirmTerm(term, () -> lease.extend(term, sentAtNanos));
     }
   }
 
-  /** A message was committed that fetches a lease, perhaps for another node. */
-  void renewed(long id) {
-    Renewal sent = renewal.get();
-    if (sent != null && sent.id() == id) {
-      lease.extend(sent.term(), sent.sentAtNanos());
-      renewal.set(null);
+  /** Logs an empty entry; completes with whether this node committed and applied it as leader. */
+  CompletableFuture<Boolean> barrier() {
+    long term = term();
+    RaftMember present = member;
+    return term == 0 || present == null
+        ? CompletableFuture.completedFuture(false)
+        : present
+            .propose(new Proposal(term, LogMessage.renewal(node.random().nextLong())))
+            .handle((_, failure) -> failure == null);
+  }
+
+  boolean awaitBarrier() {
+    return barrier().completeOnTimeout(false, BARRIER_SECONDS_MAX, TimeUnit.SECONDS).join();
+  }
+
+  /** Keeps the name of the leader current: Ratis reports a new leader, but not the loss of one. */
+  private void trackLeader(long nowNanos) {
+    RaftMember present = member;
+    RaftPeerId leader =
+        present == null
+                || present.isClosed()
+                || present.silentMillis() * 1_000_000 > LEADERLESS_NANOS_MAX
+            ? null
+            : present.division.getInfo().getLeaderId();
+    if (leader != null) {
+      leaderSeenAtNanos = nowNanos;
+      if (leaderName == null && !leader.equals(node.self().raftId())) {
+        elected(leader, false);
+      }
+    } else if (leaderName != null && nowNanos - leaderSeenAtNanos > LEADERLESS_NANOS_MAX) {
+      leaderName = null;
+      changed();
     }
   }
 
   /** Notices what Ratis does not report. */
   void tick(long nowNanos) {
-    Renewal sent = renewal.get();
-    if (sent != null && nowNanos - sent.sentAtNanos() > RENEWAL_NANOS_MAX) {
-      renewal.compareAndSet(sent, null);
-    }
+    trackLeader(nowNanos);
     long term = reportedTerm;
     if (term != 0 && term() != term) {
       changed();

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * For how long a leader may answer reads without asking the others.
  *
- * <p>A message that a leader sent at some moment and that was then committed lets it answer until
- * {@link #NANOS} later. A new leader waits for {@link #TAKEOVER_NANOS} after its election before it
- * serves anything. Whoever elected it contains a node that took the message before it voted, or the
- * old leader itself, which stopped to lead when it voted; so the election came after the moment at
- * which the message was sent, and the new leader begins when the lease has run out.
+ * <p>A request that a leader sent at some moment, and to which a quorum responded in its term, lets
+ * it serve reads until {@link #NANOS} later. A new leader waits for {@link #TAKEOVER_NANOS} after
+ * its election. Its quorum contains a node that responded before it voted, or the old leader, which
+ * stepped down when it voted. So the election followed the request, and the new leader starts after
+ * the lease has expired.
  *
  * <p>Holds as long as no two clocks differ by a fifth over a quarter of a second, and no node
  * stands still without its clock noticing.
@@ -28,10 +28,14 @@ final class Lease {
 
   private volatile @Nullable Span span;
 
-  /** Notes that a message was committed which this node sent at {@code sentAtNanos} as leader. */
-  void extend(long term, long sentAtNanos) {
+  /**
+   * Notes that a quorum accepted a request that this node sent at {@code sentAtNanos} as leader.
+   */
+  synchronized void extend(long term, long sentAtNanos) {
     Span last = span;
-    if (last == null || last.term != term || sentAtNanos - last.startNanos > 0) {
+    if (last == null
+        || term > last.term
+        || (term == last.term && sentAtNanos - last.startNanos > 0)) {
       span = new Span(term, sentAtNanos);
     }
   }

@@ -49,4 +49,12 @@ public record LogBudget(
     long share = (memoryBytes / groupsMax - WRITE_BUFFER_BYTES) / SEGMENTS_IN_MEMORY;
     return Math.clamp(share, SEGMENT_BYTES_MIN, SEGMENT_BYTES_MAX);
   }
+
+  /**
+   * How many entries of a group's log are retained. Ratis keeps about 230 bytes of heap for each,
+   * so they take about as much as two segments.
+   */
+  long keptEntries() {
+    return segmentBytes() / 128;
+  }
 }

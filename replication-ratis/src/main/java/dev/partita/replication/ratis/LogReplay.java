@@ -1,33 +1,24 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.integrity.Segment;
+import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.WritableStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Brings a store to the end of its own Raft log without the other members of the group, to save the
  * data of a replica whose group is lost. After a crash the newest changes are only in that log.
  */
 public final class LogReplay {
-  private static final Logger LOGGER = LoggerFactory.getLogger(LogReplay.class);
 
   private LogReplay() {}
 
@@ -42,47 +33,22 @@ public final class LogReplay {
   public static @Nullable String run(Path logs, int groupId, WritableStore store) {
     Replica replica = new Replica(store);
     Path directory = find(logs, groupId);
-    if (RaftFiles.firstIndex(directory) > replica.applied().getIndex() + 1) {
-      throw new StorageException("the log " + directory + " begins after what the store has", null);
-    }
     String missing = null;
     try {
-      for (LogSegmentPath segment : segments(directory.resolve("current"))) {
-        if (RaftFiles.isOpen(segment.getPath())) {
-          readLast(segment, replica);
-        } else {
-          read(segment.getPath(), segment, replica);
+      for (Segment segment : Segment.list(directory)) {
+        long next = replica.applied().getIndex() + 1;
+        if (segment.first() > next) {
+          throw new StorageException("the log " + directory + " lacks entry " + next, null);
+        }
+        if (segment.isOpen() || segment.last() >= next) {
+          segment.read(entry -> apply(replica, entry));
         }
       }
-    } catch (IOException e) {
-      missing = e.toString();
+    } catch (IOException | DamagedFileException e) {
+      missing = e.getMessage();
     }
     replica.flush();
     return missing;
-  }
-
-  /** A crash may have left its last entry half written. */
-  private static void readLast(LogSegmentPath segment, Replica replica) throws IOException {
-    Path copy = Files.createTempFile("partita-log", null);
-    try {
-      Files.copy(segment.getPath(), copy, StandardCopyOption.REPLACE_EXISTING);
-      TornTail.cut(copy);
-      read(copy, segment, replica);
-    } finally {
-      Files.delete(copy);
-    }
-  }
-
-  private static void read(Path file, LogSegmentPath segment, Replica replica) throws IOException {
-    int entries =
-        LogSegment.readSegmentFile(
-            file.toFile(),
-            segment.getStartEnd(),
-            SizeInBytes.valueOf(2L * LogBudget.MESSAGE_BYTES_MAX),
-            CorruptionPolicy.EXCEPTION,
-            /* raftLogMetrics= */ null,
-            entry -> apply(replica, entry));
-    LOGGER.debug("{} entries in {}", entries, segment.getPath());
   }
 
   private static void apply(Replica replica, LogEntryProto entry) {
@@ -115,15 +81,5 @@ public final class LogReplay {
   private static boolean isOf(int groupId, String name) {
     return name.matches("[0-9a-f-]{36}")
         && UUID.fromString(name).getLeastSignificantBits() == groupId;
-  }
-
-  private static List<LogSegmentPath> segments(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .map(LogSegmentPath::matchLogSegment)
-          .filter(Objects::nonNull)
-          .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
-          .toList();
-    }
   }
 }

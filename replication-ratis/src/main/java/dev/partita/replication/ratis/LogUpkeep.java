@@ -1,86 +1,129 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.integrity.ReplicaRecord;
+import dev.partita.replication.ratis.integrity.Segment;
 import dev.partita.storage.NoSpaceException;
 import dev.partita.storage.StoreClosedException;
-import java.util.ArrayDeque;
+import java.io.File;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a replica's store to disk now and then, and gives up the Raft log before it, but for a
- * tail that serves replicas which are a little behind. Each node does so for itself: one that is
- * down holds nothing back.
+ * Flushes a replica's store and purges the log before it, except for a tail that is bounded in
+ * bytes, entries and age. Each node purges independently, so one that is down holds nothing back.
  */
 final class LogUpkeep {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogUpkeep.class);
+  private static final long INTERVAL_NANOS = 1_000_000_000;
+
+  /** How many times the usual number of entries a snapshot transfer may hold back. */
+  private static final int TRANSFER_FACTOR = 8;
 
   private final NodeParts node;
+  private final int groupId;
   private final LogBudget budget;
   private final Replica replica;
+  private final ReplicaRecord record;
   private final StoreCopies copies;
-
-  /** Whether a run waits for its turn or is under way. */
+  private final RatisLog log;
   private final AtomicBoolean isRunning = new AtomicBoolean();
+  private volatile long ranAtNanos;
+  private volatile long flushedAtNanos;
+  private volatile long flushedBytes;
+  private volatile boolean isPurgeDue = true;
 
-  /** What was on disk at some moments, the oldest first. Whoever runs has it. */
-  private final ArrayDeque<Mark> marks = new ArrayDeque<>();
-
-  private volatile Mark last;
-
-  private record Mark(long index, long appliedBytes, long atNanos) {}
-
-  LogUpkeep(NodeParts node, Replica replica, StoreCopies copies, long nowNanos) {
+  LogUpkeep(
+      NodeParts node,
+      int groupId,
+      Replica replica,
+      ReplicaRecord record,
+      StoreCopies copies,
+      RatisLog log) {
     this.node = node;
+    this.groupId = groupId;
     this.budget = node.budget();
     this.replica = replica;
+    this.record = record;
     this.copies = copies;
-    this.last = new Mark(replica.flushed().getIndex(), replica.appliedBytes(), nowNanos);
+    this.log = log;
+    this.ranAtNanos = node.clock().monotonicNanos();
+    this.flushedAtNanos = ranAtNanos;
   }
 
-  /** Whether it is time for {@link #run}, which must then follow. */
-  boolean begin(long nowNanos) {
-    Mark mark = last;
-    boolean isDue =
-        replica.appliedBytes() - mark.appliedBytes > budget.keptBytes() / 2
-            || (nowNanos - mark.atNanos > budget.keptFor().toNanos() / 2
-                && replica.applied().getIndex() > mark.index);
-    return isDue && isRunning.compareAndSet(false, true);
+  void tick(long nowNanos) {
+    if ((nowNanos - ranAtNanos > INTERVAL_NANOS || isFlushDue(nowNanos))
+        && !log.isFenced()
+        && isRunning.compareAndSet(false, true)) {
+      ranAtNanos = nowNanos;
+      node.background().execute(() -> run(nowNanos));
+    }
   }
 
-  /** Flushes and purges. May take long. A store that cannot be flushed ends the node. */
-  void run(@Nullable RaftMember member, long nowNanos) {
+  private boolean isFlushDue(long nowNanos) {
+    long unflushed = replica.applied().getIndex() - replica.flushed().getIndex();
+    return replica.appliedBytes() - flushedBytes > budget.keptBytes() / 2
+        || unflushed > budget.keptEntries() / 2
+        || (unflushed > 0 && nowNanos - flushedAtNanos > budget.keptFor().toNanos() / 2);
+  }
+
+  private void run(long nowNanos) {
     try {
-      flushAndPurge(member, nowNanos);
-    } catch (StoreClosedException e) {
-      LOGGER.debug("the replica was closed meanwhile", e);
-    } catch (NoSpaceException e) {
-      LOGGER.warn("{}: the log is kept until there is room", e.getMessage());
-    } catch (RuntimeException e) {
-      node.fatalErrorHandler().fatal("a store could not be flushed", e);
+      record.force();
+      if (isFlushDue(nowNanos)) {
+        flush(nowNanos);
+      }
+      long transferLimit = copies.purgeable();
+      RaftMember member = log.leadership().member();
+      if (isPurgeDue && member != null && !member.isClosed()) {
+        purge(member, transferLimit);
+      }
+    } catch (IOException | RuntimeException failed) {
+      if (!log.isClosed()) {
+        LOGGER.warn("group {}: log maintenance failed; retrying: {}", groupId, failed.toString());
+      }
     } finally {
       isRunning.set(false);
     }
   }
 
-  private void flushAndPurge(@Nullable RaftMember member, long nowNanos) {
-    long appliedBytes = replica.appliedBytes();
-    replica.flush();
-    Mark flushed = new Mark(replica.flushed().getIndex(), appliedBytes, nowNanos);
-    marks.addLast(flushed);
-    last = flushed;
-    long purgeable = -1;
-    while (!marks.isEmpty() && isOld(marks.getFirst(), flushed)) {
-      purgeable = marks.removeFirst().index;
-    }
-    if (member != null && purgeable >= 0) {
-      member.purge(Math.min(purgeable, copies.purgeable()));
+  private void flush(long nowNanos) {
+    try {
+      long appliedBytes = replica.appliedBytes();
+      replica.flush();
+      flushedBytes = appliedBytes;
+      flushedAtNanos = nowNanos;
+      isPurgeDue = true;
+    } catch (StoreClosedException closed) {
+      LOGGER.debug("The store was closed during a flush", closed);
+    } catch (NoSpaceException full) {
+      LOGGER.warn("{}: the log is kept until there is room", full.getMessage());
+    } catch (RuntimeException failed) {
+      log.storeFailed("failed to flush a store", failed);
     }
   }
 
-  private boolean isOld(Mark mark, Mark now) {
-    return now.appliedBytes - mark.appliedBytes >= budget.keptBytes()
-        || now.atNanos - mark.atNanos >= budget.keptFor().toNanos();
+  private void purge(RaftMember member, long transferLimit) throws IOException {
+    long flushed = replica.flushed().getIndex();
+    long wanted = Math.min(flushed, Math.max(flushed - budget.keptEntries(), lastExpiredIndex()));
+    long allowed = Math.max(transferLimit, flushed - TRANSFER_FACTOR * budget.keptEntries());
+    isPurgeDue = allowed < wanted;
+    member.purge(Math.min(wanted, allowed));
+  }
+
+  /** Derived from the files, so that a restart does not extend the retention. */
+  private long lastExpiredIndex() throws IOException {
+    long oldestMillis = node.clock().wallMillis() - budget.keptFor().toMillis();
+    long newerBytes = 0;
+    for (Segment segment : Segment.list(node.logDirectory(groupId)).reversed()) {
+      File file = segment.path().toFile();
+      if (!segment.isOpen()
+          && (newerBytes >= budget.keptBytes() || file.lastModified() < oldestMillis)) {
+        return segment.last();
+      }
+      newerBytes += file.length();
+    }
+    return -1;
   }
 }

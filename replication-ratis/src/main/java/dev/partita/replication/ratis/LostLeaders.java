@@ -34,6 +34,7 @@ final class LostLeaders extends ServerTransportFilter {
 
   private final Supplier<List<RaftMember>> members;
   private final int silentMillisMax;
+  private final Peers peers;
 
   /**
    * Looks after leaders.
@@ -41,7 +42,8 @@ final class LostLeaders extends ServerTransportFilter {
    * @param members the groups of this node
    * @param electionMillis the shortest election timeout
    */
-  LostLeaders(Supplier<List<RaftMember>> members, int electionMillis) {
+  LostLeaders(Supplier<List<RaftMember>> members, int electionMillis, Peers peers) {
+    this.peers = peers;
     this.members = members;
     this.silentMillisMax = electionMillis + electionMillis / 2;
   }
@@ -52,8 +54,11 @@ final class LostLeaders extends ServerTransportFilter {
       long over = member.silentMillis() - silentMillisMax;
       RaftPeer leader = over < 0 ? null : member.otherLeader();
       int place = leader == null ? -1 : member.placeAfter(leader);
-      if (place >= 0 && over >= (long) place * TURN_MILLIS) {
-        LOGGER.debug("{} stands for election, {} is silent", member.division.getMemberId(), leader);
+      if (leader != null && place >= 0 && over >= (long) place * TURN_MILLIS) {
+        LOGGER.info(
+            "group {}: starting an election: leader {} is silent",
+            member.groupId(),
+            leader.getId());
         member.standForElection(false);
       }
     }
@@ -69,7 +74,7 @@ final class LostLeaders extends ServerTransportFilter {
     Map<RaftPeer, Boolean> gone = new HashMap<>();
     for (RaftMember member : members.get()) {
       RaftPeer leader = member.otherLeader();
-      if (leader != null && gone.computeIfAbsent(leader, LostLeaders::isGone)) {
+      if (leader != null && gone.computeIfAbsent(leader, this::isGone)) {
         Thread.startVirtualThread(() -> follow(leader, member));
       }
     }
@@ -82,15 +87,18 @@ final class LostLeaders extends ServerTransportFilter {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos((long) place * TURN_MILLIS));
       RaftPeer leader = member.otherLeader();
       if (leader == null || leader.equals(lost)) {
-        LOGGER.debug("{} stands for election, {} is gone", member.division.getMemberId(), lost);
+        LOGGER.info(
+            "group {}: starting an election: leader {} has stopped",
+            member.groupId(),
+            lost.getId());
         member.standForElection(true);
       }
     }
   }
 
   /** Whether nothing listens where a node did. A node that only does not answer may be there. */
-  private static boolean isGone(RaftPeer node) {
-    Member member = Member.of(node);
+  private boolean isGone(RaftPeer node) {
+    Member member = peers.resolve(Member.of(node));
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(member.host(), member.port()), ANSWER_MILLIS_MAX);
       socket.setSoTimeout(ANSWER_MILLIS_MAX);

@@ -8,9 +8,9 @@ import org.apache.ratis.protocol.RaftPeerId;
  * A node that carries replicas.
  *
  * @param id its name in the cluster: up to 64 letters, digits, dots, dashes and underscores
- * @param incarnation 1 at first, one more each time it returns with an empty data directory or with
- *     another address. To Raft it is another member then: one that has lost its logs could
- *     otherwise vote against what it once agreed to
+ * @param incarnation 1 at first, one more each time it returns with an empty data directory. To
+ *     Raft it is another member then: one that has lost its logs could otherwise vote against what
+ *     it once agreed to
  * @param host where its log listens: a name or an address that the others can reach
  * @param port the port, 1 to 65535
  */
@@ -63,15 +63,20 @@ public record Member(String id, int incarnation, String host, int port) {
     return separator < 0 ? text : text.substring(0, separator);
   }
 
+  static int incarnation(RaftPeerId raftId) {
+    String text = raftId.toString();
+    int separator = text.indexOf(SEPARATOR);
+    return separator < 0 ? 1 : Integer.parseInt(text.substring(separator + 1));
+  }
+
   static Member of(RaftPeer peer) {
-    String raftId = peer.getId().toString();
     String id = nodeId(peer.getId());
     String address = peer.getAddress();
     int colon = address.lastIndexOf(':');
     String host = address.substring(0, colon);
     return new Member(
         id,
-        raftId.equals(id) ? 1 : Integer.parseInt(raftId.substring(id.length() + 1)),
+        incarnation(peer.getId()),
         host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
         Integer.parseInt(address.substring(colon + 1)));
   }

@@ -73,7 +73,7 @@ final class MemberChange {
 
   /**
    * Ratis learns how far a new member is from its answer to an entry, and one that has the log from
-   * before gets none until the next. So entries must go on, which each look for a lease sees to.
+   * before gets none until the next. So entries must go on.
    */
   private void await(CompletableFuture<?> change) {
     while (true) {
@@ -81,7 +81,7 @@ final class MemberChange {
         change.get(ENTRY_MILLIS, TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException e) {
-        leadership.holdsLease();
+        leadership.awaitBarrier();
       } catch (ExecutionException e) {
         throw new CompletionException(e.getCause());
       } catch (InterruptedException e) {

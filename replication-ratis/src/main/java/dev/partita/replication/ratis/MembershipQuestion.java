@@ -2,18 +2,16 @@ package dev.partita.replication.ratis;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftGroup;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,11 +19,11 @@ import org.slf4j.LoggerFactory;
  * Whether a replica still belongs to its group. Whoever leads the group knows: one that is removed
  * while it is down, or that only learns, does not find out by itself.
  */
-final class MembershipQuestion implements AutoCloseable {
+final class MembershipQuestion {
   private static final Logger LOGGER = LoggerFactory.getLogger(MembershipQuestion.class);
   private static final byte QUESTION = 'm';
-  private static final long NANOS_MAX = 4_000_000_000L;
-  private static final long ROUND_MILLIS = 200;
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  private static final long RETRY_NANOS = 100_000_000;
 
   /** The answer of a replica that does not lead, or does not know for certain that it does. */
   private static final byte UNKNOWN = 0;
@@ -35,21 +33,16 @@ final class MembershipQuestion implements AutoCloseable {
 
   private final NodeParts node;
   private final List<Member> others;
-  private final RaftClient client;
+  private final int groupId;
+
+  /** The response of a leader that has just committed an entry. */
+  record Answer(Member leader, boolean isRemoved) {}
 
   /** A question of this node's to {@code others}, about its replica of a group. */
   MembershipQuestion(NodeParts node, int groupId, List<Member> others) {
     this.node = node;
     this.others = others;
-    this.client =
-        RaftClient.newBuilder()
-            .setRaftGroup(
-                RaftGroup.valueOf(
-                    node.raftId(groupId), others.stream().map(Member::toPeer).toList()))
-            .setProperties(node.properties())
-            .setParameters(node.parameters())
-            .setRetryPolicy(RetryPolicies.noRetry())
-            .build();
+    this.groupId = groupId;
   }
 
   static boolean is(ByteString request) {
@@ -63,7 +56,7 @@ final class MembershipQuestion implements AutoCloseable {
     if (member != null && !member.isChangingMembers()) {
       RaftPeerId asking = RaftPeerId.valueOf(question.substring(1));
       boolean isMember = member.members().contains(asking);
-      if (leadership.holdsLease()) {
+      if (leadership.awaitBarrier()) {
         answer = isMember ? MEMBER : REMOVED;
       }
     }
@@ -72,59 +65,43 @@ final class MembershipQuestion implements AutoCloseable {
 
   /** Asks for up to 4 seconds. False if nobody knows. */
   boolean isRemoved() {
-    Message question =
-        Message.valueOf(
-            ByteString.copyFrom(
-                (char) QUESTION + node.self().raftId().toString(), StandardCharsets.US_ASCII));
-    long end = node.clock().monotonicNanos() + NANOS_MAX;
-    byte answer = UNKNOWN;
-    while (answer == UNKNOWN && node.clock().monotonicNanos() < end) {
-      answer = ask(question);
-    }
-    return answer == REMOVED;
+    Answer answer = ask();
+    return answer != null && answer.isRemoved();
   }
 
-  @Override
-  public void close() {
+  /** Asks all peers concurrently; null if no leader responds within 4 seconds. */
+  @Nullable Answer ask() {
+    CompletableFuture<@Nullable Answer> found = new CompletableFuture<>();
+    others.forEach(other -> Thread.startVirtualThread(() -> poll(other, found)));
     try {
-      client.close();
-    } catch (IOException e) {
-      LOGGER.debug("the connections to other replicas were not closed", e);
-    }
-  }
-
-  /** Asks each once. The first that knows decides. */
-  private byte ask(Message question) {
-    CompletableFuture<Byte> found = new CompletableFuture<>();
-    for (Member other : others) {
-      Thread.startVirtualThread(() -> {
-        byte answer = ask(question, other);
-        if (answer != UNKNOWN) {
-          found.complete(answer);
-        }
-      });
-    }
-    try {
-      return found.get(ROUND_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      // A leader that was not asked anything for a while has its lease the next time.
-      return UNKNOWN;
-    } catch (ExecutionException e) {
-      throw new AssertionError(e);
+      return found.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException | ExecutionException noLeader) {
+      return null;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return UNKNOWN;
+      return null;
+    } finally {
+      found.complete(null);
     }
   }
 
-  /** Not by the asynchronous calls: there, one node that is away ends the talk with all. */
-  private byte ask(Message question, Member other) {
-    try {
-      RaftClientReply reply = client.io().sendStaleRead(question, 0, other.raftId());
-      return reply.isSuccess() ? reply.getMessage().getContent().byteAt(0) : UNKNOWN;
-    } catch (IOException | RuntimeException e) {
-      LOGGER.debug("{} does not say who belongs to the group", other, e);
-      return UNKNOWN;
+  private void poll(Member other, CompletableFuture<@Nullable Answer> found) {
+    ByteString question =
+        ByteString.copyFrom(
+            (char) QUESTION + node.self().raftId().toString(), StandardCharsets.US_ASCII);
+    try (PeerClient client = new PeerClient(node, groupId, other)) {
+      while (!found.isDone()) {
+        try {
+          byte answer = client.ask(question, TIMEOUT).byteAt(0);
+          if (answer != UNKNOWN) {
+            found.complete(new Answer(other, answer == REMOVED));
+          }
+          LockSupport.parkNanos(RETRY_NANOS);
+        } catch (IOException e) {
+          LOGGER.debug("Failed to ask {} for the members of group {}", other, groupId, e);
+          LockSupport.parkNanos(10 * RETRY_NANOS);
+        }
+      }
     }
   }
 }

@@ -28,6 +28,7 @@ import org.apache.ratis.protocol.RaftGroupId;
  */
 record NodeParts(
     NodeSettings settings,
+    Peers peers,
     DataDirectory directory,
     Function<Path, ? extends WritableStore> storeOpener,
     RaftProperties properties,
@@ -51,5 +52,14 @@ record NodeParts(
   /** What Raft calls a group. */
   RaftGroupId raftId(int groupId) {
     return RaftGroupId.valueOf(new UUID(settings.clusterId(), groupId));
+  }
+
+  Path logDirectory(int groupId) {
+    return settings.logDirectory().resolve(raftId(groupId).getUuid().toString());
+  }
+
+  /** A group's entry in a subdirectory of the data directory. */
+  Path path(String subdirectory, int groupId) {
+    return directory.path().resolve(subdirectory).resolve(Integer.toString(groupId));
   }
 }

@@ -1,12 +1,14 @@
 package dev.partita.replication.ratis;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -21,6 +23,8 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.MemberCare;
+import org.apache.ratis.server.impl.ReplicationProgress;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +45,7 @@ final class RaftMember {
   private final RaftClientAsynchronousProtocol entrance;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
+  private volatile TermIndex lastSeen = TermIndex.INITIAL_VALUE;
 
   RaftMember(RaftServer.Division division) {
     this.division = division;
@@ -49,6 +54,10 @@ final class RaftMember {
         division instanceof RaftClientAsynchronousProtocol direct
             ? direct
             : division.getRaftServer();
+  }
+
+  long groupId() {
+    return division.getMemberId().getGroupId().getUuid().getLeastSignificantBits();
   }
 
   /** The present term. */
@@ -63,7 +72,7 @@ final class RaftMember {
 
   /** Whether this node leads the group, as far as it knows. */
   boolean leads() {
-    return division.getInfo().isLeader();
+    return division.getInfo().isLeader() && !isClosed();
   }
 
   /** Whether this node wants to lead the group. */
@@ -81,13 +90,68 @@ final class RaftMember {
         : null;
   }
 
-  /** The last entry that is committed, as far as any member has said. */
-  long committedIndex() {
-    // What this replica's own log calls committed ends with what it has received.
-    return division.getCommitInfos().stream()
-        .mapToLong(CommitInfoProto::getCommitIndex)
-        .max()
-        .orElse(Long.MAX_VALUE);
+  /** The last entry of the log; while the log is closed, the last one that was seen. */
+  TermIndex lastEntry() {
+    try {
+      lastSeen = ReplicationProgress.lastEntry(division);
+    } catch (IllegalStateException | IllegalArgumentException closed) {
+      LOGGER.trace("{}: the log is not open", division.getMemberId(), closed);
+    }
+    return lastSeen;
+  }
+
+  /** The last entry that is forced to this node's disk. */
+  long durableIndex() {
+    return division.getRaftLog().getFlushIndex();
+  }
+
+  /** On a leader: the age of the newest requests to which a quorum has responded; -1 if unknown. */
+  long quorumContactAgeMillis() {
+    List<RaftPeerId> responded = new ArrayList<>();
+    long age = 0;
+    for (Map.Entry<RaftPeerId, Long> follower :
+        ReplicationProgress.appenders(division).stream()
+            .map(appender ->
+                Map.entry(
+                    appender.getFollowerId(),
+                    appender.getFollower().getLastRespondedAppendEntriesSendTime().elapsedTimeMs()))
+            .sorted(Map.Entry.comparingByValue())
+            .toList()) {
+      if (!ReplicationProgress.isQuorum(division, responded)) {
+        responded.add(follower.getKey());
+        age = follower.getValue();
+      }
+    }
+    return ReplicationProgress.isQuorum(division, responded) ? age : -1;
+  }
+
+  /** Runs {@code confirmed} once a quorum has reported that it is still in {@code term}. */
+  void confirmTerm(long term, Runnable confirmed) {
+    Set<RaftPeerId> agreed = ConcurrentHashMap.newKeySet();
+    if (ReplicationProgress.isQuorum(division, agreed)) {
+      confirmed.run();
+      return;
+    }
+    for (RaftPeer voter : division.getRaftConf().getAllPeers()) {
+      if (!voter.getId().equals(division.getId())) {
+        Thread.startVirtualThread(() -> {
+          if (isInTerm(voter.getId(), term)
+              && agreed.add(voter.getId())
+              && ReplicationProgress.isQuorum(division, agreed)) {
+            confirmed.run();
+          }
+        });
+      }
+    }
+  }
+
+  private boolean isInTerm(RaftPeerId voter, long term) {
+    try {
+      return ReplicationProgress.termOf(division, voter) == term;
+    } catch (IOException | RuntimeException failed) {
+      LOGGER.debug("Failed to get the term of {}", voter, failed);
+      return false;
+    }
   }
 
   /**
@@ -157,7 +221,7 @@ final class RaftMember {
         .purge(index)
         .whenComplete((purged, failure) -> {
           if (failure != null) {
-            LOGGER.warn("{}: the log was not purged", division.getMemberId(), failure);
+            LOGGER.warn("{}: failed to purge the log", division.getMemberId(), failure);
           }
         });
   }
@@ -204,6 +268,10 @@ final class RaftMember {
     RaftConfiguration present = division.getRaftConf();
     return new Members(
         members(present, RaftPeerRole.FOLLOWER), members(present, RaftPeerRole.LISTENER));
+  }
+
+  List<Member> previousVoters() {
+    return division.getRaftConf().getPreviousPeers().stream().map(Member::of).toList();
   }
 
   private static List<Member> members(RaftConfiguration configuration, RaftPeerRole role) {
@@ -314,10 +382,7 @@ final class RaftMember {
                 STEP_DOWN_MILLIS))
         .whenComplete((answer, failure) -> {
           if (failure != null) {
-            LOGGER.warn(
-                "{}: the leadership was not given up: {}",
-                division.getMemberId(),
-                failure.toString());
+            LOGGER.warn("{}: failed to step down: {}", division.getMemberId(), failure.toString());
           }
         });
   }

@@ -1,18 +1,132 @@
 package dev.partita.replication.ratis;
 
-/** A group's place in this node's Raft server. Both calls wait until it is done. */
-interface RaftSeat {
+import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.LogCheck;
+import dev.partita.replication.ratis.integrity.ReplicaRecord;
+import dev.partita.storage.StorageException;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ReplicationProgress;
+import org.jspecify.annotations.Nullable;
 
-  /** Takes the group out of the server. Its log stays on disk. */
-  void leave();
+/** Starts and stops one group in this node's Raft server. Callers serialize these operations. */
+final class RaftSeat {
+  private static final long REQUEST_SECONDS_MAX = 60;
+
+  private final NodeParts node;
+  private final RaftServer server;
+  private final int groupId;
+  private final List<Member> founders;
+  private final Replica replica;
+  private final ReplicaRecord record;
+  private final ClientId client = ClientId.randomId();
+  private long calls;
+  private volatile boolean isTaken;
+
+  RaftSeat(NodeParts node, RaftServer server, int groupId, List<Member> founders, Replica replica) {
+    this.node = node;
+    this.server = server;
+    this.groupId = groupId;
+    this.founders = List.copyOf(founders);
+    this.replica = replica;
+    this.record = new ReplicaRecord(node.path("replicas", groupId));
+  }
+
+  ReplicaRecord record() {
+    return record;
+  }
+
+  List<Member> founders() {
+    return founders;
+  }
+
+  boolean isTaken() {
+    return isTaken;
+  }
 
   /** Whether there is room for what an election writes: Ratis does not survive a full disk then. */
-  boolean hasRoom();
+  boolean hasRoom() {
+    return RaftFiles.hasRoom(node.settings().logDirectory());
+  }
+
+  /** Checks the log against the current store. */
+  LogCheck check() {
+    return LogCheck.run(node.logDirectory(groupId), record, replica.flushed());
+  }
 
   /**
-   * Puts the group back into the server, which goes on from its log and store.
+   * Verifies the replica's files and starts the group, unless it is running.
    *
-   * @throws dev.partita.storage.StorageException if the log cannot be opened
+   * @return why it must not start; null if it did
+   * @throws StorageException if starting failed and can be retried
    */
-  void takeAgain();
+  @Nullable Fault take() {
+    if (isTaken) {
+      return null;
+    }
+    LogCheck check = check();
+    if (check.fault() != null) {
+      return check.fault();
+    }
+    RaftGroup group =
+        RaftGroup.valueOf(node.raftId(groupId), founders.stream().map(Member::toPeer).toList());
+    try {
+      check.prepare();
+      send(GroupManagementRequest.newAdd(client, server.getId(), ++calls, group, false));
+      // Ratis forgets the commit index, and would apply nothing until a leader is elected.
+      ReplicationProgress.restoreCommitIndex(
+          server.getDivision(group.getGroupId()), record.committed());
+    } catch (IOException failed) {
+      throw new StorageException(
+          "failed to open the log of group " + groupId + ": " + failed.getMessage(), failed);
+    }
+    isTaken = true;
+    return null;
+  }
+
+  /** Stops the group, if it is running. Its log stays on disk. */
+  void leave() {
+    if (isTaken) {
+      isTaken = false;
+      try {
+        send(
+            GroupManagementRequest.newRemove(
+                client, server.getId(), ++calls, node.raftId(groupId), false, false));
+      } catch (IOException failed) {
+        throw new StorageException(
+            "failed to close the log of group " + groupId + ": " + failed.getMessage(), failed);
+      }
+    }
+  }
+
+  private void send(GroupManagementRequest request) throws IOException {
+    try {
+      RaftClientReply reply =
+          server.groupManagementAsync(request).get(REQUEST_SECONDS_MAX, TimeUnit.SECONDS);
+      if (!reply.isSuccess()) {
+        throw new IOException(reply.getException());
+      }
+    } catch (ExecutionException | TimeoutException failed) {
+      throw new IOException(rootOf(failed).toString(), failed);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", interrupted);
+    }
+  }
+
+  static Throwable rootOf(Throwable failure) {
+    Throwable root = failure;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
+    return root;
+  }
 }

@@ -1,25 +1,26 @@
 package dev.partita.replication.ratis;
 
-import dev.partita.base.Invariant;
 import dev.partita.replication.AppendCallback;
-import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
+import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.LogCheck;
+import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.KeyValueStore;
-import dev.partita.storage.NoSpaceException;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.WritableStore;
-import dev.partita.storage.WriteSet;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -44,11 +45,8 @@ public final class RatisLog implements ReplicationLog {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(RatisLog.class);
 
-  /** After this an entry is given up of which nobody knows what became. */
-  private static final long UNKNOWN_NANOS = 5_000_000_000L;
-
-  private static final long FULL_DISK_PAUSE_NANOS = 200_000_000;
-  private static final long CLOSE_POLL_NANOS = 500_000;
+  private static final long REPLAY_NANOS_MAX = 10_000_000_000L;
+  private static final long REPLAY_POLL_NANOS = 1_000_000;
 
   /** An entry takes some milliseconds of processor time on the nodes together. */
   private static final long GATHERING_NANOS = 1_000_000;
@@ -58,33 +56,57 @@ public final class RatisLog implements ReplicationLog {
   private final Replica replica;
   private final Leadership leadership;
   private final Freshness freshness;
-  private final AtomicReference<@Nullable PendingEntry> inFlight = new AtomicReference<>();
+  private final RaftSeat seat;
+  private final EntryPipeline entries;
+  private final FollowerWatch followerWatch;
+  private final LeaderWatch leaderWatch;
+  private final CommitNotifier commits;
   private final StoreCopies copies;
   private final LogUpkeep upkeep;
-  private final Replacement replacement;
+  private final Repair repair;
+  private final Scrub scrub;
   private final Attendance attendance;
   private final Runnable closing;
 
-  /** The last message with which a leader gave up its lease. Guarded by the replica's lock. */
-  private @Nullable TermIndex lastFarewell;
-
   private volatile boolean closed;
 
-  RatisLog(NodeParts node, int groupId, Replica replica, RaftSeat seat, Runnable closing) {
+  RatisLog(NodeParts node, int groupId, ReplicaStore store, RaftSeat seat, Runnable closing) {
     this.node = node;
     this.groupId = groupId;
-    this.replica = replica;
-    this.attendance = new Attendance(node, groupId, seat);
+    this.replica = store.replica();
+    this.seat = seat;
     this.closing = closing;
-    this.leadership = new Leadership(node, groupId, replica);
-    this.copies =
-        new StoreCopies(
-            node,
-            replica,
-            node.directory().path().resolve("copies").resolve(Integer.toString(groupId)));
-    this.upkeep = new LogUpkeep(node, replica, copies, node.clock().monotonicNanos());
-    this.replacement = new Replacement(node, groupId, replica, this);
-    this.freshness = new Freshness(node.clock().monotonicNanos());
+    this.attendance = new Attendance(node, groupId, seat, this);
+    this.repair = new Repair(node, groupId, store, seat, this);
+    this.leadership = new Leadership(node, groupId, replica, this::isFenced);
+    this.entries = new EntryPipeline(node, groupId, replica, this);
+    this.copies = new StoreCopies(node, replica, node.path("copies", groupId));
+    this.upkeep = new LogUpkeep(node, groupId, replica, seat.record(), copies, this);
+    this.scrub = new Scrub(node, groupId, replica, seat, this);
+    this.freshness = new Freshness(node.settings().electionMillis(), node.clock().monotonicNanos());
+    this.followerWatch = new FollowerWatch(node, groupId, replica, seat, this, freshness);
+    this.leaderWatch = new LeaderWatch(node, this, freshness);
+    this.commits = new CommitNotifier(node, leadership);
+  }
+
+  /** Starts the replica and replays its committed entries, or fences it. */
+  void open(@Nullable Fault storeFault) {
+    if (storeFault != null) {
+      repair.fence(storeFault);
+      return;
+    }
+    boolean isDamaged = replica.store().statistics().damagedFiles() > 0;
+    attendance.take();
+    if (isDamaged && !isOnlyReplica()) {
+      repair.fence(Fault.ofStore("a data file in " + repair.storeDirectory() + " is damaged"));
+    }
+    long committed = seat.record().committed();
+    long start = node.clock().monotonicNanos();
+    while (!isFenced()
+        && replica.applied().getIndex() < committed
+        && node.clock().monotonicNanos() - start < REPLAY_NANOS_MAX) {
+      LockSupport.parkNanos(REPLAY_POLL_NANOS);
+    }
   }
 
   @Override
@@ -104,7 +126,7 @@ public final class RatisLog implements ReplicationLog {
 
   /**
    * As {@link ReplicationLog#holdsLease}. A group that is not read has no lease: the first read
-   * finds none, and has one fetched that is there a round of the log later.
+   * finds none, and has one fetched that is there one round trip later.
    */
   @Override
   public boolean holdsLease() {
@@ -138,66 +160,23 @@ public final class RatisLog implements ReplicationLog {
 
   @Override
   public void append(LogEntry entry, AppendCallback callback) {
-    Invariant.check(inFlight.get() == null, "an entry is in flight");
-    Invariant.check(entry.groupEpoch() >= 0, "epoch is negative", "is", entry.groupEpoch());
-    long term = leadership.term();
-    RaftMember present = leadership.member();
-    if (closed || present == null) {
-      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.CLOSED));
-      return;
-    }
-    if (term == 0 || entry.groupEpoch() != replica.epochOf(term)) {
-      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
-      return;
-    }
-    if (entry.batchNumber() != replica.position().batchNumber() + 1 && leadership.term() != term) {
-      // Another leader has logged something since the term was looked at.
-      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
-      return;
-    }
-    replica.checkFollows(entry);
-    int bytes = entry.writeSet().byteSize();
-    Invariant.check(bytes <= ENTRY_BYTES_MAX, "entry is too large", "bytes", bytes);
-    if (!(entry.isUrgent() ? node.diskSpace().admitUrgent(bytes) : node.diskSpace().admit(bytes))) {
-      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.DISK_FULL));
-      return;
-    }
-    PendingEntry pending = new PendingEntry(entry, callback, term, node.clock().monotonicNanos());
-    Invariant.check(inFlight.compareAndSet(null, pending), "an entry is in flight");
-    if (replica.applying.isHeldByCurrentThread()) {
-      // Ratis may hold its locks while it waits for the thread that applies.
-      node.scheduler().execute(() -> propose(present, pending));
+    entries.append(entry, callback);
+  }
+
+  /** Creates the callbacks for one run of the group in Ratis. */
+  GroupStateMachine newStateMachine() {
+    return new GroupStateMachine(this, replica, entries, seat.record());
+  }
+
+  /** Ratis has applied a message. */
+  void applied() {
+    RaftMember member = leadership.member();
+    if (member != null && member.leads()) {
+      commits.committed();
     } else {
-      propose(present, pending);
+      freshness.applied(replica.applied());
     }
   }
-
-  private void propose(RaftMember present, PendingEntry pending) {
-    for (Proposal proposal : pending.proposals()) {
-      if (inFlight.get() != pending) {
-        return;
-      }
-      present.propose(proposal, () -> failed(pending));
-    }
-  }
-
-  /** One of an entry's messages was not taken, or its leader fell. */
-  private void failed(PendingEntry pending) {
-    if (pending.isCertainlyNotLogged()) {
-      // Ratis may hold its locks.
-      node.scheduler()
-          .execute(() ->
-              finish(pending, new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER)));
-    }
-  }
-
-  private void finish(PendingEntry pending, AppendOutcome outcome) {
-    if (inFlight.compareAndSet(pending, null)) {
-      pending.callback().appended(outcome);
-    }
-  }
-
-  // What Ratis calls.
 
   /** Ratis begins with the group. */
   void begin(RaftServer.Division division) {
@@ -209,138 +188,31 @@ public final class RatisLog implements ReplicationLog {
     return present == null ? 0 : present.term();
   }
 
-  /** Applies a message that most nodes have. Returns only when that is done. */
-  void apply(TermIndex at, ByteString message) {
-    boolean wasFull = false;
-    while (!applyOnce(at, message)) {
-      if (closed) {
-        throw new StoreClosedException("group " + groupId + " is closed while the disk is full");
-      }
-      if (!wasFull) {
-        LOGGER.error("group {}: the disk is full, entries wait until there is room", groupId);
-        wasFull = true;
-      }
-      LockSupport.parkNanos(FULL_DISK_PAUSE_NANOS);
-    }
-    if (wasFull) {
-      LOGGER.warn("group {}: there is room on the disk again", groupId);
-    }
-  }
-
-  /** Returns false if the disk is full. */
-  private boolean applyOnce(TermIndex at, ByteString message) {
-    replica.applying.lock();
-    try {
-      if (replica.contains(at)) {
-        return true;
-      }
-      settleBefore(at.getTerm());
-      switch (LogMessage.read(message)) {
-        case LogMessage.Renewal(long id) -> {
-          replica.skip(at);
-          leadership.renewed(id);
-        }
-        case LogMessage.Farewell _ -> {
-          replica.skip(at);
-          lastFarewell = at;
-        }
-        case LogMessage.Piece piece -> replica.hold(at, piece);
-        case LogMessage.Entry entry -> applyEntry(at, entry);
-      }
-      return true;
-    } catch (NoSpaceException full) {
-      return false;
-    } catch (StoreClosedException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      // Ratis would go on with the next entry.
-      node.fatalErrorHandler().fatal("an entry could not be applied", e);
-      throw e;
-    } finally {
-      replica.applying.unlock();
-    }
-  }
-
-  private void applyEntry(TermIndex at, LogMessage.Entry entry) {
-    PendingEntry pending = inFlight.get();
-    // From here on nobody else answers it, and its write set stays as it is.
-    PendingEntry own =
-        pending != null
-                && pending.is(at.getTerm(), entry.position().batchId())
-                && inFlight.compareAndSet(pending, null)
-            ? pending
-            : null;
-    WriteSet known = own == null ? null : own.entry().writeSet();
-    WriteSet applied;
-    try {
-      applied = replica.apply(at, entry, known);
-    } catch (StorageException e) {
-      if (own != null) {
-        leadership.end(own.term());
-        own.callback().appended(new AppendOutcome.Unknown());
-      }
-      throw e;
-    }
-    if (own != null) {
-      leadership.committed(own.term(), own.sentAtNanos());
-      own.callback()
-          .appended(
-              applied != null
-                  ? new AppendOutcome.Applied(entry.position())
-                  : new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
-    } else if (applied != null) {
-      leadership.applied(applied);
-    }
-  }
-
-  /** Notes a message of Ratis's own. */
-  void applyNothing(TermIndex at) {
-    replica.applying.lock();
-    try {
-      settleBefore(at.getTerm());
-      replica.skip(at);
-    } finally {
-      replica.applying.unlock();
-    }
-  }
-
-  /**
-   * Something of {@code term} is being applied: what was proposed before and is not, never will.
-   */
-  private void settleBefore(long term) {
-    PendingEntry pending = inFlight.get();
-    if (pending != null && pending.term() < term) {
-      finish(pending, new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
-    }
-  }
-
-  /** Everything that was logged before {@code term}, in which this node leads, is applied. */
-  void ready(long term) {
-    replica.applying.lock();
-    try {
-      settleBefore(term);
-      leadership.ready(term, replica.applied().equals(lastFarewell));
-    } finally {
-      replica.applying.unlock();
-    }
-  }
-
   Leadership leadership() {
     return leadership;
   }
 
   /** Another replica asks for a copy of the store, or whether it still belongs to the group. */
   ByteString answer(ByteString request) throws IOException {
+    if (isFenced()) {
+      throw new IOException("the replica is fenced");
+    }
+    if (request.equals(Scrub.REQUEST)) {
+      scrub.makeDue();
+      return ByteString.EMPTY;
+    }
     return MembershipQuestion.is(request)
         ? MembershipQuestion.answer(request, leadership)
         : copies.answer(request);
   }
 
   /** The leader's log may begin behind what this replica has; a new member is always told so. */
-  CompletableFuture<TermIndex> fellBehind(RaftGroupId group, RaftPeer leader, long firstInLog) {
-    return replica.applied().getIndex() + 1 >= firstInLog
-        ? CompletableFuture.completedFuture(null)
-        : replacement.begin(group, leader);
+  CompletableFuture<TermIndex> fellBehind(long firstInLog) {
+    if (replica.applied().getIndex() + 1 < firstInLog) {
+      repair.catchUp(firstInLog - 1);
+    }
+    // Ratis's own installation state does not survive a change of leader, so it is never entered.
+    return CompletableFuture.completedFuture(null);
   }
 
   /**
@@ -358,12 +230,10 @@ public final class RatisLog implements ReplicationLog {
       }
       WritableStore before = replica.store();
       makeCurrent.run();
+      freshness.reset(node.clock().monotonicNanos());
       replica.replace(store);
-      PendingEntry pending = inFlight.get();
-      if (pending != null) {
-        // The copy may hold it.
-        finish(pending, new AppendOutcome.Unknown());
-      }
+      // The snapshot may contain it.
+      entries.abandon();
       leadership.replaced(store);
       return before;
     } finally {
@@ -379,32 +249,132 @@ public final class RatisLog implements ReplicationLog {
     return attendance;
   }
 
+  Repair repair() {
+    return repair;
+  }
+
+  FollowerWatch followerWatch() {
+    return followerWatch;
+  }
+
+  boolean isFenced() {
+    return repair.fault() != null;
+  }
+
+  boolean isOnlyReplica() {
+    Members members = members();
+    return members.voters().size() == 1 && members.hasVoter(node.self());
+  }
+
+  /**
+   * Fences the replica if {@code directory} holds its current store. The only replica of a group
+   * keeps serving its undamaged data instead, as a single server does.
+   *
+   * @return whether the damage will be repaired
+   */
+  boolean storeDamaged(Path directory, DamagedFileException damage) {
+    boolean isRepairable = !isOnlyReplica();
+    if (isRepairable && directory.equals(repair.storeDirectory())) {
+      repair.fence(Fault.ofStore(String.valueOf(damage.getMessage())));
+    }
+    return isRepairable;
+  }
+
+  /** A write to the store failed: repairs damage, and halts the node after any other failure. */
+  void storeFailed(String message, RuntimeException failure) {
+    if (!(failure instanceof DamagedFileException damage
+        && storeDamaged(repair.storeDirectory(), damage))) {
+      node.fatalErrorHandler().fatal(message, failure);
+    }
+  }
+
+  /** Other nodes that may have a replica: {@code named}, the leader, members, then all others. */
+  List<Member> otherNodes(List<Member> named) {
+    RaftMember member = leadership.member();
+    List<Member> leader =
+        Stream.ofNullable(member == null ? null : member.otherLeader()).map(Member::of).toList();
+    Set<String> seen = new HashSet<>(Set.of(node.self().id()));
+    return Stream.of(named, leader, members().voters(), seat.founders(), node.peers().all())
+        .flatMap(List::stream)
+        .filter(other -> seen.add(other.id()))
+        .map(node.peers()::resolve)
+        .toList();
+  }
+
+  /** Verifies all files now. Returns the damage found, whose repair has started; null if none. */
+  public @Nullable String scrub() {
+    return scrub.run(_ -> {});
+  }
+
+  void scrubIfDue() {
+    scrub.runIfDue();
+  }
+
+  /** The current state of this replica. Does not block. */
+  public ReplicaHealth health() {
+    Fault fault = repair.fault();
+    RaftMember member = leadership.member();
+    TermIndex last = fault != null || member == null ? TermIndex.INITIAL_VALUE : member.lastEntry();
+    return new ReplicaHealth(
+        leads(),
+        leads() || leadership.followsLeader(),
+        fault == null && members().hasVoter(node.self()),
+        members(),
+        member == null ? List.of() : member.previousVoters(),
+        millisBehind(),
+        last.getTerm(),
+        last.getIndex(),
+        seat.record().acknowledged(),
+        fault == null ? null : fault.reason(),
+        repair.repairs());
+  }
+
+  /** On the leader: whether a voter has recently been much slower than the others. */
+  public boolean isSlow(Member voter) {
+    return leaderWatch.isSlow(voter);
+  }
+
+  /**
+   * Makes this replica the only voter, without consensus. Entries that only other replicas hold are
+   * lost. Use it only after a quorum is permanently lost.
+   *
+   * @throws IOException if the replica is not intact
+   */
+  public void continueAlone() throws IOException {
+    attendance.restart(() -> {
+      LogCheck check = seat.check();
+      if (isFenced() || check.fault() != null) {
+        throw new IOException("the replica of group " + groupId + " is damaged");
+      }
+      check.forceConfiguration(
+          RaftConfigurationProto.newBuilder()
+              .addPeers(node.self().toPeer().getRaftPeerProto())
+              .build());
+      LOGGER.warn("group {}: forced recovery made this replica the only voter", groupId);
+    });
+  }
+
   @Override
   public long millisBehind() {
-    return freshness.millisBehind(node.clock().monotonicNanos());
+    return isFenced()
+        ? Freshness.UNKNOWN_MILLIS
+        : freshness.millisBehind(node.clock().monotonicNanos());
   }
 
   /** Notices what never comes. {@code isCareDue} now and then, for what takes a leader longer. */
   void tick(long nowNanos, boolean isCareDue) {
-    PendingEntry pending = inFlight.get();
-    if (pending != null
-        && nowNanos - pending.sentAtNanos() > UNKNOWN_NANOS
-        && inFlight.compareAndSet(pending, null)) {
-      leadership.end(pending.term());
-      pending.callback().appended(new AppendOutcome.Unknown());
-    }
+    entries.tick(nowNanos);
     leadership.tick(nowNanos);
     RaftMember member = leadership.member();
     attendance.tick(member, nowNanos);
-    if (member != null) {
-      freshness.tick(member, replica.applied().getIndex(), nowNanos);
+    if (member != null && seat.isTaken() && !member.isClosed()) {
+      leaderWatch.tick(member, nowNanos, isCareDue);
+      followerWatch.tick(member, nowNanos);
       if (isCareDue || !member.leads()) {
         member.tend();
       }
     }
-    if (upkeep.begin(nowNanos)) {
-      node.background().execute(() -> upkeep.run(leadership.member(), nowNanos));
-    }
+    upkeep.tick(nowNanos);
   }
 
   /**
@@ -428,8 +398,7 @@ public final class RatisLog implements ReplicationLog {
    * before or the new ones then, or is on its way: where half of the voters or more are new, they
    * are learners first and become voters in turn.
    *
-   * <p>The address of a member stays the one with which it came: one that moves must come as its
-   * next incarnation, and can bring its data.
+   * <p>{@link Peers} overrides the address with which a member was added.
    *
    * @param voters take part in elections and majorities
    * @param learners only follow; can become voters later, and voters learners
@@ -452,7 +421,7 @@ public final class RatisLog implements ReplicationLog {
    * @return false also if nobody knows
    */
   public boolean isRemoved(List<Member> others) {
-    return attendance.isRemoved(leadership.member(), others);
+    return attendance.isRemoved(otherNodes(others));
   }
 
   /**
@@ -463,11 +432,12 @@ public final class RatisLog implements ReplicationLog {
    *     have led on, or anybody may lead next
    */
   public CompletableFuture<Boolean> handOver(Member next) {
-    return CompletableFuture.supplyAsync(() -> newHandOver().run(next), Thread::startVirtualThread);
+    return CompletableFuture.supplyAsync(
+        () -> newHandOver().run(next, "the placement requires it"), Thread::startVirtualThread);
   }
 
   HandOver newHandOver() {
-    return new HandOver(node, groupId, leadership, () -> inFlight.get() != null);
+    return new HandOver(node, groupId, leadership, entries::hasEntryInFlight);
   }
 
   @Override
@@ -475,12 +445,7 @@ public final class RatisLog implements ReplicationLog {
     if (closed) {
       return;
     }
-    long start = node.clock().monotonicNanos();
-    PendingEntry pending = inFlight.get();
-    while (pending != null && node.clock().monotonicNanos() - start < UNKNOWN_NANOS) {
-      LockSupport.parkNanos(CLOSE_POLL_NANOS);
-      pending = inFlight.get();
-    }
+    entries.drain();
     replica.applying.lock();
     try {
       // No store is replaced any more.
@@ -490,10 +455,14 @@ public final class RatisLog implements ReplicationLog {
       replica.applying.unlock();
     }
     attendance.close();
+    repair.close();
     closing.run();
     copies.close();
-    if (pending != null) {
-      finish(pending, new AppendOutcome.Unknown());
+    entries.abandon();
+    try {
+      seat.record().close();
+    } catch (IOException failed) {
+      LOGGER.warn("group {}: failed to close the replica record: {}", groupId, failed.toString());
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.RandomSource;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.replication.FatalErrorHandler;
+import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DiskSpace;
 import dev.partita.storage.StorageException;
@@ -17,25 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.logging.Level;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.GroupManagementRequest;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
@@ -55,7 +45,7 @@ public final class RatisNode implements AutoCloseable {
   private static final int TICKS_OF_CARE = 5;
 
   private static final Logger LOGGER = LoggerFactory.getLogger(RatisNode.class);
-  private static final long REQUEST_SECONDS_MAX = 60;
+  private static final long SCRUB_POLL_MILLIS = 1_000;
 
   /**
    * The logger of gRPC, which has one of the JDK's. Kept, as the JDK forgets its level otherwise.
@@ -65,6 +55,8 @@ public final class RatisNode implements AutoCloseable {
 
   static {
     GRPC.setLevel(Level.WARNING);
+    GRPC.setUseParentHandlers(false);
+    GRPC.addHandler(new GrpcLogHandler());
   }
 
   private static final int COPIES_MAX = 2;
@@ -77,84 +69,16 @@ public final class RatisNode implements AutoCloseable {
   private final RaftServer server;
   private final SilentConnections silentConnections;
   private final LostLeaders lostLeaders;
-  private final ClientId client = ClientId.randomId();
-  private final AtomicLong calls = new AtomicLong();
-  private final Map<RaftGroupId, OpenGroup> groups = new ConcurrentHashMap<>();
-
-  /** The groups with which Ratis has begun. */
-  private final Set<RaftGroupId> begun = ConcurrentHashMap.newKeySet();
+  private final ThreadScheduler scrubbing = new ThreadScheduler("replication-scrub", 1);
+  private final PeerAddresses addresses;
+  private final Map<RaftGroupId, RatisLog> groups = new ConcurrentHashMap<>();
 
   private long ticks;
   private volatile boolean closed;
 
-  private record OpenGroup(RatisLog log, Replica replica) {}
-
-  /** The place of one group. */
-  private final class Seat implements RaftSeat {
-    private final int groupId;
-    private final RaftGroup founded;
-    private volatile boolean isTaken;
-
-    /** The term when the seat was left; 0 if it never was. */
-    private long lastTerm;
-
-    Seat(int groupId, List<Member> members) {
-      this.groupId = groupId;
-      this.founded =
-          RaftGroup.valueOf(parts.raftId(groupId), members.stream().map(Member::toPeer).toList());
-    }
-
-    @Override
-    public boolean hasRoom() {
-      return RaftFiles.hasRoom(settings.logDirectory());
-    }
-
-    @Override
-    public void takeAgain() {
-      RaftFiles.repairAfterCrash(raftDirectory(groupId));
-      RaftFiles.restoreVote(raftDirectory(groupId), lastTerm);
-      await(
-          server.groupManagementAsync(
-              GroupManagementRequest.newAdd(
-                  client, server.getId(), calls.incrementAndGet(), founded, false)),
-          "the log of group " + groupId + " was not opened");
-      isTaken = true;
-      begun.add(founded.getGroupId());
-    }
-
-    @Override
-    public void leave() {
-      if (isTaken) {
-        isTaken = false;
-        begun.remove(founded.getGroupId());
-        RaftServer.Division division = division();
-        await(
-            server.groupManagementAsync(
-                GroupManagementRequest.newRemove(
-                    client,
-                    server.getId(),
-                    calls.incrementAndGet(),
-                    founded.getGroupId(),
-                    false,
-                    false)),
-            "the log of group " + groupId + " was not closed");
-        if (division != null) {
-          lastTerm = Math.max(lastTerm, division.getInfo().getCurrentTerm());
-        }
-      }
-    }
-
-    private RaftServer.@Nullable Division division() {
-      try {
-        return server.getDivision(founded.getGroupId());
-      } catch (IOException notThere) {
-        return null;
-      }
-    }
-  }
-
   private RatisNode(
       NodeSettings settings,
+      Peers peers,
       DataDirectory directory,
       Function<Path, ? extends WritableStore> storeOpener,
       DiskSpace diskSpace,
@@ -169,6 +93,7 @@ public final class RatisNode implements AutoCloseable {
     this.parts =
         new NodeParts(
             settings,
+            peers,
             directory,
             storeOpener,
             properties,
@@ -180,12 +105,12 @@ public final class RatisNode implements AutoCloseable {
             scheduler,
             background,
             fatalErrorHandler);
-    this.lostLeaders = new LostLeaders(this::members, settings.electionMillis());
+    this.lostLeaders = new LostLeaders(this::members, settings.electionMillis(), peers);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parts.parameters(),
         (builder, types) ->
             builder
-                .intercept(new RequestGuard(settings.self(), begun::contains))
+                .intercept(new RequestGuard(settings.self(), peers, this::receiver))
                 .addTransportFilter(lostLeaders));
     Files.createDirectories(settings.logDirectory());
     // A directory that is not there: groups begin when they are opened, each for itself.
@@ -199,6 +124,7 @@ public final class RatisNode implements AutoCloseable {
             .build();
     ServerProperties.setDirectory(properties, settings.logDirectory());
     this.silentConnections = new SilentConnections(server.getServerRpc(), connecting);
+    this.addresses = new PeerAddresses(server.getServerRpc(), peers, connecting);
   }
 
   /**
@@ -216,17 +142,31 @@ public final class RatisNode implements AutoCloseable {
       DiskSpace diskSpace,
       Clock clock,
       FatalErrorHandler fatalErrorHandler) {
+    return start(settings, Peers.NONE, directory, storeOpener, diskSpace, clock, fatalErrorHandler);
+  }
+
+  /** As above, for a node that knows where the other nodes are. */
+  public static RatisNode start(
+      NodeSettings settings,
+      Peers peers,
+      DataDirectory directory,
+      Function<Path, ? extends WritableStore> storeOpener,
+      DiskSpace diskSpace,
+      Clock clock,
+      FatalErrorHandler fatalErrorHandler) {
     try {
       // Ratis would end the process without a word if its port were taken.
       checkIsFree(settings.self());
       RatisNode node =
-          new RatisNode(settings, directory, storeOpener, diskSpace, clock, fatalErrorHandler);
+          new RatisNode(
+              settings, peers, directory, storeOpener, diskSpace, clock, fatalErrorHandler);
       node.server.start();
       node.scheduler.schedule(node::tick, TICK_MILLIS);
+      node.scrubbing.execute(node::scrub);
       return node;
     } catch (IOException e) {
       throw new StorageException(
-          "node " + settings.self().id() + " cannot take part at " + settings.self().address(), e);
+          "node " + settings.self().id() + " failed to listen at " + settings.self().address(), e);
     }
   }
 
@@ -235,7 +175,8 @@ public final class RatisNode implements AutoCloseable {
   }
 
   /**
-   * Opens the replica of a group on this node, whose log then begins.
+   * Opens the replica of a group on this node, whose log then begins. A replica with damaged files
+   * is fenced, and rebuilt in the background.
    *
    * @param members the nodes that found the group, the same on each of them, while it is new; none
    *     if this node joins a group that others will add it to. Later the group knows its members
@@ -248,36 +189,39 @@ public final class RatisNode implements AutoCloseable {
       throw new StorageException(
           "this node carries %d groups and no more".formatted(settings.budget().groupsMax()), null);
     }
-    WritableStore store = parts.storeOpener().apply(parts.directory().groupDirectory(groupId));
+    ReplicaStore store = ReplicaStore.open(parts, groupId);
+    RaftSeat seat = new RaftSeat(parts, server, groupId, members, store.replica());
+    RatisLog log = new RatisLog(parts, groupId, store, seat, () -> groups.remove(id));
+    groups.put(id, log);
     try {
-      Replica replica = new Replica(store);
-      checkIsWhole(groupId, replica);
-      RaftSeat seat = new Seat(groupId, members);
-      RatisLog log = new RatisLog(parts, groupId, replica, seat, () -> groups.remove(id));
-      groups.put(id, new OpenGroup(log, replica));
-      seat.takeAgain();
+      log.open(store.fault());
       return log;
     } catch (RuntimeException e) {
-      groups.remove(id);
-      store.close();
+      log.close();
+      log.store().close();
       throw e;
     }
   }
 
-  /** A replica that has lost its log or its store could vote against what it once agreed to. */
-  private void checkIsWhole(int groupId, Replica replica) {
-    long applied = replica.applied().getIndex();
-    long first = RaftFiles.firstIndex(raftDirectory(groupId));
-    if (first > applied + 1 || (first == RaftFiles.NONE && applied > 0)) {
-      throw new StorageException(
-          "group %d has lost its %s: remove this replica and add it again"
-              .formatted(groupId, first == RaftFiles.NONE ? "log" : "store or part of its log"),
-          null);
-    }
+  /**
+   * Reports damage in the store in {@code directory}. Does not block or read the store.
+   *
+   * @return false if the store belongs to the only replica of a group, which cannot be repaired
+   */
+  public boolean storeDamaged(Path directory, DamagedFileException damage) {
+    return groups.values().stream()
+        .filter(log -> log.repair().storeDirectory().equals(directory))
+        .allMatch(log -> log.storeDamaged(directory, damage));
   }
 
-  private Path raftDirectory(int groupId) {
-    return settings.logDirectory().resolve(parts.raftId(groupId).getUuid().toString());
+  private RequestGuard.@Nullable Group receiver(RaftGroupId id) {
+    RatisLog log = groups.get(id);
+    return log == null ? null : log.followerWatch();
+  }
+
+  private void scrub() {
+    groups.values().forEach(RatisLog::scrubIfDue);
+    scrubbing.schedule(this::scrub, SCRUB_POLL_MILLIS);
   }
 
   /**
@@ -285,64 +229,41 @@ public final class RatisNode implements AutoCloseable {
    * group should have other members by then.
    */
   public void remove(int groupId) {
-    OpenGroup group = groups.get(parts.raftId(groupId));
+    RatisLog group = groups.get(parts.raftId(groupId));
     if (group != null) {
-      group.log.close();
-      group.replica.store().close();
+      group.close();
+      group.store().close();
     }
     // The log first: a store without a log is noticed.
-    RaftFiles.delete(raftDirectory(groupId));
+    RaftFiles.delete(parts.logDirectory(groupId));
     parts.directory().removeGroup(groupId);
+    RaftFiles.delete(parts.path("replicas", groupId));
   }
 
   private StateMachine stateMachine(RaftGroupId id) {
-    OpenGroup group = groups.get(id);
+    RatisLog group = groups.get(id);
     if (group == null) {
       throw new InvariantBrokenException("a group begins that was not opened");
     }
-    return new GroupStateMachine(group.log, group.replica);
-  }
-
-  private static void await(CompletableFuture<RaftClientReply> reply, String failure) {
-    try {
-      RaftClientReply answer = reply.get(REQUEST_SECONDS_MAX, TimeUnit.SECONDS);
-      if (!answer.isSuccess()) {
-        throw new StorageException(failure, answer.getException());
-      }
-    } catch (ExecutionException e) {
-      throw new StorageException(failure + ": " + rootOf(e).getMessage(), e.getCause());
-    } catch (TimeoutException e) {
-      throw new StorageException(failure + " in time", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StorageException(failure, e);
-    }
-  }
-
-  private static Throwable rootOf(Throwable failure) {
-    Throwable root = failure;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    return root;
+    return group.newStateMachine();
   }
 
   /** This node's places in its groups. */
   private List<RaftMember> members() {
     return groups.values().stream()
-        .map(group -> group.log.leadership().member())
-        .filter(Objects::nonNull)
+        .map(group -> group.leadership().member())
+        .filter(member -> member != null && !member.isClosed())
         .toList();
   }
 
   private void tick() {
     long now = parts.clock().monotonicNanos();
     boolean isCareDue = ticks++ % TICKS_OF_CARE == 0;
-    for (OpenGroup group : groups.values()) {
+    for (RatisLog group : groups.values()) {
       try {
-        group.log.tick(now, isCareDue);
+        group.tick(now, isCareDue);
       } catch (RuntimeException defect) {
-        LOGGER.error("the upkeep of a replicated log failed", defect);
+        LOGGER.error("Log maintenance failed", defect);
       }
     }
     try {
@@ -350,9 +271,10 @@ public final class RatisNode implements AutoCloseable {
       lostLeaders.tick(members);
       if (isCareDue) {
         silentConnections.tick(members, now);
+        addresses.tick();
       }
     } catch (RuntimeException defect) {
-      LOGGER.error("lost leaders and silent connections were not looked for", defect);
+      LOGGER.error("Failure detection failed", defect);
     }
     if (!closed) {
       scheduler.schedule(this::tick, TICK_MILLIS);
@@ -366,7 +288,9 @@ public final class RatisNode implements AutoCloseable {
    */
   public void handOverAll() {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      groups.values().forEach(group -> threads.execute(group.log.newHandOver()::run));
+      groups
+          .values()
+          .forEach(group -> threads.execute(() -> group.newHandOver().run("the node is stopping")));
     }
   }
 
@@ -378,16 +302,17 @@ public final class RatisNode implements AutoCloseable {
     }
     // Each takes up to a second, which Ratis spends waiting.
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      groups.values().forEach(group -> threads.execute(group.log::close));
+      groups.values().forEach(group -> threads.execute(group::close));
     }
     closed = true;
     try {
       server.close();
     } catch (IOException e) {
-      LOGGER.warn("the Raft server was not closed: {}", e.toString());
+      LOGGER.warn("Failed to close the Raft server: {}", e.toString());
     }
     scheduler.close();
     background.close();
     connecting.close();
+    scrubbing.close();
   }
 }

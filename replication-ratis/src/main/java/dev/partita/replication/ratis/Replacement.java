@@ -1,110 +1,139 @@
 package dev.partita.replication.ratis;
 
-import dev.partita.storage.StorageException;
-import dev.partita.storage.StoreClosedException;
+import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.LogCheck;
+import dev.partita.replication.ratis.integrity.LogMetadata;
+import dev.partita.replication.ratis.integrity.Quarantine;
+import dev.partita.replication.ratis.integrity.ReplicaRecord;
+import dev.partita.storage.ChecksummedFile;
+import dev.partita.storage.DamagedFileException;
+import dev.partita.storage.DataDirectory;
+import dev.partita.storage.Directories;
 import dev.partita.storage.WritableStore;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the store of a replica that is too far behind by a copy of another replica's: built
- * beside it as the next generation, then switched to at once. A crash leaves the one or the other.
+ * Installs a snapshot in a stopped replica. A crash at any step leaves the old state, the new
+ * state, or a replica that is fenced at the next start.
  */
 final class Replacement {
   private static final Logger LOGGER = LoggerFactory.getLogger(Replacement.class);
 
   private final NodeParts node;
   private final int groupId;
-  private final Replica replica;
+  private final RaftSeat seat;
   private final RatisLog log;
+  private final Path logDirectory;
+  private volatile Path storeDirectory;
+  private @Nullable WritableStore replaced;
 
-  /** Whether a store is being copied, or one that was replaced is not closed yet. */
-  private final AtomicBoolean isUnderWay = new AtomicBoolean();
-
-  Replacement(NodeParts node, int groupId, Replica replica, RatisLog log) {
+  Replacement(NodeParts node, int groupId, RaftSeat seat, RatisLog log, Path storeDirectory) {
     this.node = node;
     this.groupId = groupId;
-    this.replica = replica;
+    this.seat = seat;
     this.log = log;
+    this.storeDirectory = storeDirectory;
+    this.logDirectory = node.logDirectory(groupId);
+  }
+
+  /** The directory of the store that is in use. */
+  Path storeDirectory() {
+    return storeDirectory;
   }
 
   /**
-   * Begins, on a thread of its own.
+   * Replaces the store, and also the log if {@code fault} says that it is lost.
    *
-   * @return the last message of the Raft log that the new store contains; null if the replica is
-   *     not behind. Fails if it did not work, and then can be tried again
+   * @param fault null if the replica is intact and only behind
    */
-  CompletableFuture<TermIndex> begin(RaftGroupId group, RaftPeer source) {
-    CompletableFuture<TermIndex> done = new CompletableFuture<>();
-    if (!isUnderWay.compareAndSet(false, true)) {
-      done.completeExceptionally(new IOException("the store before is still being read"));
-      return done;
+  void install(StoreFetch.Snapshot snapshot, @Nullable Fault fault) throws IOException {
+    ReplicaRecord record = seat.record();
+    TermIndex last = snapshot.last();
+    boolean isLogLost = false;
+    if (fault != null) {
+      Path kept =
+          Quarantine.keep(
+              node.path("quarantine", groupId),
+              node.path("groups", groupId),
+              logDirectory,
+              fault.reason());
+      LOGGER.info("group {}: the replica's previous files are kept in {}", groupId, kept);
+      isLogLost = fault.isLogLost();
+      if (isLogLost) {
+        record.invalidate(fault.reason());
+        Directories.deleteTree(logDirectory);
+      }
     }
-    Thread.ofPlatform()
-        .daemon()
-        .name("replacement-" + groupId)
-        .start(() -> {
-          try {
-            replace(group, source, done);
-          } finally {
-            isUnderWay.set(false);
-          }
-        });
-    return done;
+    record.open();
+    // Entries beyond the snapshot are discarded if the log conflicts with it.
+    record.truncate(0, last.getIndex());
+    if (isLogLost || LogCheck.run(logDirectory, record, last).isSuperseded()) {
+      new LogMetadata(logDirectory).setConfiguration(LogMetadata.entry(last, snapshot.members()));
+      record.configured(last.getIndex(), snapshot.members());
+      record.force();
+    }
+    switchStore(snapshot.directory());
+    if (isLogLost) {
+      // The lost vote may have been cast in this term, which already has a leader.
+      record.reset(
+          last.getIndex(),
+          new ReplicaRecord.Vote(last.getTerm(), snapshot.source().raftId().toString()));
+    }
+    LOGGER.info("group {}: installed the snapshot, at entry {}", groupId, last.getIndex());
   }
 
-  private void replace(RaftGroupId group, RaftPeer source, CompletableFuture<TermIndex> done) {
-    WritableStore before;
-    node.copySlots().acquireUninterruptibly();
-    try (StoreFetch fetch = new StoreFetch(node, group, source, log::isClosed)) {
-      StoreCopy copy = fetch.make();
-      if (copy.lastIndex() <= replica.applied().getIndex()) {
-        done.complete(null);
-        return;
-      }
-      LOGGER.info(
-          "group {}: copying the store of {}, this one is too old", groupId, source.getId());
-      Path next = node.directory().nextGenerationDirectory(groupId);
-      fetch.fetch(copy, next);
-      WritableStore store = node.storeOpener().apply(next);
-      try {
-        before = log.replace(store, () -> node.directory().switchToNextGeneration(groupId));
-      } catch (RuntimeException e) {
-        store.close();
-        throw e;
-      }
-      LOGGER.info("group {}: the store was replaced, at {}", groupId, replica.applied());
-    } catch (IOException | RuntimeException e) {
-      LOGGER.warn("group {}: no copy of a store was fetched: {}", groupId, e.toString());
-      done.completeExceptionally(e);
-      return;
-    } finally {
-      node.copySlots().release();
+  private void switchStore(Path snapshot) throws IOException {
+    Path next = nextGeneration();
+    DataDirectory.rename(snapshot, next);
+    WritableStore store = node.storeOpener().apply(next);
+    try {
+      replaced =
+          log.replace(
+              store,
+              () -> {
+                node.directory().switchToNextGeneration(groupId);
+                storeDirectory = next;
+              });
+    } catch (RuntimeException failed) {
+      store.close();
+      throw failed;
     }
-    done.complete(replica.applied());
-    closeUnread(before);
   }
 
-  /** Closes the store that was replaced once its last reader has left, and removes its files. */
-  private void closeUnread(WritableStore before) {
-    while (true) {
-      try {
-        before.close();
-        node.directory().groupDirectory(groupId);
-        return;
-      } catch (StoreClosedException e) {
-        // The node is closed. Its next start removes what is left.
-        return;
-      } catch (StorageException e) {
-        LOGGER.warn("group {}: the store that was replaced is still read", groupId, e);
-      }
+  private Path nextGeneration() throws IOException {
+    DataDirectory directory = node.directory();
+    Path group = node.path("groups", groupId);
+    if (!storeDirectory.startsWith(group)) {
+      directory.removeGroup(groupId);
+      directory.groupDirectory(groupId);
     }
+    try {
+      return directory.nextGenerationDirectory(groupId);
+    } catch (DamagedFileException pointer) {
+      // The lock hides the replacement of the file from DataDirectory.missing().
+      synchronized (directory) {
+        ChecksummedFile.write(
+            Path.of(pointer.file()), "generation=" + storeDirectory.getFileName());
+        directory.groupDirectory(groupId);
+      }
+      return directory.nextGenerationDirectory(groupId);
+    }
+  }
+
+  /** Closes the replaced store once its readers are done, and deletes its files. */
+  void cleanUp() {
+    WritableStore before = replaced;
+    if (before != null) {
+      before.close();
+      replaced = null;
+      node.directory().groupDirectory(groupId);
+      RaftFiles.delete(node.path("stand-ins", groupId));
+    }
+    RaftFiles.delete(node.path("incoming", groupId));
   }
 }

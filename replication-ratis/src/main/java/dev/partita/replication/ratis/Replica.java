@@ -71,7 +71,7 @@ final class Replica {
     return PositionRecord.decode(store.get(ColumnFamily.META, PositionRecord.key()));
   }
 
-  private static RaftPosition raftPositionOf(WritableStore store) {
+  static RaftPosition raftPositionOf(WritableStore store) {
     return RaftPosition.decode(store.get(ColumnFamily.META, RaftPosition.key()));
   }
 
@@ -209,13 +209,14 @@ final class Replica {
   }
 
   /** Brings everything that is applied to disk. Entries are applied meanwhile. */
+  @SuppressWarnings("ReferenceEquality") // identity of the store
   void flush() {
     Named named = nameLast();
     named.store.flush();
     applying.lock();
     try {
       // Another store may have taken the place of this one; its copy is on disk already.
-      if (named.last.getIndex() > flushed.getIndex()) {
+      if (named.store == store && named.last.getIndex() > flushed.getIndex()) {
         flushed = named.last;
       }
     } finally {
@@ -251,12 +252,11 @@ final class Replica {
     return named.last.getIndex();
   }
 
-  /** Goes on from a copy of another replica's store, which is further than this one. */
+  /** Goes on from a copy of another replica's store. */
   void replace(WritableStore copy) {
     Invariant.check(applying.isHeldByCurrentThread(), "a store is replaced while entries come");
     RaftPosition reached = raftPositionOf(copy);
-    Invariant.check(
-        reached.last().getIndex() > applied.getIndex(), "a store is replaced by an older one");
+
     dropPieces();
     epochBase = reached.epochBase();
     stored = reached.last();

@@ -1,13 +1,16 @@
 package dev.partita.replication.ratis;
 
-import java.util.function.Predicate;
+import java.io.IOException;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -18,81 +21,133 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns away what Ratis 3.3 would take and should not. Whoever asked soon tries again.
+ * Shows Raft requests and replies to their replica, and rejects requests that Ratis 3.3 would
+ * wrongly accept. Callers retry.
  *
  * <ul>
- *   <li>Requests to an earlier incarnation of this node, which had the same address. That member
- *       has lost its logs. It must not seem to be there, and what it would be sent is not for this
- *       one.
- *   <li>Leaders that tell a new replica to copy its store while Ratis still begins with the group
- *       here. Ratis would take note of the message and then fail: the replica would for ever
- *       believe that it is copying, or stand for election before it is a member.
+ *   <li>Requests to an earlier incarnation of this node, which had the same address and other logs.
+ *   <li>Requests from a node that was removed, which may follow an abandoned history.
+ *   <li>Requests to a replica that is fenced or still starting. Ratis would record a snapshot
+ *       notification during startup, fail, and wait for that snapshot for ever.
  * </ul>
  */
 final class RequestGuard implements ServerInterceptor {
   private final ByteString self;
-  private final Predicate<RaftGroupId> hasBegun;
+  private final Peers peers;
+  private final Function<RaftGroupId, @Nullable Group> groups;
 
-  RequestGuard(Member self, Predicate<RaftGroupId> hasBegun) {
+  /** The receiver of requests. An exception fails the call. */
+  interface Group {
+    boolean admits(Object request) throws IOException;
+
+    /** On a stream, {@code request} is the latest one. */
+    default void beforeReply(Object request, Object reply) throws IOException {}
+  }
+
+  RequestGuard(Member self, Peers peers, Function<RaftGroupId, @Nullable Group> groups) {
     this.self = self.raftId().toByteString();
-    this.hasBegun = hasBegun;
+    this.peers = peers;
+    this.groups = groups;
   }
 
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    return new Guard<>(call, next.startCall(call, headers));
-  }
-
-  /** Why a message is turned away; null if it is not. */
-  private @Nullable String refusal(Object message) {
-    RaftRpcRequestProto request =
-        switch (message) {
-          case AppendEntriesRequestProto append -> append.getServerRequest();
-          case RequestVoteRequestProto vote -> vote.getServerRequest();
-          case InstallSnapshotRequestProto install -> install.getServerRequest();
-          case StartLeaderElectionRequestProto start -> start.getServerRequest();
-          default -> null;
-        };
-    if (request == null) {
-      return null;
-    }
-    if (!request.getReplyId().equals(self)) {
-      return "this is another incarnation of the node";
-    }
-    return message instanceof InstallSnapshotRequestProto
-            && !hasBegun.test(ProtoUtils.toRaftGroupId(request.getRaftGroupId()))
-        ? "the group begins"
-        : null;
-  }
-
-  private final class Guard<Q> extends SimpleForwardingServerCallListener<Q> {
-    private final ServerCall<Q, ?> call;
-    private boolean isRefused;
-
-    Guard(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
-      super(listener);
-      this.call = call;
-    }
-
-    @Override
-    public void onMessage(Q message) {
-      if (isRefused) {
-        return;
+    GuardedCall<Q, A> guarded = new GuardedCall<>(call);
+    return new SimpleForwardingServerCallListener<>(next.startCall(guarded, headers)) {
+      @Override
+      public void onMessage(Q message) {
+        if (guarded.admits(message)) {
+          super.onMessage(message);
+        }
       }
-      String refusal = refusal(message);
-      if (refusal == null) {
-        super.onMessage(message);
+
+      @Override
+      public void onHalfClose() {
+        if (!guarded.isClosed) {
+          super.onHalfClose();
+        }
+      }
+    };
+  }
+
+  private static @Nullable RaftRpcRequestProto routeOf(Object message) {
+    return switch (message) {
+      case AppendEntriesRequestProto append -> append.getServerRequest();
+      case RequestVoteRequestProto vote -> vote.getServerRequest();
+      case InstallSnapshotRequestProto install -> install.getServerRequest();
+      case StartLeaderElectionRequestProto start -> start.getServerRequest();
+      default -> null;
+    };
+  }
+
+  private record Admitted(Group group, Object request) {}
+
+  private final class GuardedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+    private volatile @Nullable Admitted admitted;
+    private volatile boolean isClosed;
+
+    GuardedCall(ServerCall<Q, A> call) {
+      super(call);
+    }
+
+    boolean admits(Object request) {
+      RaftRpcRequestProto route = routeOf(request);
+      if (route != null && !isClosed) {
+        try {
+          admit(route, request);
+        } catch (IOException | RuntimeException failed) {
+          reject(failed.toString());
+        }
+      }
+      return !isClosed;
+    }
+
+    private void admit(RaftRpcRequestProto route, Object request) throws IOException {
+      RaftPeerId sender = RaftPeerId.valueOf(route.getRequestorId());
+      Group group = groups.apply(ProtoUtils.toRaftGroupId(route.getRaftGroupId()));
+      if (!route.getReplyId().equals(self)) {
+        reject("this is another incarnation of the node");
+      } else if (peers.isRetired(Member.nodeId(sender), Member.incarnation(sender))) {
+        reject("the caller was removed from the cluster");
+      } else if (group == null || !group.admits(request)) {
+        reject("the replica is absent, starting or fenced");
       } else {
-        isRefused = true;
-        call.close(Status.UNAVAILABLE.withDescription(refusal), new Metadata());
+        admitted = new Admitted(group, request);
+      }
+    }
+
+    private void reject(String reason) {
+      close(Status.UNAVAILABLE.withDescription(reason), new Metadata());
+    }
+
+    @Override
+    public synchronized void sendHeaders(Metadata headers) {
+      if (!isClosed) {
+        super.sendHeaders(headers);
       }
     }
 
     @Override
-    public void onHalfClose() {
-      if (!isRefused) {
-        super.onHalfClose();
+    public synchronized void sendMessage(A reply) {
+      Admitted call = admitted;
+      try {
+        if (!isClosed) {
+          if (call != null) {
+            call.group.beforeReply(call.request, reply);
+          }
+          super.sendMessage(reply);
+        }
+      } catch (IOException failed) {
+        reject(failed.toString());
+      }
+    }
+
+    @Override
+    public synchronized void close(Status status, Metadata trailers) {
+      if (!isClosed) {
+        isClosed = true;
+        super.close(status, trailers);
       }
     }
   }

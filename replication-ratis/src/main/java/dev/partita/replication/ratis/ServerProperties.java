@@ -64,6 +64,9 @@ final class ServerProperties {
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, ofMillis(millis / 4));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, ofMillis(millis / 2));
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
+    // The default of 10 s stalls a group whose former leader has the longest log.
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+        properties, ofMillis(3L * millis));
     // By default the server closes for good when the process stood still for a minute.
     RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(365, TimeUnit.DAYS));
     // Our own lease answers reads.
@@ -86,6 +89,8 @@ final class ServerProperties {
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, message);
     // One entry is in flight: waiting for more to send with it only costs time.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
+    // By default a follower that returns waits up to 7.5 s for the next attempt.
+    RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 300ms,2000000000");
     // An entry that says what is committed would double the number of entries.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
     // We choose when to purge, and how far.

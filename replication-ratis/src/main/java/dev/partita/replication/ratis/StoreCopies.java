@@ -2,6 +2,7 @@ package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.StoreCopy.Request;
 import dev.partita.replication.ratis.StoreCopy.StoreFile;
+import dev.partita.storage.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,6 +29,9 @@ final class StoreCopies implements AutoCloseable {
   private static final int COPIES_MAX = 2;
   private static final long IDLE_NANOS_MAX = 60_000_000_000L;
 
+  /** A download that is idle for this long gives up its slot to another. */
+  private static final long ABANDONED_NANOS = 15_000_000_000L;
+
   private final NodeParts node;
   private final Replica replica;
   private final Path directory;
@@ -37,6 +41,7 @@ final class StoreCopies implements AutoCloseable {
     final StoreCopy copy;
     final Path path;
     long usedAtNanos;
+    boolean isReleased;
 
     Offered(StoreCopy copy, Path path, long usedAtNanos) {
       this.copy = copy;
@@ -70,8 +75,12 @@ final class StoreCopies implements AutoCloseable {
   }
 
   private synchronized StoreCopy make() throws IOException {
-    if (offered.size() >= COPIES_MAX) {
-      throw new IOException("two copies of the store are being fetched already");
+    long now = node.clock().monotonicNanos();
+    if (offered.values().stream()
+            .filter(copy -> !copy.isReleased && now - copy.usedAtNanos < ABANDONED_NANOS)
+            .count()
+        >= COPIES_MAX) {
+      throw new IOException("two snapshots are already being fetched");
     }
     long id = node.random().nextLong();
     Path path = directory.resolve(Long.toHexString(id));
@@ -93,7 +102,7 @@ final class StoreCopies implements AutoCloseable {
     synchronized (this) {
       Offered found = offered.get(read.copy());
       if (found == null || read.file() < 0 || read.file() >= found.copy.files().size()) {
-        throw new IOException("the copy of the store is gone");
+        throw new IOException("the snapshot has expired");
       }
       found.usedAtNanos = node.clock().monotonicNanos();
       path = found.path.resolve(found.copy.files().get(read.file()).name());
@@ -113,10 +122,12 @@ final class StoreCopies implements AutoCloseable {
     Offered found = offered.get(copy);
     if (found != null) {
       delete(found.path);
+      found.isReleased = true;
+      found.usedAtNanos = node.clock().monotonicNanos();
     }
   }
 
-  /** Up to which index the Raft log can be given up; all of it if nobody fetches a copy. */
+  /** Expires idle snapshots, and returns the index through which the others allow a purge. */
   synchronized long purgeable() {
     long now = node.clock().monotonicNanos();
     long purgeable = Long.MAX_VALUE;
@@ -126,7 +137,7 @@ final class StoreCopies implements AutoCloseable {
         delete(copy.path);
         each.remove();
       } else {
-        purgeable = Math.min(purgeable, copy.copy.lastIndex());
+        purgeable = Math.min(purgeable, copy.copy.lastIndex() - 1);
       }
     }
     return purgeable;
@@ -138,22 +149,11 @@ final class StoreCopies implements AutoCloseable {
     delete(directory);
   }
 
-  /** Removes a directory whose files lie directly in it or one below. */
   private static void delete(Path directory) {
-    if (!Files.isDirectory(directory)) {
-      return;
-    }
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-      for (Path entry : entries) {
-        if (Files.isDirectory(entry)) {
-          delete(entry);
-        } else {
-          Files.delete(entry);
-        }
-      }
-      Files.delete(directory);
+    try {
+      Directories.deleteTree(directory);
     } catch (IOException e) {
-      LOGGER.warn("the copy {} of a store was not removed: {}", directory, e.toString());
+      LOGGER.warn("Failed to delete snapshot {}: {}", directory, e.toString());
     }
   }
 }

@@ -2,108 +2,168 @@ package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.StoreCopy.Request;
 import dev.partita.replication.ratis.StoreCopy.StoreFile;
+import dev.partita.storage.DamagedFileException;
+import dev.partita.storage.Directories;
+import dev.partita.storage.StoreClosedException;
+import dev.partita.storage.WritableStore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.util.TimeDuration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Fetches a copy of a store from another replica, piece by piece. A piece that is lost on the way
- * is asked for again.
- */
-final class StoreFetch implements AutoCloseable {
-  private static final int ATTEMPTS_MAX = 20;
-  private static final TimeDuration PAUSE = TimeDuration.valueOf(500, TimeUnit.MILLISECONDS);
+/** Downloads one snapshot from another replica and verifies it. */
+final class StoreFetch {
+  private static final Logger LOGGER = LoggerFactory.getLogger(StoreFetch.class);
+
+  /** Creating a snapshot flushes the source's store. */
+  private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(60);
+
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
+  private static final long RETRY_NANOS = 500_000_000;
+  private static final long REPORT_NANOS = 10_000_000_000L;
 
   private final NodeParts node;
-  private final RaftPeer source;
-  private final RaftClient client;
+  private final int groupId;
+  private final PeerClient source;
   private final BooleanSupplier isCancelled;
+  private final StoreCopy copy;
+  private final long totalBytes;
+  private long doneBytes;
+  private long reportedAtNanos;
 
-  StoreFetch(NodeParts node, RaftGroupId group, RaftPeer source, BooleanSupplier isCancelled) {
+  /** A verified store in {@code directory} that contains the log through {@code last}. */
+  record Snapshot(Path directory, TermIndex last, RaftConfigurationProto members, Member source) {}
+
+  /** Has {@code source} create a snapshot. Call {@link #release} afterwards. */
+  StoreFetch(NodeParts node, int groupId, PeerClient source, BooleanSupplier isCancelled)
+      throws IOException {
     this.node = node;
+    this.groupId = groupId;
     this.source = source;
     this.isCancelled = isCancelled;
-    this.client =
-        RaftClient.newBuilder()
-            .setRaftGroup(RaftGroup.valueOf(group, source))
-            .setLeaderId(source.getId())
-            .setProperties(node.properties())
-            .setParameters(node.parameters())
-            .setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(ATTEMPTS_MAX, PAUSE))
-            .build();
+    // Fails sooner than the next request if the peer is down.
+    source.configuration();
+    this.copy = StoreCopy.decode(source.ask(new Request.Make().encode(), CREATE_TIMEOUT));
+    this.totalBytes = copy.files().stream().mapToLong(StoreFile::size).sum();
+    this.reportedAtNanos = node.clock().monotonicNanos();
   }
 
-  /** Has the other replica make a copy. */
-  StoreCopy make() throws IOException {
-    return StoreCopy.decode(ask(new Request.Make()));
+  /** The snapshot contains at least the entries through this index. */
+  long lastIndex() {
+    return copy.lastIndex();
   }
 
-  /** Fetches all files of a copy into the new directory {@code target}, and forces them to disk. */
-  void fetch(StoreCopy copy, Path target) throws IOException {
-    Files.createDirectory(target);
+  /**
+   * Downloads the snapshot into {@code target} and forces it to disk.
+   *
+   * @throws DamagedFileException if it fails verification
+   */
+  Snapshot fetch(Path target) throws IOException {
+    RaftConfigurationProto members = source.configuration();
+    LOGGER.info(
+        "group {}: fetching a snapshot of {} MiB from node {}",
+        groupId,
+        totalBytes >> 20,
+        source.peer().id());
+    Directories.deleteTree(target);
+    Directories.createDurably(target);
     for (int number = 0; number < copy.files().size(); number++) {
-      StoreFile file = copy.files().get(number);
-      if (!file.name().matches("[A-Za-z0-9_-]+(\\.[a-z]+)?")) {
-        throw new IOException("a copy of a store has a file named " + file.name());
+      String name = copy.files().get(number).name();
+      if (!name.matches("[A-Za-z0-9_-]+(\\.[a-z]+)?")) {
+        throw new IOException("the snapshot contains an invalid file name");
       }
-      fetch(copy, number, target.resolve(file.name()));
+      download(number, target.resolve(name));
     }
-    ask(new Request.Forget(copy.id()));
+    return new Snapshot(target, verify(target), members, source.peer());
   }
 
-  private void fetch(StoreCopy copy, int number, Path target) throws IOException {
+  private void download(int number, Path target) throws IOException {
     long size = copy.files().get(number).size();
     try (FileChannel out =
         FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       while (out.position() < size) {
         long start = node.clock().monotonicNanos();
-        ByteString piece = ask(new Request.Read(copy.id(), number, out.position()));
+        ByteString piece = read(new Request.Read(copy.id(), number, out.position()), start);
         if (piece.isEmpty()) {
-          throw new IOException("a file of a copied store ends early");
+          throw new IOException("a file of the snapshot is truncated");
         }
-        out.write(piece.asReadOnlyByteBuffer());
-        slowDown(piece.size(), start);
+        if (!node.diskSpace().admit(piece.size())) {
+          throw new IOException("not enough disk space for the snapshot");
+        }
+        advance("fetched", out.write(piece.asReadOnlyByteBuffer()));
+        long nanos = (long) (1e9 * piece.size() / node.budget().copyBytesPerSecond());
+        LockSupport.parkNanos(start + nanos - node.clock().monotonicNanos());
       }
       out.force(true);
     }
   }
 
-  private void slowDown(int bytes, long startNanos) {
-    long nanos = (long) (1e9 * bytes / node.budget().copyBytesPerSecond());
-    long left = startNanos + nanos - node.clock().monotonicNanos();
-    if (left > 0) {
-      LockSupport.parkNanos(left);
+  private ByteString read(Request.Read request, long startNanos) throws IOException {
+    while (true) {
+      try {
+        return source.ask(request.encode(), READ_TIMEOUT);
+      } catch (IOException failed) {
+        if (isCancelled.getAsBoolean()
+            || node.clock().monotonicNanos() - startNanos > READ_TIMEOUT.toNanos()) {
+          throw failed;
+        }
+        LockSupport.parkNanos(RETRY_NANOS);
+      }
     }
   }
 
-  private ByteString ask(Request request) throws IOException {
+  private TermIndex verify(Path target) {
+    doneBytes = 0;
+    try (WritableStore store = node.storeOpener().apply(target)) {
+      store.verify(bytes -> {
+        if (advance("verified", bytes)) {
+          release();
+        }
+      });
+      TermIndex last = Replica.raftPositionOf(store).last();
+      if (last.getIndex() < copy.lastIndex()) {
+        throw new DamagedFileException(
+            target.toString(), 0, "ends before entry " + copy.lastIndex(), null);
+      }
+      return last;
+    }
+  }
+
+  /** Returns whether progress was logged. */
+  private boolean advance(String verb, long bytes) {
     if (isCancelled.getAsBoolean()) {
-      throw new IOException("the log is closed");
+      throw new StoreClosedException("the snapshot is no longer needed");
     }
-    RaftClientReply reply =
-        client.io().sendStaleRead(Message.valueOf(request.encode()), 0, source.getId());
-    if (!reply.isSuccess()) {
-      throw new IOException("a copy of a store was not answered", reply.getException());
+    doneBytes += bytes;
+    long now = node.clock().monotonicNanos();
+    if (now - reportedAtNanos < REPORT_NANOS) {
+      return false;
     }
-    return reply.getMessage().getContent();
+    reportedAtNanos = now;
+    LOGGER.info(
+        "group {}: {} {} of {} MiB of the snapshot",
+        groupId,
+        verb,
+        doneBytes >> 20,
+        totalBytes >> 20);
+    return true;
   }
 
-  @Override
-  public void close() throws IOException {
-    client.close();
+  /** Lets the source delete the files. It retains the log after them for one more minute. */
+  void release() {
+    try {
+      source.ask(new Request.Forget(copy.id()).encode(), RELEASE_TIMEOUT);
+    } catch (IOException failed) {
+      LOGGER.debug("Failed to release a snapshot; it will expire", failed);
+    }
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,16 +68,18 @@ class MembersTest {
 
   /** With what it has forgotten it could vote against what it once agreed to. */
   @Test
-  void aReplicaThatHasLostItsLogIsRefused() {
+  void aReplicaThatHasLostItsLogDoesNotVoteUntilItIsRebuilt() {
     try (TestCluster cluster = new TestCluster(3, directory)) {
       cluster.put("key", "value");
       int broken = (cluster.leaderIndex() + 1) % 3;
       cluster.awaitEqualPositions();
       cluster.stop(broken);
       RaftFiles.delete(cluster.directory(broken).resolve("raft"));
-      StorageException refusal = assertThrows(StorageException.class, () -> cluster.start(broken));
-      assertEquals(
-          "group 3 has lost its log: remove this replica and add it again", refusal.getMessage());
+      TestReplica back = cluster.start(broken);
+      ReplicaHealth health = back.log.health();
+      assertTrue(!health.votes() || health.repairs() == 1, health.toString());
+      TestCluster.await(() -> back.log.health().votes());
+      assertEquals(1, back.log.health().repairs());
     }
   }
 

@@ -59,7 +59,7 @@ class RequestGuardTest {
   private static List<String> heard(Member addressee, boolean hasBegun, Call call) {
     List<String> heard = new ArrayList<>();
     ServerCall.Listener<InstallSnapshotRequestProto> listener =
-        new RequestGuard(SELF, group -> hasBegun && group.equals(GROUP))
+        new RequestGuard(SELF, Peers.NONE, group -> _ -> hasBegun && group.equals(GROUP))
             .interceptCall(
                 call,
                 new Metadata(),
@@ -79,6 +79,7 @@ class RequestGuardTest {
         InstallSnapshotRequestProto.newBuilder()
             .setServerRequest(
                 RaftRpcRequestProto.newBuilder()
+                    .setRequestorId(new Member("b", "localhost", 7002).raftId().toByteString())
                     .setReplyId(addressee.raftId().toByteString())
                     .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(GROUP)))
             .build());

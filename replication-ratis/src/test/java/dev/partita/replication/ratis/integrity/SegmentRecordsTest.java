@@ -1,24 +1,20 @@
-package dev.partita.replication.ratis;
+package dev.partita.replication.ratis.integrity;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class TornTailTest {
+class SegmentRecordsTest {
   private static final int ZEROS = 4096;
 
-  @TempDir Path directory;
   private final Random random = new Random(7);
 
   /** The first bytes of a log file, with records of so many bytes. */
@@ -38,17 +34,18 @@ class TornTailTest {
     return log.toByteArray();
   }
 
-  private byte[] cut(byte[] log) throws IOException {
-    Path file = Files.write(directory.resolve("log"), log);
-    TornTail.cut(file);
-    return Files.readAllBytes(file);
+  /** What recovery keeps; a damaged segment is left unchanged. */
+  private static byte[] cut(byte[] log) {
+    SegmentRecords records = new SegmentRecords(log);
+    while (records.next() != null) {}
+    return records.isRestDamaged() ? log : Arrays.copyOf(log, records.position());
   }
 
   @Test
-  void whatWasBeingWrittenIsCutOffWhereverItEnds() throws IOException {
+  void whatWasBeingWrittenIsCutOffWhereverItEnds() {
     byte[] whole = log(200, 3000, 150);
     byte[] longer = Arrays.copyOf(whole, whole.length + ZEROS);
-    assertArrayEquals(longer, cut(longer), "only room for more");
+    assertArrayEquals(whole, cut(longer), "Ratis fails on padding after a large entry");
     int last = whole.length - 156;
     for (int written = last + 1; written < whole.length; written += 7) {
       byte[] torn = Arrays.copyOf(Arrays.copyOf(whole, written), longer.length);
@@ -57,7 +54,7 @@ class TornTailTest {
   }
 
   @Test
-  void aSectorThatIsMissingInTheMiddleIsATornWriteToo() throws IOException {
+  void aSectorThatIsMissingInTheMiddleIsATornWriteToo() {
     byte[] log = log(200, 3000);
     Arrays.fill(log, 1024, 1536, (byte) 0);
     assertEquals(8 + 206, cut(log).length);
@@ -65,12 +62,32 @@ class TornTailTest {
 
   /** Others count on it: whoever opens the log must hear of it. */
   @Test
-  void aFlippedBitIsLeftForAllToSee() throws IOException {
+  void aFlippedBitIsLeftForAllToSee() {
     byte[] log = Arrays.copyOf(log(200, 3000, 150), 8192);
-    for (int position = 8; position < 8 + 206 + 3006 + 156; position += 97) {
-      byte[] damaged = log.clone();
-      damaged[position] ^= 4;
-      assertEquals(damaged.length, cut(damaged).length, "at " + position);
+    for (int position = 8; position < 8 + 206 + 3006 + 156; position++) {
+      for (int bit = 0; bit < 8; bit++) {
+        byte[] damaged = log.clone();
+        damaged[position] ^= (byte) (1 << bit);
+        assertEquals(damaged.length, cut(damaged).length, "bit " + bit + " at " + position);
+      }
+    }
+  }
+
+  @Test
+  void randomDamageNeverYieldsARecordThatWasNotWritten() {
+    for (int round = 0; round < 5_000; round++) {
+      byte[] log = log(random.ints(4, 128, 900).toArray());
+      byte[] damaged = Arrays.copyOf(log, 1 + random.nextInt(log.length + 600));
+      int from = random.nextInt(damaged.length);
+      Arrays.fill(
+          damaged,
+          from,
+          Math.min(damaged.length, from + random.nextInt(20)),
+          (byte) random.nextInt());
+      byte[] kept = cut(damaged);
+      assertTrue(
+          Arrays.equals(kept, damaged) || Arrays.equals(kept, Arrays.copyOf(log, kept.length)),
+          "round " + round);
     }
   }
 }

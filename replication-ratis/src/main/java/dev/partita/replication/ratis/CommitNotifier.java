@@ -1,0 +1,63 @@
+package dev.partita.replication.ratis;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.server.impl.ReplicationProgress;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Tells followers about a commit when no further entry carries the news. Ratis would wait for the
+ * next heartbeat. Sends nothing while the log is busy.
+ */
+final class CommitNotifier {
+  private static final long IDLE_MILLIS = 2;
+  private static final long RETRY_MILLIS_MAX = 16;
+  private static final long GIVE_UP_MILLIS = 500;
+
+  private final NodeParts node;
+  private final Leadership leadership;
+  private final AtomicBoolean isScheduled = new AtomicBoolean();
+  private volatile long committedAtNanos;
+
+  CommitNotifier(NodeParts node, Leadership leadership) {
+    this.node = node;
+    this.leadership = leadership;
+  }
+
+  /** This replica has applied an entry as the leader. */
+  void committed() {
+    committedAtNanos = node.clock().monotonicNanos();
+    schedule(IDLE_MILLIS);
+  }
+
+  private void schedule(long millis) {
+    if (isScheduled.compareAndSet(false, true)) {
+      node.scheduler().schedule(this::notifyFollowers, millis);
+    }
+  }
+
+  private void notifyFollowers() {
+    isScheduled.set(false);
+    RaftMember member = leadership.member();
+    long idleMillis = (node.clock().monotonicNanos() - committedAtNanos) / 1_000_000;
+    if (member == null || !member.leads() || idleMillis > GIVE_UP_MILLIS) {
+      return;
+    }
+    RaftLog log = member.division.getRaftLog();
+    long committed = log.getLastCommittedIndex();
+    if (log.getNextIndex() > committed + 1) {
+      return;
+    }
+    for (LogAppender appender : ReplicationProgress.appenders(member.division)) {
+      FollowerInfo follower = appender.getFollower();
+      if (follower.getCommitIndex() < committed) {
+        // A heartbeat carries the commit index only when no entry is in flight.
+        if (idleMillis >= IDLE_MILLIS && follower.getMatchIndex() >= committed) {
+          appender.triggerHeartbeat();
+        }
+        schedule(Math.clamp(idleMillis, IDLE_MILLIS, RETRY_MILLIS_MAX));
+      }
+    }
+  }
+}

@@ -1,0 +1,258 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.base.Invariant;
+import dev.partita.replication.AppendCallback;
+import dev.partita.replication.AppendOutcome;
+import dev.partita.replication.LogEntry;
+import dev.partita.storage.NoSpaceException;
+import dev.partita.storage.StorageException;
+import dev.partita.storage.StoreClosedException;
+import dev.partita.storage.WriteSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Proposes the entry in flight, applies committed messages, and reports each entry's outcome. */
+final class EntryPipeline {
+  private static final Logger LOGGER = LoggerFactory.getLogger(EntryPipeline.class);
+
+  /** An append times out with an unknown outcome after this long without progress. */
+  private static final long UNKNOWN_NANOS = 5_000_000_000L;
+
+  private static final long FULL_DISK_PAUSE_NANOS = 200_000_000;
+  private static final long CLOSE_POLL_NANOS = 500_000;
+
+  private final NodeParts node;
+  private final int groupId;
+  private final Replica replica;
+  private final RatisLog log;
+  private final Leadership leadership;
+  private final AtomicReference<@Nullable PendingEntry> inFlight = new AtomicReference<>();
+
+  /** The last message with which a leader gave up its lease. Guarded by the replica's lock. */
+  private @Nullable TermIndex lastFarewell;
+
+  /** When a piece of a large entry was last committed. */
+  private volatile long progressAtNanos;
+
+  EntryPipeline(NodeParts node, int groupId, Replica replica, RatisLog log) {
+    this.node = node;
+    this.groupId = groupId;
+    this.replica = replica;
+    this.log = log;
+    this.leadership = log.leadership();
+    this.progressAtNanos = node.clock().monotonicNanos();
+  }
+
+  /** As {@link RatisLog#append}. */
+  void append(LogEntry entry, AppendCallback callback) {
+    Invariant.check(inFlight.get() == null, "an entry is in flight");
+    Invariant.check(entry.groupEpoch() >= 0, "epoch is negative", "is", entry.groupEpoch());
+    long term = leadership.term();
+    RaftMember present = leadership.member();
+    if (log.isClosed() || present == null) {
+      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.CLOSED));
+      return;
+    }
+    if (term == 0 || entry.groupEpoch() != replica.epochOf(term)) {
+      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
+      return;
+    }
+    if (entry.batchNumber() != replica.position().batchNumber() + 1 && leadership.term() != term) {
+      // Another leader has logged something since the term was looked at.
+      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
+      return;
+    }
+    replica.checkFollows(entry);
+    int bytes = entry.writeSet().byteSize();
+    Invariant.check(bytes <= RatisLog.ENTRY_BYTES_MAX, "entry is too large", "bytes", bytes);
+    if (!(entry.isUrgent() ? node.diskSpace().admitUrgent(bytes) : node.diskSpace().admit(bytes))) {
+      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.DISK_FULL));
+      return;
+    }
+    PendingEntry pending = new PendingEntry(entry, callback, term, node.clock().monotonicNanos());
+    Invariant.check(inFlight.compareAndSet(null, pending), "an entry is in flight");
+    if (replica.applying.isHeldByCurrentThread()) {
+      // Ratis may hold its locks while it waits for the thread that applies.
+      node.scheduler().execute(() -> propose(present, pending));
+    } else {
+      propose(present, pending);
+    }
+  }
+
+  private void propose(RaftMember present, PendingEntry pending) {
+    for (Proposal proposal : pending.proposals()) {
+      if (inFlight.get() != pending) {
+        return;
+      }
+      present.propose(proposal, () -> failed(pending));
+    }
+  }
+
+  /** One of an entry's messages was not taken, or its leader fell. */
+  private void failed(PendingEntry pending) {
+    if (pending.isCertainlyNotLogged()) {
+      // Ratis may hold its locks.
+      node.scheduler()
+          .execute(() ->
+              finish(pending, new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER)));
+    }
+  }
+
+  private void finish(PendingEntry pending, AppendOutcome outcome) {
+    if (inFlight.compareAndSet(pending, null)) {
+      pending.callback().appended(outcome);
+    }
+  }
+
+  /** Applies a message that most nodes have. Returns only when that is done. */
+  void apply(TermIndex at, ByteString message) {
+    boolean wasFull = false;
+    while (!applyOnce(at, message)) {
+      if (log.isClosed()) {
+        throw new StoreClosedException("group " + groupId + " is closed while the disk is full");
+      }
+      if (!wasFull) {
+        LOGGER.error("group {}: the disk is full, entries wait until there is room", groupId);
+        wasFull = true;
+      }
+      LockSupport.parkNanos(FULL_DISK_PAUSE_NANOS);
+    }
+    if (wasFull) {
+      LOGGER.warn("group {}: there is room on the disk again", groupId);
+    }
+  }
+
+  /** Returns false if the disk is full. */
+  private boolean applyOnce(TermIndex at, ByteString message) {
+    replica.applying.lock();
+    try {
+      if (replica.contains(at)) {
+        return true;
+      }
+      settleBefore(at.getTerm());
+      switch (LogMessage.read(message)) {
+        case LogMessage.Renewal _ -> replica.skip(at);
+        case LogMessage.Farewell _ -> {
+          replica.skip(at);
+          lastFarewell = at;
+        }
+        case LogMessage.Piece piece -> {
+          replica.hold(at, piece);
+          progressAtNanos = node.clock().monotonicNanos();
+        }
+        case LogMessage.Entry entry -> applyEntry(at, entry);
+      }
+      return true;
+    } catch (NoSpaceException full) {
+      return false;
+    } catch (StoreClosedException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      log.storeFailed("failed to apply an entry", e);
+      throw e;
+    } finally {
+      replica.applying.unlock();
+    }
+  }
+
+  private void applyEntry(TermIndex at, LogMessage.Entry entry) {
+    PendingEntry pending = inFlight.get();
+    // From here on nobody else answers it, and its write set stays as it is.
+    PendingEntry own =
+        pending != null
+                && pending.is(at.getTerm(), entry.position().batchId())
+                && inFlight.compareAndSet(pending, null)
+            ? pending
+            : null;
+    WriteSet known = own == null ? null : own.entry().writeSet();
+    WriteSet applied;
+    try {
+      applied = replica.apply(at, entry, known);
+    } catch (StorageException e) {
+      if (own != null) {
+        leadership.end(own.term(), "it failed to apply an entry");
+        own.callback().appended(new AppendOutcome.Unknown());
+      }
+      throw e;
+    }
+    if (own != null) {
+      leadership.committed(own.term(), own.sentAtNanos());
+      own.callback()
+          .appended(
+              applied != null
+                  ? new AppendOutcome.Applied(entry.position())
+                  : new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
+    } else if (applied != null) {
+      leadership.applied(applied);
+    }
+  }
+
+  /** Notes a message of Ratis's own. */
+  void applyNothing(TermIndex at) {
+    replica.applying.lock();
+    try {
+      settleBefore(at.getTerm());
+      replica.skip(at);
+    } finally {
+      replica.applying.unlock();
+    }
+  }
+
+  /**
+   * Something of {@code term} is being applied: what was proposed before and is not, never will.
+   */
+  private void settleBefore(long term) {
+    PendingEntry pending = inFlight.get();
+    if (pending != null && pending.term() < term) {
+      finish(pending, new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
+    }
+  }
+
+  /** Everything that was logged before {@code term}, in which this node leads, is applied. */
+  void ready(long term) {
+    replica.applying.lock();
+    try {
+      settleBefore(term);
+      leadership.ready(term, replica.applied().equals(lastFarewell));
+    } finally {
+      replica.applying.unlock();
+    }
+  }
+
+  boolean hasEntryInFlight() {
+    return inFlight.get() != null;
+  }
+
+  /** Times out the entry in flight. */
+  void tick(long nowNanos) {
+    PendingEntry pending = inFlight.get();
+    if (pending != null
+        && nowNanos - pending.sentAtNanos() > UNKNOWN_NANOS
+        && nowNanos - progressAtNanos > UNKNOWN_NANOS
+        && inFlight.compareAndSet(pending, null)) {
+      leadership.end(pending.term(), "an entry was not committed within 5 s");
+      pending.callback().appended(new AppendOutcome.Unknown());
+    }
+  }
+
+  /** Waits a limited time for the outcome of the entry in flight. */
+  void drain() {
+    long start = node.clock().monotonicNanos();
+    while (hasEntryInFlight() && node.clock().monotonicNanos() - start < UNKNOWN_NANOS) {
+      LockSupport.parkNanos(CLOSE_POLL_NANOS);
+    }
+  }
+
+  /** Reports the outcome of the entry in flight as unknown. */
+  void abandon() {
+    PendingEntry pending = inFlight.get();
+    if (pending != null) {
+      finish(pending, new AppendOutcome.Unknown());
+    }
+  }
+}

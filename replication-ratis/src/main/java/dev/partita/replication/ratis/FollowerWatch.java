@@ -1,0 +1,162 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.ReplicaRecord;
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.impl.ReplicationProgress;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Observes the Raft messages of one replica: records what it promises before the reply leaves,
+ * measures its lag, and starts a repair if it has lost entries or makes no progress.
+ */
+final class FollowerWatch implements RequestGuard.Group {
+  private static final Logger LOGGER = LoggerFactory.getLogger(FollowerWatch.class);
+  private static final long STALL_NANOS = 10_000_000_000L;
+  private static final long NOTIFICATION_PAUSE_NANOS = 100_000_000;
+
+  private final NodeParts node;
+  private final int groupId;
+  private final Replica replica;
+  private final RaftSeat seat;
+  private final RatisLog log;
+  private final Freshness freshness;
+
+  /** Whether a leader has confirmed the log since the node started. */
+  private volatile boolean isConfirmed;
+
+  // Confined to the ticks.
+  private long progress;
+  private long progressAtNanos;
+
+  FollowerWatch(
+      NodeParts node,
+      int groupId,
+      Replica replica,
+      RaftSeat seat,
+      RatisLog log,
+      Freshness freshness) {
+    this.node = node;
+    this.groupId = groupId;
+    this.replica = replica;
+    this.seat = seat;
+    this.log = log;
+    this.freshness = freshness;
+    this.progressAtNanos = node.clock().monotonicNanos();
+  }
+
+  @Override
+  public boolean admits(Object request) throws IOException {
+    RaftMember member = log.leadership().member();
+    if (member == null || !seat.isTaken() || member.isClosed()) {
+      return false;
+    }
+    if (request instanceof AppendEntriesRequestProto append
+        && append.getLeaderTerm() >= member.term()) {
+      readCommitIndexes(append, member);
+      allowTruncation(append, member);
+    } else if (request instanceof InstallSnapshotRequestProto && log.repair().isRunning()) {
+      // The leader repeats its notification without a pause, and each one costs an fsync here.
+      LockSupport.parkNanos(NOTIFICATION_PAUSE_NANOS);
+    }
+    return !log.isFenced();
+  }
+
+  /**
+   * The request's own commit field is capped at the entries it carries; the commit infos are not.
+   */
+  private void readCommitIndexes(AppendEntriesRequestProto append, RaftMember member) {
+    RaftRpcRequestProto route = append.getServerRequest();
+    for (CommitInfoProto info : append.getCommitInfosList()) {
+      ByteString id = info.getServer().getId();
+      if (id.equals(route.getRequestorId())) {
+        freshness.reported(
+            append.getLeaderTerm(), info.getCommitIndex(), node.clock().monotonicNanos());
+        freshness.applied(replica.applied());
+      } else if (!isConfirmed && id.equals(route.getReplyId())) {
+        long last = ReplicationProgress.lastEntry(member.division).getIndex();
+        // For a member that is being added, the index may be that of a deleted replica.
+        if (!append.getInitializing() && info.getCommitIndex() > Math.max(0, last)) {
+          log.repair()
+              .fence(
+                  Fault.ofLog(
+                      "its files are outdated: the log ends at entry %d, but had reached %d"
+                          .formatted(last, info.getCommitIndex())));
+        }
+        isConfirmed = true;
+      }
+    }
+  }
+
+  private void allowTruncation(AppendEntriesRequestProto append, RaftMember member)
+      throws IOException {
+    for (LogEntryProto entry : append.getEntriesList()) {
+      TermIndex present = member.division.getRaftLog().getTermIndex(entry.getIndex());
+      if (present != null && present.getTerm() != entry.getTerm()) {
+        seat.record().truncate(append.getLeaderTerm(), entry.getIndex() - 1);
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void beforeReply(Object request, Object reply) throws IOException {
+    RaftMember member = log.leadership().member();
+    if (reply instanceof AppendEntriesReplyProto appended
+        && appended.getServerReply().getSuccess()
+        && member != null) {
+      seat.record()
+          .acknowledge(
+              appended.getTerm(), Math.min(appended.getMatchIndex(), member.durableIndex()));
+    } else if (reply instanceof RequestVoteReplyProto vote
+        && vote.getServerReply().getSuccess()
+        && request instanceof RequestVoteRequestProto asked
+        && !asked.getPreVote()) {
+      seat.record()
+          .voted(
+              new ReplicaRecord.Vote(
+                  vote.getTerm(), asked.getServerRequest().getRequestorId().toStringUtf8()));
+    }
+  }
+
+  /**
+   * Fetches a snapshot if the log brings no progress. The replica keeps its vote: its files are
+   * intact, and the cause may be the leader, which would stall all followers alike.
+   */
+  void tick(RaftMember member, long nowNanos) {
+    long applied = replica.applied().getIndex();
+    long reached = applied + member.lastEntry().getIndex() + member.durableIndex();
+    if (reached != progress
+        || !freshness.isBehindLiveLeader(applied, nowNanos)
+        || replica.applying.isLocked()
+        || log.repair().isRunning()
+        || node.diskSpace().isLow()) {
+      progress = reached;
+      progressAtNanos = nowNanos;
+    } else if (nowNanos - progressAtNanos > STALL_NANOS) {
+      LOGGER.warn(
+          "group {}: no progress after entry {} for 10 s; catching up from a snapshot",
+          groupId,
+          applied);
+      log.repair().catchUp(applied + 1);
+      RaftPeer leader = member.otherLeader();
+      if (leader != null) {
+        Thread.startVirtualThread(
+            () -> Scrub.request(node, groupId, node.peers().resolve(Member.of(leader))));
+      }
+    }
+  }
+}

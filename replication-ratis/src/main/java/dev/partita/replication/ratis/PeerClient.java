@@ -1,0 +1,96 @@
+package dev.partita.replication.ratis;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends requests to another replica of a group, each once and with a timeout. */
+final class PeerClient implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PeerClient.class);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Member peer;
+  private final RaftGroupId group;
+  private final RaftClient client;
+
+  PeerClient(NodeParts node, int groupId, Member peer) {
+    this.peer = peer;
+    this.group = node.raftId(groupId);
+    this.client =
+        RaftClient.newBuilder()
+            .setRaftGroup(RaftGroup.valueOf(group, peer.toPeer()))
+            .setLeaderId(peer.raftId())
+            .setProperties(node.properties())
+            .setParameters(node.parameters())
+            .setRetryPolicy(RetryPolicies.noRetry())
+            .build();
+  }
+
+  Member peer() {
+    return peer;
+  }
+
+  /** Sends a request to {@link RatisLog#answer}. */
+  ByteString ask(ByteString request, Duration timeout) throws IOException {
+    return call(
+            () -> client.io().sendStaleRead(Message.valueOf(request), 0, peer.raftId()), timeout)
+        .getMessage()
+        .getContent();
+  }
+
+  /** The latest configuration that the peer knows. */
+  RaftConfigurationProto configuration() throws IOException {
+    return call(() -> client.getGroupManagementApi(peer.raftId()).info(group), PROBE_TIMEOUT)
+        .getConf()
+        .filter(members -> members.getPeersCount() > 0)
+        .orElseThrow(() -> new IOException("it is not a member yet"));
+  }
+
+  private static <R extends RaftClientReply> R call(Callable<R> call, Duration timeout)
+      throws IOException {
+    FutureTask<R> task = new FutureTask<>(call);
+    Thread.startVirtualThread(task);
+    try {
+      R reply = task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      if (!reply.isSuccess()) {
+        throw new IOException("request rejected: " + reply.getException());
+      }
+      return reply;
+    } catch (ExecutionException failed) {
+      throw new IOException(RaftSeat.rootOf(failed).getMessage(), failed);
+    } catch (TimeoutException late) {
+      throw new IOException("no response in " + timeout.toSeconds() + " s", late);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", interrupted);
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  /** Does not wait: closing a connection to a silent peer takes seconds. */
+  @Override
+  public void close() {
+    Thread.startVirtualThread(() -> {
+      try {
+        client.close();
+      } catch (IOException failed) {
+        LOGGER.debug("Failed to close the connection to {}", peer, failed);
+      }
+    });
+  }
+}

@@ -1,0 +1,26 @@
+package dev.partita.replication.ratis;
+
+import java.util.List;
+
+/** What a node currently knows about the other nodes. Raft's configurations may be older. */
+public interface Peers {
+  /** For nodes that rely on Raft's configurations alone. */
+  Peers NONE = List::of;
+
+  /** The other nodes at their current addresses. */
+  List<Member> all();
+
+  /** Whether this incarnation of a node was removed from the cluster or superseded. */
+  default boolean isRetired(String node, int incarnation) {
+    return false;
+  }
+
+  /** The same member at its current address. */
+  default Member resolve(Member member) {
+    return all().stream()
+        .filter(peer -> peer.id().equals(member.id()))
+        .findFirst()
+        .map(peer -> new Member(member.id(), member.incarnation(), peer.host(), peer.port()))
+        .orElse(member);
+  }
+}

@@ -1,0 +1,273 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.Segment;
+import dev.partita.storage.DamagedFileException;
+import dev.partita.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one path by which a replica is rebuilt: fetch a snapshot, verify it, install it, restart.
+ *
+ * <p>A replica with a {@link Fault} is fenced first: it leaves the Raft server, so it neither
+ * votes, leads nor acknowledges. If its log is lost, it accepts only a snapshot taken after a
+ * leader has committed an entry without it. From then on a quorum of other replicas holds
+ * everything that it ever acknowledged, and no candidacy that it voted for can still succeed, so it
+ * can return under the same id. A replica whose log is intact has forgotten nothing and needs no
+ * quorum.
+ */
+final class Repair {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Repair.class);
+  private static final long RETRY_MILLIS = 1_000;
+  private static final long RETRY_MILLIS_MAX = 8_000;
+  private static final long REPORT_NANOS = 60_000_000_000L;
+  private static final Duration CLOSE_MAX = Duration.ofSeconds(60);
+  private static final long NONE = Long.MIN_VALUE;
+
+  private final NodeParts node;
+  private final int groupId;
+  private final Replica replica;
+  private final RaftSeat seat;
+  private final RatisLog log;
+  private final Replacement replacement;
+  private final AtomicLong repairs = new AtomicLong();
+
+  private volatile @Nullable Fault fault;
+
+  /** An index that the replica cannot reach from the log. */
+  private volatile long neededIndex = NONE;
+
+  private volatile @Nullable Thread worker;
+
+  // Confined to the worker.
+  private long barrierIndex = NONE;
+  private long nextReportNanos;
+  private final Set<Member> suspects = new HashSet<>();
+
+  Repair(NodeParts node, int groupId, ReplicaStore store, RaftSeat seat, RatisLog log) {
+    this.node = node;
+    this.groupId = groupId;
+    this.replica = store.replica();
+    this.seat = seat;
+    this.log = log;
+    this.replacement = new Replacement(node, groupId, seat, log, store.directory());
+  }
+
+  @Nullable Fault fault() {
+    return fault;
+  }
+
+  long repairs() {
+    return repairs.get();
+  }
+
+  boolean isRunning() {
+    return worker != null;
+  }
+
+  Path storeDirectory() {
+    return replacement.storeDirectory();
+  }
+
+  /** Stops the replica from serving at once, and rebuilds it in the background. Does not block. */
+  synchronized void fence(Fault found) {
+    Fault known = fault;
+    if (known == null || (found.isLogLost() && !known.isLogLost())) {
+      LOGGER.warn(
+          "group {}: this replica is fenced until it is rebuilt from a healthy one: {}",
+          groupId,
+          found.reason());
+      fault = found;
+      log.leadership().changed();
+      start();
+    }
+  }
+
+  /** Installs a snapshot, unless the replica applies {@code index} by itself first. */
+  synchronized void catchUp(long index) {
+    neededIndex = index;
+    start();
+  }
+
+  private void start() {
+    if (worker == null && !log.isClosed()) {
+      worker = Thread.ofPlatform().daemon().name("repair-" + groupId).start(this::run);
+    }
+  }
+
+  private boolean isNeeded() {
+    return !log.isClosed() && (fault != null || replica.applied().getIndex() < neededIndex);
+  }
+
+  private synchronized boolean continues() {
+    if (!isNeeded()) {
+      worker = null;
+    }
+    return worker != null;
+  }
+
+  private void run() {
+    nextReportNanos = node.clock().monotonicNanos();
+    long pauseMillis = RETRY_MILLIS;
+    while (continues()) {
+      try {
+        attempt();
+      } catch (IOException | RuntimeException failed) {
+        report(failed);
+      }
+      if (isNeeded()) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+        pauseMillis = Math.min(RETRY_MILLIS_MAX, pauseMillis + RETRY_MILLIS / 4);
+      }
+    }
+  }
+
+  private void report(Exception failure) {
+    long now = node.clock().monotonicNanos();
+    if (isNeeded() && now - nextReportNanos >= 0) {
+      nextReportNanos = now + REPORT_NANOS;
+      LOGGER.warn(
+          "group {}: failed to rebuild this replica; retrying: {}", groupId, failure.getMessage());
+    }
+  }
+
+  private void attempt() throws IOException {
+    Fault found = fault;
+    if (found != null && seat.isTaken()) {
+      log.newHandOver().abdicate();
+      log.attendance()
+          .restart(() -> {
+            if (found.isLogLost()) {
+              // The evidence may have come from a peer, so a restart would not find it again.
+              seat.record().invalidate(found.reason());
+            }
+          });
+    }
+    replacement.cleanUp();
+    try {
+      StoreFetch.Snapshot snapshot = fetch(found);
+      log.attendance().restart(() -> install(snapshot, found));
+    } finally {
+      replacement.cleanUp();
+    }
+    // Only now: a source that fences itself may cost the quorum that this repair needed.
+    suspects.forEach(suspect -> Scrub.request(node, groupId, suspect));
+    suspects.clear();
+  }
+
+  private StoreFetch.Snapshot fetch(@Nullable Fault found) throws IOException {
+    List<Member> sources = log.otherNodes(List.of());
+    if (found != null && found.isLogLost() && barrierIndex == NONE) {
+      // A format 2 leader responds under its lease, which must postdate the fence.
+      LockSupport.parkNanos(Lease.TAKEOVER_NANOS);
+      MembershipQuestion.Answer answer = new MembershipQuestion(node, groupId, sources).ask();
+      if (answer == null) {
+        throw new IOException("no quorum of healthy replicas; see 'partita cluster status'");
+      }
+      sources = List.of(answer.leader());
+    }
+    List<String> failures = new ArrayList<>();
+    for (Member source :
+        sources.stream().sorted(Comparator.comparing(suspects::contains)).toList()) {
+      try {
+        return fetchFrom(source, found);
+      } catch (IOException | StorageException failed) {
+        if (failed instanceof DamagedFileException) {
+          LOGGER.warn(
+              "group {}: rejected the snapshot of node {}: {}",
+              groupId,
+              source.id(),
+              failed.getMessage());
+          suspects.add(source);
+        }
+        failures.add("node " + source.id() + ": " + failed.getMessage());
+      }
+    }
+    throw new IOException("no healthy replica provided a snapshot " + failures);
+  }
+
+  private StoreFetch.Snapshot fetchFrom(Member source, @Nullable Fault found) throws IOException {
+    try {
+      node.copySlots().acquire();
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", closing);
+    }
+    try (PeerClient client = new PeerClient(node, groupId, source)) {
+      StoreFetch fetch = new StoreFetch(node, groupId, client, () -> !isNeeded());
+      try {
+        if (fetch.lastIndex() < requiredIndex(found, fetch)) {
+          throw new IOException("its snapshot is too old");
+        }
+        return fetch.fetch(node.path("incoming", groupId));
+      } finally {
+        fetch.release();
+      }
+    } finally {
+      node.copySlots().release();
+    }
+  }
+
+  private long requiredIndex(@Nullable Fault found, StoreFetch fetch) throws IOException {
+    if (found == null) {
+      return neededIndex;
+    }
+    if (!found.isLogLost()) {
+      List<Segment> segments = Segment.list(node.logDirectory(groupId));
+      return segments.isEmpty() ? seat.record().acknowledged() : segments.getFirst().first() - 1;
+    }
+    if (barrierIndex == NONE) {
+      // The first source is the leader that committed the barrier.
+      barrierIndex = fetch.lastIndex();
+    }
+    return barrierIndex;
+  }
+
+  private void install(StoreFetch.Snapshot snapshot, @Nullable Fault found) throws IOException {
+    if (found == null || !found.isLogLost()) {
+      Fault ofLog = seat.check().fault();
+      if (ofLog != null && ofLog.isLogLost()) {
+        fence(ofLog);
+      }
+    }
+    if (!Objects.equals(found, fault) || !isNeeded()) {
+      return;
+    }
+    replacement.install(snapshot, found);
+    barrierIndex = NONE;
+    synchronized (this) {
+      neededIndex = NONE;
+      if (found != null && found.equals(fault)) {
+        repairs.incrementAndGet();
+        fault = null;
+      }
+    }
+  }
+
+  /** Waits for the worker, which may have a store open. Call it after the log is closed. */
+  void close() {
+    Thread running = worker;
+    if (running != null) {
+      running.interrupt();
+      try {
+        running.join(CLOSE_MAX);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

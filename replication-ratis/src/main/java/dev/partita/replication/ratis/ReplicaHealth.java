@@ -1,0 +1,27 @@
+package dev.partita.replication.ratis;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one replica.
+ *
+ * @param previousVoters the outgoing voters of a joint configuration; otherwise empty
+ * @param lastTerm the term of the last entry in its log
+ * @param lastIndex the index of that entry; -1 if it has none, or is fenced
+ * @param acknowledged the highest index that it is known to have had on disk
+ * @param fault why it is fenced: it neither votes, leads nor serves reads. Null if it is not
+ * @param repairs how often it was rebuilt since the node started
+ */
+public record ReplicaHealth(
+    boolean leads,
+    boolean hasLeader,
+    boolean votes,
+    Members members,
+    List<Member> previousVoters,
+    long millisBehind,
+    long lastTerm,
+    long lastIndex,
+    long acknowledged,
+    @Nullable String fault,
+    long repairs) {}

@@ -1,0 +1,225 @@
+package dev.partita.replication.ratis.integrity;
+
+import dev.partita.storage.ChecksummedFile;
+import dev.partita.storage.Directories;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A checksummed record of a replica's vote and of how far its log must reach. Ratis's own files
+ * cannot show that a log was truncated, and its vote file is neither checksummed nor durable.
+ *
+ * <p>The record fits one sector and is overwritten in place. Votes are forced to disk. Indexes are
+ * written before each acknowledgement and forced in the background: they are exact after a process
+ * crash, and a lower bound after power loss. Thread-safe.
+ */
+public final class ReplicaRecord implements AutoCloseable {
+  private static final byte VERSION = 1;
+  private static final int BYTES = 128;
+  private static final int CHECKED_BYTES = BYTES - Integer.BYTES;
+
+  private final Path path;
+
+  /** Not a channel: Ratis interrupts its threads, which would close one. */
+  private @Nullable RandomAccessFile file;
+
+  private boolean exists;
+  private @Nullable String problem;
+  private Vote vote = Vote.NONE;
+  private volatile long acknowledged = -1;
+  private long committed = -1;
+  private int configurationChecksum;
+  private boolean isDirty;
+
+  /** Acknowledgements to leaders before this term may be for entries that were since replaced. */
+  private long truncationTerm;
+
+  /** A term, and the member that got the vote in it; empty if none did. */
+  public record Vote(long term, String candidate) {
+    static final Vote NONE = new Vote(0, "");
+
+    /** The later of two votes; this one if both were cast in the same term. */
+    Vote orLater(Vote other) {
+      return other.term > term || (other.term == term && candidate.isEmpty()) ? other : this;
+    }
+  }
+
+  /** Loads the record, if there is one. Nothing is written before {@link #open}. */
+  public ReplicaRecord(Path path) {
+    this.path = path;
+    exists = Files.exists(path);
+    if (exists) {
+      try (InputStream in = Files.newInputStream(path)) {
+        decode(in.readNBytes(BYTES + 1));
+      } catch (IOException failed) {
+        problem = "failed to read " + path + ": " + failed;
+      }
+    }
+  }
+
+  private void decode(byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    if (bytes.length != BYTES
+        || in.getInt(CHECKED_BYTES) != SegmentRecords.checksum(bytes, 0, CHECKED_BYTES)
+        || in.get() != VERSION) {
+      problem = "damaged file " + path + ": checksum mismatch";
+      return;
+    }
+    problem = in.get() == 0 ? null : "its repair was interrupted by a restart";
+    acknowledged = in.getLong();
+    committed = in.getLong();
+    configurationChecksum = in.getInt();
+    long term = in.getLong();
+    int length = in.get();
+    vote = new Vote(term, new String(bytes, in.position(), length, StandardCharsets.US_ASCII));
+  }
+
+  private byte[] encode() {
+    byte[] candidate = vote.candidate.getBytes(StandardCharsets.US_ASCII);
+    ByteBuffer out = ByteBuffer.allocate(BYTES).put(VERSION).put((byte) (problem == null ? 0 : 1));
+    out.putLong(acknowledged).putLong(committed).putInt(configurationChecksum);
+    out.putLong(vote.term).put((byte) candidate.length).put(candidate);
+    return out.putInt(CHECKED_BYTES, SegmentRecords.checksum(out.array(), 0, CHECKED_BYTES))
+        .array();
+  }
+
+  /** False for a new replica, and for one last opened by a version without these records. */
+  synchronized boolean exists() {
+    return exists;
+  }
+
+  /** Why the replica cannot be trusted; null if the record is valid. */
+  synchronized @Nullable String problem() {
+    return problem;
+  }
+
+  synchronized Vote vote() {
+    return vote;
+  }
+
+  /** The highest index that the replica has reported as durable. */
+  public long acknowledged() {
+    return acknowledged;
+  }
+
+  /** An index that is known to be committed. */
+  public synchronized long committed() {
+    return committed;
+  }
+
+  synchronized int configurationChecksum() {
+    return configurationChecksum;
+  }
+
+  /** Opens the file for updates; creates it if necessary. */
+  public synchronized void open() throws IOException {
+    if (file == null) {
+      if (!Files.exists(path) || Files.size(path) != BYTES) {
+        Directories.createDurably(Objects.requireNonNull(path.getParent()));
+        ChecksummedFile.replace(path, encode());
+      }
+      file = new RandomAccessFile(path.toFile(), "rw");
+      exists = true;
+    }
+  }
+
+  /** Durably records a vote, before anything depends on it. */
+  public synchronized void voted(Vote cast) throws IOException {
+    vote = vote.orLater(cast);
+    writeDurably();
+  }
+
+  /** Records a durable index before it is acknowledged to the leader of {@code term}. */
+  public synchronized void acknowledge(long term, long index) throws IOException {
+    if (term >= truncationTerm && index > acknowledged) {
+      acknowledged = index;
+      write();
+    }
+  }
+
+  /** Records a committed index before its entry is applied. */
+  public synchronized void commit(long index) throws IOException {
+    if (index > committed) {
+      committed = index;
+      acknowledged = Math.max(acknowledged, index);
+      write();
+    }
+  }
+
+  /** Durably allows the leader of {@code term} to replace the entries after {@code index}. */
+  public synchronized void truncate(long term, long index) throws IOException {
+    truncationTerm = Math.max(truncationTerm, term);
+    acknowledged = Math.max(committed, Math.min(acknowledged, index));
+    writeDurably();
+  }
+
+  /** Records the configuration that Ratis has stored. */
+  public synchronized void configured(long index, RaftConfigurationProto members)
+      throws IOException {
+    configurationChecksum = checksumOf(index, members);
+    write();
+  }
+
+  static int checksumOf(long index, RaftConfigurationProto members) {
+    byte[] bytes = members.toByteArray();
+    return SegmentRecords.checksum(bytes, 0, bytes.length) ^ Long.hashCode(index);
+  }
+
+  /** Durably marks the log as untrusted until {@link #reset}. */
+  public synchronized void invalidate(String reason) throws IOException {
+    problem = reason;
+    open();
+    writeDurably();
+  }
+
+  /** Durably makes the record valid for a replica that consists of a snapshot at {@code index}. */
+  public synchronized void reset(long index, Vote assumed) throws IOException {
+    problem = null;
+    acknowledged = index;
+    committed = index;
+    voted(assumed);
+  }
+
+  /** Writes the current state, which also overwrites any damage to the file. */
+  public synchronized void write() throws IOException {
+    if (file != null) {
+      file.seek(0);
+      file.write(encode());
+      isDirty = true;
+    }
+  }
+
+  private void writeDurably() throws IOException {
+    write();
+    force();
+  }
+
+  /** Forces earlier updates to disk without blocking concurrent ones. */
+  public void force() throws IOException {
+    RandomAccessFile dirty;
+    synchronized (this) {
+      dirty = isDirty ? file : null;
+      isDirty = false;
+    }
+    if (dirty != null) {
+      dirty.getFD().sync();
+    }
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    try (RandomAccessFile _ = file) {
+      force();
+    } finally {
+      file = null;
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package org.apache.ratis.server.impl;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/** Reads and advances replication state for which Ratis 3.3 has no public API. */
+public final class ReplicationProgress {
+  private ReplicationProgress() {}
+
+  private static RaftServerImpl server(RaftServer.Division division) {
+    return (RaftServerImpl) division;
+  }
+
+  /** The senders to all other members; empty unless this server leads. */
+  public static List<LogAppender> appenders(RaftServer.Division division) {
+    return server(division)
+        .getRole()
+        .getLeaderState()
+        .map(leader -> leader.getLogAppenders().toList())
+        .orElse(List.of());
+  }
+
+  /** Whether this server and {@code others} are a quorum, also in a joint configuration. */
+  public static boolean isQuorum(RaftServer.Division division, Collection<RaftPeerId> others) {
+    return server(division).getRaftConf().hasMajority(others, division.getId());
+  }
+
+  /** The last entry of the log, or of the snapshot if the log is empty. */
+  public static TermIndex lastEntry(RaftServer.Division division) {
+    return Objects.requireNonNullElse(
+        server(division).getState().getLastEntry(), TermIndex.INITIAL_VALUE);
+  }
+
+  /** Applies the log through an index that was committed before the restart. */
+  public static void restoreCommitIndex(RaftServer.Division division, long index) {
+    server(division)
+        .getState()
+        .updateCommitIndex(index, division.getInfo().getCurrentTerm(), false);
+  }
+
+  /** Asks a voter for its current term. A pre-vote does that without changing its state. */
+  public static long termOf(RaftServer.Division division, RaftPeerId voter) throws IOException {
+    return server(division)
+        .getServerRpc()
+        .requestVote(
+            ServerProtoUtils.toRequestVoteRequestProto(
+                division.getMemberId(),
+                voter,
+                division.getInfo().getCurrentTerm(),
+                lastEntry(division),
+                true))
+        .getTerm();
+  }
+}

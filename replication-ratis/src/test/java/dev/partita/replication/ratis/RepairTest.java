@@ -1,0 +1,223 @@
+package dev.partita.replication.ratis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each fault ends with equal replicas, and with a group that tolerates the next failure. */
+@Tag("slow")
+class RepairTest {
+  private static final LogBudget SMALL =
+      new LogBudget(1, 5 << 20, 1 << 20, Duration.ofHours(1), 4 << 20);
+
+  @TempDir Path directory;
+  private TestCluster cluster;
+  private final Random random = new Random(20);
+  private int written;
+
+  @BeforeEach
+  void open() {
+    cluster = new TestCluster(3, directory.resolve("nodes"), SMALL, TestNode.ELECTION_MILLIS);
+    write(20, 100);
+    cluster.awaitEqualPositions();
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private void write(int count, int bytes) {
+    byte[] value = new byte[bytes / 2];
+    for (int entry = 0; entry < count; entry++) {
+      random.nextBytes(value);
+      cluster.put("key" + written++, HexFormat.of().formatHex(value));
+    }
+  }
+
+  private int follower() {
+    return (cluster.leaderIndex() + 1) % 3;
+  }
+
+  private Path largest(int node, String pattern) throws IOException {
+    Path root = cluster.directory(node);
+    try (Stream<Path> files = Files.walk(root)) {
+      return files
+          .filter(file -> root.relativize(file).toString().matches(pattern))
+          .max(Comparator.comparingLong(file -> file.toFile().length()))
+          .orElseThrow();
+    }
+  }
+
+  private static void flip(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[Math.min(100, bytes.length / 2)] ^= 4;
+    Files.write(file, bytes, StandardOpenOption.WRITE);
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    RaftFiles.delete(to);
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  private void awaitRepaired(int node) {
+    TestCluster.await(() -> cluster.replica(node).log.health().repairs() > 0);
+    assertTrue(Files.isDirectory(cluster.directory(node).resolve("quarantine/3")));
+    awaitEqual(node);
+  }
+
+  private void awaitEqual(int node) {
+    write(1, 100);
+    cluster.awaitEqualPositions();
+    List<String> contents = TestCluster.contents(cluster.replica(node).store());
+    assertEquals(written, contents.stream().filter(row -> row.startsWith("ITEMS")).count());
+    assertEquals(TestCluster.contents(cluster.leader().store()), contents);
+  }
+
+  private void assertCountsInQuorum(int node) {
+    cluster.stop(cluster.leaderIndex() == node ? follower() : cluster.leaderIndex());
+    awaitEqual(node);
+  }
+
+  @Test
+  void everyKindOfFileIsRepaired() throws IOException {
+    int node = follower();
+    for (String kind :
+        List.of(
+            "raft/.*/log_.*",
+            "raft/.*/raft-meta.conf",
+            "replicas/3",
+            "groups/.*sst",
+            "groups/3/CURRENT",
+            "groups/3/.+/CURRENT",
+            "groups/.*/MANIFEST.*")) {
+      cluster.stop(node);
+      flip(largest(node, kind));
+      cluster.start(node).log.scrub();
+      TestCluster.await(() -> cluster.replica(node).log.health().votes());
+      awaitEqual(node);
+      assertNull(cluster.replica(node).log.scrub(), kind);
+    }
+    assertCountsInQuorum(node);
+  }
+
+  @Test
+  void aTruncatedLogNeverHelpsAShorterHistoryToWin() throws IOException {
+    int leader = cluster.leaderIndex();
+    int damaged = (leader + 1) % 3;
+    int behind = (leader + 2) % 3;
+    cluster.stop(behind);
+    write(50, 100);
+    cluster.stop(damaged);
+    cluster.stop(leader);
+    // As after a kill: nothing was flushed to the store.
+    RaftFiles.delete(cluster.directory(damaged).resolve("groups"));
+    Path segment = largest(damaged, "raft/.*/log_.*");
+    Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 1_000));
+    TestReplica fenced = cluster.start(damaged);
+    TestReplica stale = cluster.start(behind);
+    LockSupport.parkNanos(Duration.ofSeconds(3).toNanos());
+    assertEquals(0, stale.epoch() + fenced.epoch(), "no leader");
+    assertNotNull(fenced.log.health().fault());
+    cluster.start(leader);
+    awaitRepaired(damaged);
+    assertCountsInQuorum(damaged);
+  }
+
+  @Test
+  void oldCopiesOfTheLogAndOfTheDirectoryAreReplaced() throws IOException {
+    int node = follower();
+    for (String part : List.of("raft", "")) {
+      cluster.stop(node);
+      copy(cluster.directory(node).resolve(part), directory.resolve("old"));
+      cluster.start(node);
+      write(20, 100);
+      awaitEqual(node);
+      cluster.stop(node);
+      copy(directory.resolve("old"), cluster.directory(node).resolve(part));
+      cluster.start(node);
+      awaitEqual(node);
+    }
+    assertCountsInQuorum(node);
+  }
+
+  @Test
+  void aDamagedLeaderStoreIsRebuiltWhileAnotherNodeIsDown() throws IOException {
+    int leader = cluster.leaderIndex();
+    cluster.stop((leader + 1) % 3);
+    cluster.replica(leader).store().flush();
+    flip(largest(leader, "groups/.*sst"));
+    assertNotNull(cluster.replica(leader).log.scrub());
+    awaitRepaired(leader);
+  }
+
+  @Test
+  void aDamagedSnapshotIsRejectedAndItsSourceRepaired() throws IOException {
+    int leader = cluster.leaderIndex();
+    int node = (leader + 1) % 3;
+    cluster.stop(node);
+    RaftFiles.delete(cluster.directory(node).resolve("raft"));
+    cluster.replica(leader).store().flush();
+    flip(largest(leader, "groups/.*sst"));
+    cluster.start(node);
+    awaitRepaired(leader);
+    awaitRepaired(node);
+  }
+
+  @Test
+  void theScrubFindsDamageInARunningLeadersLog() throws IOException {
+    int leader = cluster.leaderIndex();
+    flip(largest(leader, "raft/.*/log_.*"));
+    assertNotNull(cluster.replica(leader).log.scrub());
+    awaitRepaired(leader);
+    assertCountsInQuorum(leader);
+  }
+
+  @Test
+  void aSnapshotTransferSurvivesTheLossOfTheLeader() {
+    int node = follower();
+    cluster.stop(node);
+    while (cluster.leader().log.leadership().member().division.getRaftLog().getStartIndex() < 30) {
+      write(1, 400_000);
+    }
+    TestReplica back = cluster.start(node);
+    TestCluster.await(() ->
+        Files.exists(cluster.directory(node).resolve("incoming/3")) || back.replacements() > 0);
+    assertCountsInQuorum(node);
+  }
+
+  @Test
+  void theLastReplicaContinuesAloneAndRestarts() throws IOException {
+    int node = follower();
+    cluster.stop((node + 1) % 3);
+    cluster.stop((node + 2) % 3);
+    cluster.replica(node).log.continueAlone();
+    awaitEqual(node);
+    cluster.stop(node);
+    cluster.start(node);
+    awaitEqual(node);
+  }
+}
