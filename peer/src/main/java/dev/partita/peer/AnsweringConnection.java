@@ -93,9 +93,17 @@ final class AnsweringConnection extends Connection {
     if (peer != null) {
       peer.retryNow();
     }
-    output().add(new OutgoingMessage(here().hello(hello.node()).frame(FrameType.WELCOME)));
+    output().add(new OutgoingMessage(here().welcome(hello).frame(FrameType.WELCOME)));
     if (isClosing()) {
       announceEnd();
+    }
+  }
+
+  /** Has a caller that this node does not know reconnect, so that it compares the cluster id. */
+  void endIfStranger() {
+    NodeId caller = from;
+    if (caller != null && !here().peers().containsKey(caller)) {
+      end("this node has entered a cluster");
     }
   }
 

@@ -14,14 +14,24 @@ import java.nio.charset.StandardCharsets;
  * @param node who speaks
  * @param to whom it believes to speak to
  * @param process tells two processes with the same node id apart
+ * @param identity the random id of its cluster; empty if unknown. Sent only in a welcome to a node
+ *     that reads format 3
  */
-record Hello(Formats formats, ClusterId cluster, NodeId node, NodeId to, long process) {
+record Hello(
+    Formats formats, ClusterId cluster, NodeId node, NodeId to, long process, String identity) {
   private static final int MAGIC = 0x50525450;
   private static final int REFUSAL_BYTES_MAX = 1_000;
 
+  Hello(Formats formats, ClusterId cluster, NodeId node, NodeId to, long process) {
+    this(formats, cluster, node, to, process, "");
+  }
+
   /** The frame, without its length. */
   byte[] frame(byte type) {
-    byte[] names = (cluster + " " + node + " " + to).getBytes(StandardCharsets.US_ASCII);
+    byte[] names =
+        (cluster + " " + node + " " + to + " " + identity)
+            .strip()
+            .getBytes(StandardCharsets.US_ASCII);
     return ByteBuffer.allocate(1 + 2 * Integer.BYTES + Long.BYTES + names.length)
         .put(type)
         .putInt(MAGIC)
@@ -45,9 +55,16 @@ record Hello(Formats formats, ClusterId cluster, NodeId node, NodeId to, long pr
       long process = in.readLong();
       String names = in.readString(in.readableBytes(), StandardCharsets.US_ASCII);
       String[] parts = names.split(" ", -1);
-      BrokenFrameException.check(parts.length == 3, "a hello without names");
+      BrokenFrameException.check(
+          parts.length == 3 || (parts.length == 4 && parts[3].matches("[0-9a-f-]{1,64}")),
+          "a hello without names");
       return new Hello(
-          formats, new ClusterId(parts[0]), new NodeId(parts[1]), new NodeId(parts[2]), process);
+          formats,
+          new ClusterId(parts[0]),
+          new NodeId(parts[1]),
+          new NodeId(parts[2]),
+          process,
+          parts.length == 3 ? "" : parts[3]);
     } catch (IllegalArgumentException wrongName) {
       throw new BrokenFrameException("invalid names in the handshake");
     }

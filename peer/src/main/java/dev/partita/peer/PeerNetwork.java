@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -102,7 +103,8 @@ public final class PeerNetwork implements Transport, AutoCloseable {
             new Connections(),
             new Visitors(),
             receivers,
-            peers);
+            peers,
+            new AtomicReference<>(""));
     CertificateFiles certificates = configuration.certificates();
     this.sockets =
         Sockets.best(
@@ -220,6 +222,21 @@ public final class PeerNetwork implements Transport, AutoCloseable {
       peer.close();
     } else {
       peer.connect();
+    }
+  }
+
+  /**
+   * Sets the random id of this node's cluster. Nodes refuse to send requests to each other unless
+   * one id is a prefix of the other.
+   */
+  public void identify(String identity) {
+    if ("".equals(here.identity().getAndSet(identity))) {
+      here.connections()
+          .each(connection -> {
+            if (connection instanceof AnsweringConnection incoming) {
+              incoming.endIfStranger();
+            }
+          });
     }
   }
 

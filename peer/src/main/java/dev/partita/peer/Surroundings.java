@@ -10,6 +10,7 @@ import dev.partita.peer.certificate.MutualTls;
 import dev.partita.peer.certificate.RefusedCertificateException;
 import io.netty.channel.Channel;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param held bytes held for requests and answers
  * @param receivers by kind
  * @param peers those that this node knows
+ * @param identity the random id of the cluster; empty while it is unknown
  */
 record Surroundings(
     PeerConfiguration configuration,
@@ -31,11 +33,23 @@ record Surroundings(
     Connections connections,
     Visitors visitors,
     Map<Integer, Receiver> receivers,
-    Map<NodeId, Peer> peers) {
+    Map<NodeId, Peer> peers,
+    AtomicReference<String> identity) {
+  private static final int IDENTITY_FORMAT = 3;
 
   Hello hello(NodeId to) {
     return new Hello(
         configuration.formats(), configuration.cluster(), configuration.node(), to, process);
+  }
+
+  Hello welcome(Hello caller) {
+    return new Hello(
+        configuration.formats(),
+        configuration.cluster(),
+        configuration.node(),
+        caller.node(),
+        process,
+        caller.formats().newest() < IDENTITY_FORMAT ? "" : String.valueOf(identity.get()));
   }
 
   /** Why this node does not talk to one that introduces itself so; null if it does. */
@@ -47,6 +61,11 @@ record Surroundings(
           + other.cluster()
           + ", not "
           + configuration.cluster();
+    }
+    String own = String.valueOf(identity.get());
+    if (!own.startsWith(other.identity()) && !other.identity().startsWith(own)) {
+      return "%s belongs to another cluster of the same name: its cluster id is %s, not %s"
+          .formatted(other.node(), other.identity(), own);
     }
     if (!other.to().equals(node)) {
       return other.node() + " looks for " + other.to() + ", and this is " + node;

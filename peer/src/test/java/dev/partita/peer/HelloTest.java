@@ -80,10 +80,20 @@ class HelloTest {
 
   @Test
   void nodesWithoutACommonFormatSaySo() {
-    PeerNetwork alice = nodes.start("alice");
+    PeerNetwork alice = nodes.start(with(TestNodes.CLUSTER, "alice", new Formats(2, 2)));
     PeerNetwork bob = nodes.start(with(TestNodes.CLUSTER, "bob", new Formats(3, 5)));
     alice.know(BOB, nodes.address(bob));
     nodes.awaitLog("rejected by the peer: alice speaks format 2, and bob speaks formats 3 to 5");
+  }
+
+  @Test
+  void clustersOfOneNameAreToldApartByTheirIds() {
+    PeerNetwork alice = nodes.start("alice");
+    PeerNetwork bob = nodes.start("bob");
+    alice.identify("0a");
+    nodes.connect(alice, "bob", bob);
+    bob.identify("0b");
+    nodes.awaitLog("bob belongs to another cluster of the same name: its cluster id is 0b, not 0a");
   }
 
   @Test
