@@ -8,6 +8,7 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -20,6 +21,7 @@ public final class ClusterGroups extends Groups {
   private final Function<ReplicationGroupId, List<NodeId>> placement;
   private final int stalenessMillisMax;
   private final List<RemoteGroup> remote;
+  private final BooleanSupplier prefersLeader;
 
   /**
    * The groups of a node.
@@ -29,6 +31,7 @@ public final class ClusterGroups extends Groups {
    * @param replicas those of this node from the start; others may come and go
    * @param placement the nodes that have a replica of a group, the likely leader first; asked again
    *     whenever it matters
+   * @param transport with {@link RecentWrites}, reads usually see the writes made through this node
    * @param stalenessMillisMax how old the data of eventually consistent reads may be; 0 if the
    *     leader should answer them too
    * @param commandTimeoutMillis after which the outcome of a command to another node is unknown
@@ -45,6 +48,8 @@ public final class ClusterGroups extends Groups {
     super(count, replicas);
     this.stalenessMillisMax = stalenessMillisMax;
     this.node = node;
+    this.prefersLeader =
+        transport instanceof RecentWrites recent ? recent::prefersLeader : () -> false;
     this.placement = placement;
     CommandNumbers numbers = new CommandNumbers(random);
     this.remote =
@@ -82,13 +87,26 @@ public final class ClusterGroups extends Groups {
   @Override
   public Group near(ReplicationGroupId id) {
     ReplicationGroup here = here(id);
-    return here != null && isFresh(here) ? here : find(id);
+    if (here == null || stalenessMillisMax == 0) {
+      return find(id);
+    }
+    if (here.isLeading()) {
+      // A leader that was paused or cut off may already have a successor.
+      return isFresh(here) || others(id).isEmpty() ? here : remote.get(id.value() - 1);
+    }
+    return isFresh(here) && (here.leaderHint() == null || !prefersLeader.getAsBoolean())
+        ? here
+        : find(id);
+  }
+
+  @Override
+  public boolean isReplicated() {
+    return remote.stream().anyMatch(group -> !others(group.id()).isEmpty());
   }
 
   @Override
   public boolean isFresh(ReplicationGroup replica) {
-    return stalenessMillisMax > 0
-        ? replica.isBehindAtMost(stalenessMillisMax)
-        : replica.holdsLease();
+    return (stalenessMillisMax > 0 && replica.isBehindAtMost(stalenessMillisMax))
+        || replica.holdsLease();
   }
 }

@@ -130,7 +130,7 @@ public final class PeerRequests {
               });
       step.run();
     } catch (MalformedMessageException wrong) {
-      LOGGER.warn("Node {} sent no command that this node understands", from, wrong);
+      LOGGER.warn("Malformed command from node {}", from, wrong);
       answer.accept(NOT_UNDERSTOOD);
     }
   }
@@ -184,7 +184,7 @@ public final class PeerRequests {
               });
       step.run();
     } catch (MalformedMessageException wrong) {
-      LOGGER.warn("Node {} sent no read that this node understands", from, wrong);
+      LOGGER.warn("Malformed read from node {}", from, wrong);
       answer.fail(new UnreachableException("it does not understand"), null);
     }
   }

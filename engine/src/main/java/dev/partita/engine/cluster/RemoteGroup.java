@@ -174,7 +174,7 @@ final class RemoteGroup implements Group {
           }
           yield outcome;
         } catch (MalformedMessageException wrong) {
-          LOGGER.warn("Node {} answered a command with something else", node, wrong);
+          LOGGER.warn("Malformed command response from node {}", node, wrong);
           yield new Outcome.Unknown();
         }
       }
@@ -307,7 +307,7 @@ final class RemoteGroup implements Group {
           yield MessageReader.read(
               body, in -> FoundFormat.read(in, found, name -> hear(node, name)));
         } catch (MalformedMessageException wrong) {
-          LOGGER.warn("Node {} answered a read with something else", node, wrong);
+          LOGGER.warn("Malformed read response from node {}", node, wrong);
           yield new Answer.Failed<>(new UnreachableException("its answer makes no sense"));
         }
       }

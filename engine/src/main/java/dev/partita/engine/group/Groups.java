@@ -77,6 +77,11 @@ public class Groups {
     return true;
   }
 
+  /** Whether another node can serve data that is damaged here. */
+  public boolean isReplicated() {
+    return false;
+  }
+
   /** The replicas of this node, in the order of their ids. */
   public List<ReplicationGroup> all() {
     return Arrays.stream(replicas).filter(Objects::nonNull).toList();

@@ -8,6 +8,7 @@ import dev.partita.model.CapacityUnits;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.storage.CachedRead;
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.Direction;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreClosedException;
@@ -56,7 +57,7 @@ final class ReplicaReads {
     CachedRead read;
     try {
       read = store.getCached(ColumnFamily.ITEMS, key);
-    } catch (StoreClosedException replaced) {
+    } catch (StoreClosedException | DamagedFileException retriedWithoutCache) {
       return CachedItem.NOT_CACHED;
     }
     GroupLeader present = leader.get();

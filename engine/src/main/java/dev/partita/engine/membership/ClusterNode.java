@@ -33,4 +33,14 @@ public record ClusterNode(
   public boolean isMember() {
     return state != State.REMOVED;
   }
+
+  /** Whether an incarnation of this node was removed, or superseded by a later one. */
+  public boolean retires(int other) {
+    return other < incarnation || (other == incarnation && !isMember());
+  }
+
+  /** The same node at another address. */
+  public ClusterNode at(String nextHost, int nextPort) {
+    return new ClusterNode(id, incarnation, directory, zone, nextHost, nextPort, state);
+  }
 }

@@ -155,6 +155,7 @@ public final class ReadRunner {
         failure instanceof NotLeadingException
             || failure instanceof UnreachableException
             || failure instanceof StoreClosedException
+            || (failure instanceof DamagedFileException && router.isReplicated())
             || (failure instanceof WrongPartitionException && isThere(asked.flow));
     Attempt next = mayHelp ? retries.after(attempt, asked.callback::isAbandoned) : null;
     if (next == null) {

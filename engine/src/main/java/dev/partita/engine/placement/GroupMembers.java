@@ -30,6 +30,11 @@ public interface GroupMembers {
   CompletableFuture<@Nullable Void> change(
       Collection<ClusterNode> voters, Collection<ClusterNode> learners);
 
+  /** On the leader: whether a voter has recently been much slower than the others. */
+  default boolean isSlow(ClusterNode voter) {
+    return false;
+  }
+
   /** Has another voter lead, if it has caught up. Returns whether it does. */
   CompletableFuture<Boolean> handOver(ClusterNode to);
 

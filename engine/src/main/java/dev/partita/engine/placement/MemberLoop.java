@@ -92,7 +92,8 @@ final class MemberLoop {
     if (missing == null && !(isComplete && (hasLostOne || present.size() > wanted.size()))) {
       return null;
     }
-    ClusterNode leaving = hasLostOne ? null : leaving(present, wanted);
+    // The only voter stays until there is another one to hand over to.
+    ClusterNode leaving = hasLostOne || present.size() == 1 ? null : leaving(present, wanted);
     if (leaving != null) {
       next.remove(leaving);
     }
@@ -162,7 +163,7 @@ final class MemberLoop {
               if (failure == null) {
                 LOGGER.info("group {} has its replicas on {} now", group, names(voters));
               } else {
-                LOGGER.debug("the members of group {} were not changed", group, failure);
+                LOGGER.debug("Failed to change the members of group {}", group, failure);
               }
               isBusy = false;
             });
@@ -173,7 +174,7 @@ final class MemberLoop {
   }
 
   private void giveToFirst(ClusterNode first) {
-    if (first.id().equals(here) || !isThere(first)) {
+    if (first.id().equals(here) || !isThere(first) || members.isSlow(first)) {
       couldLeadSince = 0;
       return;
     }

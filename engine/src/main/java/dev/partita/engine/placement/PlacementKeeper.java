@@ -60,7 +60,7 @@ public final class PlacementKeeper {
     try {
       look();
     } catch (RuntimeException defect) {
-      LOGGER.error("replicas were not brought where they should be", defect);
+      LOGGER.error("Replica reconciliation failed", defect);
     }
     scheduler.schedule(this::start, settings.interval().toMillis());
   }

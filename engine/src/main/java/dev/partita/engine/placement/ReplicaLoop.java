@@ -67,7 +67,7 @@ final class ReplicaLoop {
         try {
           change.run();
         } catch (RuntimeException failed) {
-          LOGGER.error("group {}: its replica here was not changed", group, failed);
+          LOGGER.error("group {}: failed to open or delete the local replica", group, failed);
         } finally {
           busy.remove(group);
         }

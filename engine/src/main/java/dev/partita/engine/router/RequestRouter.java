@@ -294,4 +294,9 @@ public final class RequestRouter {
   private static PartitionPlacement placement(TableDescriptor table, byte[] key) {
     return table.partitionMap().placement(key);
   }
+
+  /** Whether another node can serve data that is damaged on one. */
+  public boolean isReplicated() {
+    return groups.isReplicated();
+  }
 }
