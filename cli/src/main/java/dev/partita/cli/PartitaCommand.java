@@ -5,6 +5,7 @@ import dev.partita.cli.cert.CertCommand;
 import dev.partita.cli.cluster.ClusterCommand;
 import dev.partita.cli.demo.DemoCommand;
 import dev.partita.cli.heat.HeatCommand;
+import dev.partita.cli.logging.LogProvider;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.sql.SqlCommand;
 import dev.partita.cli.transfer.ExportCommand;
@@ -47,6 +48,7 @@ public final class PartitaCommand {
 
   /** The main method. */
   public static void main(String[] arguments) {
+    LogProvider.install();
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int exitCode =

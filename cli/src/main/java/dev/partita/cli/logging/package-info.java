@@ -1,0 +1,5 @@
+/** The program's logging: slf4j-simple, with a rate limit for Apache Ratis. */
+@NullMarked
+package dev.partita.cli.logging;
+
+import org.jspecify.annotations.NullMarked;
