@@ -10,7 +10,6 @@ import dev.partita.server.admin.ClusterPlace;
 import dev.partita.server.admin.NodeParts;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
-import dev.partita.server.cluster.NodeControl;
 import dev.partita.server.heat.TableHeat;
 import java.net.InetSocketAddress;
 import java.util.function.Supplier;
@@ -22,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address where the node listens, once it does
  * @param started wall time in milliseconds since 1970
- * @param control null if the node is alone
- * @param network leads to the other nodes; null if the node is alone
+ * @param link null if the node is alone
  */
 record AdminMaker(
     NodeBasics basics,
@@ -34,8 +32,7 @@ record AdminMaker(
     RequestCounter requests,
     RecentScaling scaling,
     long started,
-    @Nullable NodeControl control,
-    @Nullable PeerNetwork network) {
+    @Nullable ClusterLink link) {
 
   /** The maker of a node that starts now. */
   AdminMaker(
@@ -46,8 +43,7 @@ record AdminMaker(
       SideFlows flows,
       RequestCounter requests,
       RecentScaling scaling,
-      @Nullable NodeControl control,
-      @Nullable PeerNetwork network) {
+      @Nullable ClusterLink link) {
     this(
         basics,
         address,
@@ -57,8 +53,7 @@ record AdminMaker(
         requests,
         scaling,
         basics.clock().wallMillis(),
-        control,
-        network);
+        link);
   }
 
   private @Nullable ClusterPlace place() {
@@ -77,6 +72,7 @@ record AdminMaker(
   }
 
   AdminEndpoint make() {
+    PeerNetwork network = link == null ? null : link.network();
     NodeParts parts =
         new NodeParts(
             basics.identity(),
@@ -107,10 +103,12 @@ record AdminMaker(
             groups.diskSpace(),
             place(),
             groups.replicas(),
-            control,
+            link == null ? null : link.control(),
             network,
             basics.configuration().testControls() ? basics.controls() : null);
     return new AdminEndpoint(
-        basics.configuration().host(), address.get(), new AdminCommands(parts));
+        basics.configuration().host(),
+        address.get(),
+        new AdminCommands(parts, link == null ? null : link.admin(groups.catalog())));
   }
 }

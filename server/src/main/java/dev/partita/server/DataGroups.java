@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.engine.cluster.ClusterGroups;
+import dev.partita.engine.cluster.RecentWrites;
 import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroupId;
@@ -69,28 +70,31 @@ final class DataGroups implements AutoCloseable {
   /**
    * Opens them. In a cluster this waits until most nodes are there.
    *
-   * @param cluster null outside a cluster
+   * @param link null outside a cluster
    */
   DataGroups(
       NodeBasics basics,
       DataDirectory directory,
-      @Nullable ClusterAccess cluster,
+      @Nullable ClusterLink link,
       ChangeListener changeListener)
       throws MetadataUnavailableException {
     NodeConfiguration configuration = basics.configuration();
+    ClusterAccess cluster = link == null ? null : link.access();
     this.clock = basics.clock();
     this.fatalErrorHandler = basics.fatalErrorHandler();
     NodeMemory share = configuration.memory();
     this.memory = new SharedMemory(share.blockCacheBytes(), share.writeBufferBytes());
     this.diskSpace = DiskSpace.watching(directory.path(), share.writeBufferBytes(), clock);
     ReplicatedStores replicated =
-        cluster == null ? null : replicatedStores(configuration, directory, cluster);
+        link == null ? null : replicatedStores(configuration, directory, link);
     this.stores = replicated == null ? localStores(configuration, directory) : replicated;
     try {
       GroupStores.Opened metadata = stores.open(METADATA_GROUP, METADATA_FILES_MAX);
       this.catalog = new TableCatalog(metadata.store(), metadata.log(), clock, basics.random());
       this.damagedData = new DamagedData(catalog);
-      if (cluster == null) {
+      if (link != null && replicated != null) {
+        link.metadataOpened(catalog, replicated.logs());
+      } else {
         directory.raiseFormat(configuration.formats().newest());
         catalog.useFormat(configuration.formats().newest());
       }
@@ -120,7 +124,7 @@ final class DataGroups implements AutoCloseable {
                 count,
                 here.stream().map(opener::open).toList(),
                 this::placement,
-                cluster.transport(),
+                new RecentWrites(cluster.transport(), clock),
                 basics.random(),
                 cluster.configuration().stalenessMillisMax(),
                 COMMAND_TIMEOUT_MILLIS);
@@ -145,8 +149,7 @@ final class DataGroups implements AutoCloseable {
         && sleep()) {}
     if (clock.monotonicNanos() - begin >= NEWS_WAIT_MAX.toNanos()) {
       LOGGER.warn(
-          "No node leads the cluster. Until most of the nodes {} are there, this one takes no"
-              + " writes",
+          "No contact with a metadata leader yet. Writes need a quorum of the nodes {}",
           cluster.names());
     }
   }
@@ -189,13 +192,14 @@ final class DataGroups implements AutoCloseable {
   }
 
   private ReplicatedStores replicatedStores(
-      NodeConfiguration configuration, DataDirectory directory, ClusterAccess cluster) {
+      NodeConfiguration configuration, DataDirectory directory, ClusterLink link) {
     int filesMax = configuration.dataFilesMax() / (configuration.replicationGroups() + 1);
     return new ReplicatedStores(
-        cluster,
+        link,
         directory,
-        path ->
-            RocksDbStore.open(path, Durability.LOGGED, memory, clock, filesMax, this::reportDamage),
+        (path, listener) ->
+            RocksDbStore.open(path, Durability.LOGGED, memory, clock, filesMax, listener),
+        this::reportDamage,
         configuration.memory().logBytes(),
         diskSpace,
         clock,
@@ -233,7 +237,8 @@ final class DataGroups implements AutoCloseable {
         if (now - nextReport >= 0) {
           nextReport = now + FOUNDING_REPORT_INTERVAL.toNanos();
           LOGGER.info(
-              "This node waits for a leader. Most of the nodes {} elect it", cluster.names());
+              "Waiting for a metadata leader, which needs a quorum of the nodes {}",
+              cluster.names());
         }
       }
     }

@@ -12,8 +12,6 @@ import dev.partita.engine.globalindex.IndexPropagation;
 import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
-import dev.partita.engine.placement.PlacementKeeper;
-import dev.partita.engine.placement.PlacementSettings;
 import dev.partita.engine.router.ReadFlow;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.StaleTables;
@@ -30,13 +28,9 @@ import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireCallback;
 import dev.partita.protocol.WireRequest;
 import dev.partita.server.admin.AdminEndpoint;
-import dev.partita.server.cluster.ClusterAccess;
 import dev.partita.server.cluster.ClusterConfiguration;
-import dev.partita.server.cluster.ClusterEntry;
 import dev.partita.server.cluster.ClusterMember;
-import dev.partita.server.cluster.KnownPeers;
-import dev.partita.server.cluster.LeadersInReach;
-import dev.partita.server.cluster.NodeControl;
+import dev.partita.server.cluster.IdentityFiles;
 import dev.partita.server.page.PageHandler;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Durability;
@@ -48,7 +42,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -75,6 +68,9 @@ public final class Node implements AutoCloseable {
 
   private void run(NodeConfiguration configuration, Clock clock, RandomSource random)
       throws IOException, InterruptedException, MetadataUnavailableException {
+    if (configuration.cluster() != null && configuration.dataDirectory() != null) {
+      IdentityFiles.restore(configuration.dataDirectory());
+    }
     DataDirectory directory =
         open(
             configuration.dataDirectory() == null
@@ -83,11 +79,8 @@ public final class Node implements AutoCloseable {
     NodeBasics basics = NodeBasics.of(configuration, clock, random);
     IndexPropagation indexPropagation = indexPropagation(basics);
     PeerNetwork network = network(basics);
-    Entrance entrance = network == null ? null : enter(basics, directory, network);
-    DataGroups groups =
-        open(
-            new DataGroups(
-                basics, directory, entrance == null ? null : entrance.access, indexPropagation));
+    ClusterLink link = network == null ? null : new ClusterLink(basics, directory, open(network));
+    DataGroups groups = open(new DataGroups(basics, directory, link, indexPropagation));
     SideFlows.meter(basics, groups.catalog());
     open(basics.scheduler());
     new DirectoryWatch(directory, basics.scheduler(), basics.fatalErrorHandler()).start();
@@ -101,6 +94,25 @@ public final class Node implements AutoCloseable {
     SideFlows flows =
         SideFlows.start(basics, groups, controlPlane, readThreads::tryExecute, network);
     open(flows.recovery());
+    serve(basics, groups, controlPlane, flows, link);
+    ClusterReplicas replicas = groups.replicas();
+    if (replicas != null) {
+      // Runs while requests are still served, so that clients hardly notice that this node stops.
+      open(replicas::handOverAll);
+    }
+  }
+
+  /** Builds the request path and starts to listen. */
+  private void serve(
+      NodeBasics basics,
+      DataGroups groups,
+      ControlPlane controlPlane,
+      SideFlows flows,
+      @Nullable ClusterLink link)
+      throws IOException, MetadataUnavailableException {
+    NodeConfiguration configuration = basics.configuration();
+    Clock clock = basics.clock();
+    PeerNetwork network = link == null ? null : link.network();
     Engine engine = engine(basics, groups, controlPlane, flows);
     contents = contents(groups.catalog(), flows.router());
     TableNews news =
@@ -115,16 +127,7 @@ public final class Node implements AutoCloseable {
     operations =
         Stream.concat(engine.operations().stream(), monitoring.operations().stream()).toList();
     JsonProtocol protocol = new JsonProtocol(requests, operations);
-    NodeControl control =
-        network == null || entrance == null
-            ? null
-            : new NodeControl(
-                entrance.cluster.node(),
-                configuration.formats(),
-                directory,
-                groups.catalog(),
-                network,
-                entrance.peers::isReachable);
+
     AdminGate admin =
         new AdminGate(
             new AdminMaker(
@@ -135,8 +138,7 @@ public final class Node implements AutoCloseable {
                 flows,
                 requests,
                 monitoring.recentScaling(),
-                control,
-                network));
+                link));
     BiConsumer<WireRequest, WireCallback> api =
         network == null || news == null
             ? protocol::handle
@@ -145,25 +147,16 @@ public final class Node implements AutoCloseable {
     RequestHandler handler =
         new ApiHandler(
             api,
-            new Health(readiness(configuration.cluster(), groups, network)),
+            new Health(readiness(groups, link)),
             admin,
             monitoring,
-            // Created for each page, so that starting a node loads none of its classes.
-            (request, responder) ->
-                new PageHandler(
-                        groups.catalog(),
-                        flows.router(),
-                        configuration.region(),
-                        basics.scheduler())
-                    .handle(request, responder),
+            pages(basics, groups.catalog(), flows.router()),
             configuration.logRequests() ? new RequestLog(clock) : null);
-    if (entrance != null) {
-      entrance.entry.know(groups.catalog());
-      entrance.peers.follow(groups.catalog());
-      keepPlacements(entrance, groups, basics);
+    if (link != null) {
+      link.serve(groups, open(Executors.newVirtualThreadPerTaskExecutor()));
     }
-    listen(configuration, protocol, handler, clock, random);
-    if (entrance != null) {
+    listen(configuration, protocol, handler, clock, basics.random());
+    if (link != null) {
       admin.prepare();
     }
     // Closed before the HTTP server, which waits for responses: this ends those that test controls
@@ -173,11 +166,14 @@ public final class Node implements AutoCloseable {
       open(controls);
     }
     open(admin);
-    ClusterReplicas replicas = groups.replicas();
-    if (replicas != null) {
-      // While requests are served yet, so that clients hardly notice that this node stops.
-      open(replicas::handOverAll);
-    }
+  }
+
+  /** Creates a handler for each page, so that starting a node loads none of its classes. */
+  private static RequestHandler pages(
+      NodeBasics basics, TableCatalog catalog, RequestRouter router) {
+    return (request, responder) ->
+        new PageHandler(catalog, router, basics.configuration().region(), basics.scheduler())
+            .handle(request, responder);
   }
 
   private static IndexPropagation indexPropagation(NodeBasics basics) {
@@ -187,23 +183,6 @@ public final class Node implements AutoCloseable {
         basics.clock(),
         controls == null ? PropagationDelay.NONE : controls.indexDelays(),
         /* holdsAnswers= */ true);
-  }
-
-  /** How a node comes into its cluster, and whom it finds there. */
-  private record Entrance(
-      ClusterConfiguration cluster, KnownPeers peers, ClusterEntry entry, ClusterAccess access) {}
-
-  private Entrance enter(NodeBasics basics, DataDirectory directory, PeerNetwork network)
-      throws IOException, InterruptedException {
-    NodeConfiguration configuration = basics.configuration();
-    ClusterConfiguration cluster = Objects.requireNonNull(configuration.cluster());
-    open(network).start();
-    KnownPeers peers = new KnownPeers(cluster, network, basics.scheduler());
-    ClusterEntry entry =
-        new ClusterEntry(
-            cluster, configuration.formats(), network, basics.clock(), basics.random());
-    return new Entrance(
-        cluster, peers, entry, new ClusterAccess(cluster, entry.enter(directory), network));
   }
 
   /** Answers the requests of other nodes for the groups that are here. */
@@ -289,30 +268,10 @@ public final class Node implements AutoCloseable {
             .sum());
   }
 
-  private void keepPlacements(Entrance entrance, DataGroups groups, NodeBasics basics) {
-    ClusterReplicas replicas = Objects.requireNonNull(groups.replicas());
-    ExecutorService background = open(Executors.newVirtualThreadPerTaskExecutor());
-    new PlacementKeeper(
-            entrance.cluster.node(),
-            groups.catalog(),
-            replicas,
-            entrance.peers::isReachable,
-            basics.scheduler(),
-            background,
-            basics.clock(),
-            PlacementSettings.DEFAULT.replacingAfter(entrance.cluster.replaceAfter()))
-        .start();
-  }
-
   /** Whether clients should use this node now. */
-  private BooleanSupplier readiness(
-      @Nullable ClusterConfiguration cluster, DataGroups groups, @Nullable PeerNetwork network) {
-    if (cluster == null || network == null) {
-      return () -> !closing;
-    }
-    LeadersInReach leaders =
-        new LeadersInReach(cluster.node(), groups.catalog(), groups.groups(), network);
-    return () -> !closing && leaders.getAsBoolean();
+  private BooleanSupplier readiness(DataGroups groups, @Nullable ClusterLink link) {
+    BooleanSupplier cluster = link == null ? () -> true : link.readiness(groups);
+    return () -> !closing && cluster.getAsBoolean();
   }
 
   /** What leads to the other nodes of the cluster; null if this node is alone. */

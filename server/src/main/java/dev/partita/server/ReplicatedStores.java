@@ -16,21 +16,22 @@ import dev.partita.replication.ratis.RatisNode;
 import dev.partita.server.cluster.ClusterAccess;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
+import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DiskSpace;
 import dev.partita.storage.WritableStore;
-import dev.partita.storage.format.ItemKeyFormat;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -55,17 +56,20 @@ final class ReplicatedStores implements GroupStores {
   /**
    * Listens for the logs of other nodes.
    *
-   * @param storeOpener opens the store in a directory
+   * @param storeOpener opens the store in a directory, with a listener for damage
+   * @param unrepairable receives damage that no other replica can repair
    * @param logBytes the memory that the logs may take
    */
   ReplicatedStores(
-      ClusterAccess access,
+      ClusterLink link,
       DataDirectory directory,
-      Function<Path, WritableStore> storeOpener,
+      BiFunction<Path, Consumer<DamagedFileException>, WritableStore> storeOpener,
+      Consumer<DamagedFileException> unrepairable,
       long logBytes,
       DiskSpace diskSpace,
       Clock clock,
       FatalErrorHandler fatalErrorHandler) {
+    ClusterAccess access = link.access();
     ClusterConfiguration cluster = access.configuration();
     ClusterMember self = cluster.self();
     // The metadata group begins on all founders, and has fewer voters later if they are many.
@@ -73,18 +77,31 @@ final class ReplicatedStores implements GroupStores {
     this.node =
         RatisNode.start(
             new NodeSettings(
-                ItemKeyFormat.hash(cluster.cluster().text().getBytes(StandardCharsets.UTF_8)),
+                link.identity().logId(),
                 new Member(
                     self.id().text(), access.seat().incarnation(), self.host(), self.logPort()),
                 directory.path().resolve(LOGS),
                 security(access.transport().tls()),
                 new LogBudget(GROUPS_MAX, logBytes, KEPT_BYTES, KEPT_FOR, COPY_BYTES_PER_SECOND),
                 NodeSettings.ELECTION_MILLIS),
+            link.peers(),
             directory,
-            storeOpener,
+            path -> storeOpener.apply(path, damage -> report(path, damage, unrepairable)),
             diskSpace,
             clock,
             fatalErrorHandler);
+  }
+
+  private void report(
+      Path store, DamagedFileException damage, Consumer<DamagedFileException> unrepairable) {
+    if (!node.storeDamaged(store, damage)) {
+      unrepairable.accept(damage);
+    }
+  }
+
+  /** A live view of the open replicas, by group. */
+  Map<Integer, RatisLog> logs() {
+    return Collections.unmodifiableMap(logs);
   }
 
   private static Member member(ClusterNode node) {
@@ -168,6 +185,11 @@ final class ReplicatedStores implements GroupStores {
     @Override
     public CompletableFuture<Boolean> handOver(ClusterNode to) {
       return log.handOver(member(to));
+    }
+
+    @Override
+    public boolean isSlow(ClusterNode voter) {
+      return log.isSlow(member(voter));
     }
 
     @Override

@@ -23,7 +23,7 @@ final class TableNews implements Database {
   /** Kinds up to 15 belong to the engine. */
   private static final int KIND = 17;
 
-  private static final int TIMEOUT_MILLIS = 1_000;
+  private static final int TIMEOUT_MILLIS = 2_500;
   private static final int POLL_MILLIS = 2;
   private static final int POLLS_MAX = 1_000;
 

@@ -34,10 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Nodes of a cluster are upgraded one by one to a version with another format. Format 3 exists only
- * here.
- */
+/** Nodes of a cluster are upgraded one by one to a version with another format. */
 class FinalizationTest {
   private static final Formats OLD = new Formats(2, 2);
   private static final Formats NEW = new Formats(2, 3);

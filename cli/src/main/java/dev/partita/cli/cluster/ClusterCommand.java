@@ -56,7 +56,7 @@ public final class ClusterCommand {
       paramLabel = "URL",
       scope = ScopeType.INHERIT,
       description =
-          "A node of a cluster that runs elsewhere, for status, drain, keep, remove and finalize."
+          "A node of a cluster that runs elsewhere, for commands that ask a node."
               + " Default: one of the cluster in --data.")
   private @Nullable URI endpoint;
 
@@ -215,7 +215,13 @@ public final class ClusterCommand {
       description = "Shows nodes, zones, replication groups, their leaders and who is behind.")
   int status(
       @Option(names = "--json", description = "For programs.") boolean json,
-      @Option(names = "--watch", description = "Again every second, until Ctrl-C.") boolean watch)
+      @Option(names = "--watch", description = "Again every second, until Ctrl-C.") boolean watch,
+      @Option(
+              names = "--check",
+              description =
+                  "Exits with 0 if healthy, 3 if degraded, 4 if unavailable. With --watch, waits"
+                      + " until healthy.")
+          boolean check)
       throws InterruptedException {
     return ask(client -> {
       while (true) {
@@ -223,6 +229,9 @@ public final class ClusterCommand {
         out().print(json ? status.json() : status.text());
         out().println();
         out().flush();
+        if (check && (!watch || status.exitCode() == 0)) {
+          return status.exitCode();
+        }
         if (!watch) {
           return 0;
         }
@@ -301,6 +310,43 @@ public final class ClusterCommand {
     return ask(client -> {
       client.post("cluster/finalize", Map.of());
       out().println("all nodes use the newest format that all of them read");
+      return 0;
+    });
+  }
+
+  @Command(
+      name = "recover",
+      description =
+          "Continues each group that has lost its quorum from its most recent replica. Shows the"
+              + " plan unless --accept-data-loss is given.")
+  int recover(
+      @Option(
+              names = "--accept-data-loss",
+              description = "Applies the plan. Writes that only the missing nodes had are lost.")
+          boolean isAccepted)
+      throws InterruptedException {
+    return ask(client ->
+        RecoveryReport.print(
+            ClusterStatus.parse(
+                isAccepted
+                    ? client.post("cluster/recover", Map.of())
+                    : client.get("cluster/recovery-plan")),
+            out()));
+  }
+
+  @Command(
+      name = "scrub",
+      description =
+          "Verifies all files of one node now, and starts repairs. Exits with 1 after damage.")
+  int scrub() throws InterruptedException {
+    return ask(client -> {
+      if (ClusterStatus.parse(client.post("scrub", Map.of())).get("Damage")
+              instanceof List<?> damage
+          && !damage.isEmpty()) {
+        damage.forEach(line -> out().println(ClusterStatus.printable(line)));
+        return 1;
+      }
+      out().println("no damage found on this node");
       return 0;
     });
   }

@@ -11,14 +11,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the nodes of a cluster say of themselves, put together. */
 final class ClusterStatus {
   private final List<NodeStatus> nodes = new ArrayList<>();
   private final long format;
+
+  /** Empty if the node that was asked is too old to give one. */
+  private final String verdict;
+
+  private final List<?> problems;
+  private final String nextStep;
 
   /**
    * A node.
@@ -52,14 +60,21 @@ final class ClusterStatus {
    * @throws IOException if it is something else
    */
   ClusterStatus(String answer) throws IOException {
+    Map<String, Object> cluster = parse(answer);
+    format = number(cluster.get("Format"));
+    verdict = Objects.toString(cluster.get("Verdict"), "");
+    problems = cluster.get("Problems") instanceof List<?> list ? list : List.of();
+    nextStep = Objects.toString(cluster.get("NextStep"), "");
+    for (Map<?, ?> node : objects(cluster.get("Nodes"))) {
+      nodes.add(read(node));
+    }
+  }
+
+  static Map<String, Object> parse(String answer) throws IOException {
     try {
-      Map<String, Object> cluster = AdminJson.read(answer.getBytes(StandardCharsets.UTF_8));
-      format = number(cluster.get("Format"));
-      for (Map<?, ?> node : objects(cluster.get("Nodes"))) {
-        nodes.add(read(node));
-      }
+      return AdminJson.read(answer.getBytes(StandardCharsets.UTF_8));
     } catch (AdminException malformed) {
-      throw new IOException("the answer makes no sense: " + malformed.getMessage(), malformed);
+      throw new IOException("malformed response: " + malformed.getMessage(), malformed);
     }
   }
 
@@ -89,7 +104,7 @@ final class ClusterStatus {
         replicas);
   }
 
-  private static List<Map<?, ?>> objects(@Nullable Object list) {
+  static List<Map<?, ?>> objects(@Nullable Object list) {
     List<Map<?, ?>> objects = new ArrayList<>();
     if (list instanceof List<?> elements) {
       for (Object element : elements) {
@@ -121,14 +136,36 @@ final class ClusterStatus {
     return ends;
   }
 
-  /** The node that most recently knew of a leader; empty if none does. */
+  /** The node that reports itself as the leader; empty if none does. */
   private String leader(long group) {
     return nodes.stream()
-        .map(node -> node.replicas.get(group))
-        .filter(replica -> replica != null && !replica.leader.isEmpty())
+        .flatMap(node ->
+            Stream.ofNullable(node.replicas.get(group))
+                .filter(replica -> replica.leader.equals(node.name)))
         .max(Comparator.comparingLong(replica -> replica.entry))
         .map(Replica::leader)
         .orElse("");
+  }
+
+  /** The exit code of {@code --check}. */
+  int exitCode() throws IOException {
+    return switch (verdict) {
+      case "healthy" -> 0;
+      case "degraded" -> 3;
+      case "unavailable" -> 4;
+      default -> throw new IOException("this node reports no verdict; ask an upgraded one");
+    };
+  }
+
+  private String verdictText() {
+    StringBuilder text = new StringBuilder("\nverdict: " + verdict + "\n");
+    problems.forEach(problem -> text.append("  ").append(printable(problem)).append('\n'));
+    return verdict.isEmpty() ? "" : text + "next step: " + nextStep + "\n";
+  }
+
+  /** Messages about damaged files may quote their contents. */
+  static String printable(Object text) {
+    return text.toString().replaceAll("\\p{Cc}", "?");
   }
 
   private long leads(NodeStatus node) {
@@ -165,13 +202,15 @@ final class ClusterStatus {
                           .filter(node -> node.replicas.containsKey(group))
                           .map(node -> name(node, group))
                           .toList()),
-                  behind(group, end)));
+                  leader.isEmpty() ? "unknown" : behind(group, end)));
         });
     String text = Columns.of(table, Set.of()) + "\n" + Columns.of(groups, Set.of());
-    return finalizeTo() > format
-        ? "%s\nAll nodes read format %d, and the cluster uses %d: call partita cluster finalize\n"
-            .formatted(text, finalizeTo(), format)
-        : text;
+    if (finalizeTo() > format) {
+      text +=
+          "\nAll nodes read format %d, and the cluster uses %d: call partita cluster finalize\n"
+              .formatted(finalizeTo(), format);
+    }
+    return text + verdictText();
   }
 
   /** The newest format that all nodes read; 0 if some do not answer. */
@@ -248,6 +287,9 @@ final class ClusterStatus {
               return fields;
             })
             .toList());
+    answer.put("Verdict", verdict);
+    answer.put("Problems", problems);
+    answer.put("NextStep", nextStep);
     return new String(AdminJson.write(answer), StandardCharsets.UTF_8);
   }
 }

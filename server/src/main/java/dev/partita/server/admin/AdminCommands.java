@@ -30,6 +30,11 @@ public final class AdminCommands implements AutoCloseable {
 
   /** Creates the commands. */
   public AdminCommands(NodeParts parts) {
+    this(parts, null);
+  }
+
+  /** As above; {@code replicas} is null outside a cluster. */
+  public AdminCommands(NodeParts parts, @Nullable ReplicaAdmin replicas) {
     PeerNetwork network = parts.network();
     ClusterPlace place = parts.place();
     checks = network == null ? null : new ThreadScheduler("check", 1);
@@ -67,11 +72,11 @@ public final class AdminCommands implements AutoCloseable {
                     .measure(
                         Tables.serving(parts.catalog(), parameters.text("TableName")),
                         reply::done)));
-    StatusCommand status = new StatusCommand(parts);
+    StatusCommand status = new StatusCommand(parts, replicas);
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
     byName.put("checksum", AdminCommand.post(checksums));
-    byName.put("metrics", AdminCommand.get(new MetricsCommand(parts)));
+    byName.put("metrics", AdminCommand.get(new MetricsCommand(parts, replicas)));
     NodeControl control = parts.control();
     if (control != null) {
       byName.put("cluster", AdminCommand.get(new ClusterStatusCommand(parts, status, control)));
@@ -85,6 +90,9 @@ public final class AdminCommands implements AutoCloseable {
           "cluster/finalize",
           AdminCommand.post(
               (_, reply) -> control.finalizeUpgrade(refusal -> answer(refusal, Map.of(), reply))));
+    }
+    if (replicas != null) {
+      replicas.addTo(byName);
     }
     if (parts.controls() != null) {
       new TestControlCommands(parts, parts.controls()).addTo(byName);

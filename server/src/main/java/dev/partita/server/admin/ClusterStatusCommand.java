@@ -3,6 +3,7 @@ package dev.partita.server.admin;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.server.cluster.NodeControl;
+import dev.partita.server.health.ClusterVerdict;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -63,6 +64,16 @@ final class ClusterStatusCommand implements AdminCommand.Action {
       Map<String, Object> answer = new LinkedHashMap<>();
       answer.put("Format", parts.catalog().format());
       answer.put("Nodes", answers.values());
+      Map<NodeId, Map<Integer, ClusterVerdict.Replica>> reports = new TreeMap<>();
+      answers.forEach((node, fields) -> {
+        if (fields.get("Status") instanceof Map<?, ?> reported) {
+          reports.put(node, ReplicaAdmin.replicasOf(reported));
+        }
+      });
+      ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), reports);
+      answer.put("Verdict", verdict.verdict());
+      answer.put("Problems", verdict.problems());
+      answer.put("NextStep", verdict.nextStep());
       reply.done(answer);
     }
   }

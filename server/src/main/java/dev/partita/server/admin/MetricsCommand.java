@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code GET /_partita/metrics}: metrics for monitoring; docs/operate/monitoring.md describes them.
@@ -20,8 +21,10 @@ final class MetricsCommand implements AdminCommand.Action {
   private static final double MILLIS_PER_SECOND = 1_000;
 
   private final NodeParts parts;
+  private final @Nullable ReplicaAdmin replicas;
 
-  MetricsCommand(NodeParts parts) {
+  MetricsCommand(NodeParts parts, @Nullable ReplicaAdmin replicas) {
+    this.replicas = replicas;
     this.parts = parts;
   }
 
@@ -31,6 +34,9 @@ final class MetricsCommand implements AdminCommand.Action {
     process(text);
     requests(text);
     new GroupMetrics(text, parts).write();
+    if (replicas != null) {
+      replicas.writeMetrics(text);
+    }
     if (parts.network() != null) {
       new PeerMetrics(text, parts.network()).write();
     }

@@ -1,24 +1,25 @@
 package dev.partita.server.admin;
 
-import dev.partita.base.NodeId;
 import dev.partita.engine.group.ReplicationGroup;
-import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.engine.placement.GroupMembers;
+import dev.partita.storage.DamagedFileException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code GET /_partita/status}: the state of the node, for people. */
 final class StatusCommand implements AdminCommand.Action {
   private static final long MILLIS_PER_SECOND = 1_000;
 
   private final NodeParts parts;
+  private final @Nullable ReplicaAdmin replicas;
 
-  StatusCommand(NodeParts parts) {
+  StatusCommand(NodeParts parts, @Nullable ReplicaAdmin replicas) {
+    this.replicas = replicas;
     this.parts = parts;
   }
 
@@ -40,6 +41,9 @@ final class StatusCommand implements AdminCommand.Action {
       status.put("Groups", parts.groups().all().stream().map(StatusCommand::of).toList());
     } else {
       status.put("Cluster", place.cluster());
+      if (replicas != null) {
+        status.put("ClusterId", replicas.clusterId());
+      }
       status.put("Node", place.node());
       status.put("Zone", place.zone());
       status.put("Endpoint", place.endpoint());
@@ -60,7 +64,7 @@ final class StatusCommand implements AdminCommand.Action {
     String leader = parts.catalog().isLed() ? place.node() : parts.catalog().leaderHint();
     answer.put("Leader", leader == null ? "" : leader);
     answer.put("Entry", parts.catalog().version());
-    answer.put("Votes", votes(0, place));
+    describe(0, answer);
     return answer;
   }
 
@@ -69,32 +73,38 @@ final class StatusCommand implements AdminCommand.Action {
     String leader = group.isLeading() ? place.node() : group.leaderHint();
     answer.put("Leader", leader == null ? "" : leader);
     answer.put("Entry", group.lastEntry());
-    answer.put("Votes", votes(group.id().value(), place));
+    describe(group.id().value(), answer);
     return answer;
   }
 
-  /** Whether the replica here counts in majorities. One that is being filled does not yet. */
-  private boolean votes(int group, ClusterPlace place) {
-    ClusterNode self = parts.catalog().membership().find(new NodeId(place.node()));
-    GroupMembers members = parts.replicas() == null ? null : parts.replicas().members(group);
-    return self != null
-        && members != null
-        && members.voters().contains(new GroupMembers.Replica(self.id(), self.incarnation()));
+  private void describe(int group, Map<String, Object> answer) {
+    if (replicas != null) {
+      replicas.describe(group, answer);
+    }
   }
 
   private static Map<String, Object> of(ReplicationGroup group) {
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("Group", group.id().value());
-    answer.put("Partitions", group.partitions().size());
+    try {
+      answer.put("Partitions", group.partitions().size());
+    } catch (DamagedFileException damage) {
+      answer.put("Fault", String.valueOf(damage.getMessage()));
+    }
     answer.put("WaitingBytes", group.waitingBytes());
     return answer;
   }
 
   private Map<String, Object> of(TableDescriptor table) {
-    TableFigures figures = TableFigures.of(table, parts, _ -> true);
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("TableName", table.name());
     answer.put("TableStatus", table.status());
+    TableFigures figures;
+    try {
+      figures = TableFigures.of(table, parts, _ -> true);
+    } catch (DamagedFileException reportedWithItsGroup) {
+      return answer;
+    }
     answer.put("Items", figures.items());
     answer.put("ItemBytes", figures.itemBytes());
     List<PropagatedIndex> indexes = table.derived().propagatedIndexes();

@@ -14,11 +14,14 @@ import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,9 +56,6 @@ public final class ClusterEntry {
 
   private static final Duration REPORT_INTERVAL = Duration.ofMinutes(1);
 
-  /** So long after founding, other founders may still be about to do it. */
-  private static final Duration FOUNDING_MAX = Duration.ofSeconds(10);
-
   // Fields of questions.
   private static final int NODE = 1;
   private static final int ZONE = 2;
@@ -79,6 +79,9 @@ public final class ClusterEntry {
 
   /** Of a node that can read that. */
   private static final int VERSION = 4;
+
+  /** The cluster id; missing while it is undecided, and in responses of format 2 nodes. */
+  private static final int IDENTITY = 6;
 
   /** Without a cluster, or just founding one with the nodes of {@link #FOUNDERS}. */
   private static final int NO_CLUSTER = 1;
@@ -107,8 +110,16 @@ public final class ClusterEntry {
   /** Null until this node knows its cluster. */
   private volatile @Nullable TableCatalog catalog;
 
-  private volatile boolean hasCluster;
-  private volatile long foundedAtNanos;
+  private final RandomSource random;
+
+  /** Empty until this node belongs to a cluster. */
+  private volatile String identity = "";
+
+  /** Whether this process found the node founding its cluster, or without one. */
+  private volatile boolean isFounder;
+
+  /** The empty directories of the other founders. Any later one must join as a new incarnation. */
+  private final Map<NodeId, Long> founderDirectories = new ConcurrentHashMap<>();
 
   /** For a node that listens for others already. */
   public ClusterEntry(
@@ -121,12 +132,14 @@ public final class ClusterEntry {
     this.formats = formats;
     this.transport = transport;
     this.clock = clock;
+    this.random = random;
     this.directory = random.nextLong();
     transport.receive(KIND, (_, request, responder) -> answer(request, responder));
   }
 
   /** What another node has answered. */
-  private record Answer(int state, int incarnation, String founders, int format, String version) {}
+  private record Answer(
+      int state, int incarnation, String founders, int format, String version, String identity) {}
 
   /**
    * Finds this node's place, and stores it in its directory. Waits as long as the others that it
@@ -137,16 +150,24 @@ public final class ClusterEntry {
    */
   public ClusterSeat enter(DataDirectory directory) throws InterruptedException {
     ClusterSeat seat = ClusterSeat.read(directory, configuration);
+    boolean isNew = seat == null;
     if (seat == null) {
+      isFounder = true;
       seat = ask(directory);
       seat.write(directory);
-    } else if (seat.founding() == Founding.NO) {
+    }
+    if (seat.founding() == Founding.ALONE
+        && formats.newest() >= ClusterIdentity.FORMAT
+        && !Files.exists(directory.path().resolve("logs"))) {
+      // The first start of an adopted server.
+      directory.raiseFormat(formats.newest());
+      ClusterIdentity.random(random).write(directory);
+    }
+    isFounder = seat.founding() == Founding.TOGETHER;
+    identity = ClusterIdentity.read(directory, configuration.cluster()).text();
+    if (!isNew && seat.founding() == Founding.NO) {
       checkStillBelongs(seat);
     }
-    if (seat.founding() == Founding.TOGETHER) {
-      foundedAtNanos = clock.monotonicNanos();
-    }
-    hasCluster = true;
     return seat;
   }
 
@@ -162,12 +183,14 @@ public final class ClusterEntry {
       for (Answer answer : answers.values()) {
         if (answer.state == REMOVED) {
           throw new DataDirectoryException(
-              "node %s was removed from cluster %s; with an empty data directory it can join again"
+              ("node %s was removed from cluster %s, or replaced. To add it again, move its"
+                      + " data directory aside, and keep that until"
+                      + " 'partita cluster status' reports healthy")
                   .formatted(seat.node(), seat.cluster()),
               null);
         }
       }
-      if (!answers.isEmpty()) {
+      if (answers.size() == configuration.others().size()) {
         return;
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -183,6 +206,7 @@ public final class ClusterEntry {
         if (answer.state == JOINED) {
           LOGGER.info("This node joins cluster {}", configuration.cluster());
           directory.raiseFormat(answer.format);
+          identityOf(answer.identity).write(directory);
           return seat(answer.incarnation, Founding.NO);
         }
         if (answer.state == OTHER_FORMAT) {
@@ -194,13 +218,18 @@ public final class ClusterEntry {
         }
       }
       List<String> missing = missing(answers);
-      if (missing.isEmpty()) {
+      ClusterIdentity agreed = missing.isEmpty() ? foundingIdentity(answers) : null;
+      if (agreed != null) {
         LOGGER.info(
-            "All nodes are there, and found cluster {}: {}",
+            "Bootstrapping cluster {} with nodes {}",
             configuration.cluster(),
             configuration.names());
         directory.raiseFormat(formats.newest());
+        agreed.write(directory);
         return seat(1, Founding.TOGETHER);
+      }
+      if (missing.isEmpty()) {
+        missing.add("the first node has not chosen the cluster id yet");
       }
       long now = clock.monotonicNanos();
       if (now - nextReport >= 0 || (!reported.isEmpty() && !missing.equals(reported))) {
@@ -216,6 +245,38 @@ public final class ClusterEntry {
     }
   }
 
+  private ClusterIdentity identityOf(String text) {
+    return text.isEmpty()
+        ? ClusterIdentity.ofName(configuration.cluster())
+        : new ClusterIdentity(text);
+  }
+
+  /** The founder with the lowest name chooses the id; null until it has. */
+  private @Nullable ClusterIdentity foundingIdentity(Map<NodeId, Answer> answers) {
+    String chosen =
+        answers.values().stream().map(Answer::identity).max(Comparator.naturalOrder()).orElse("");
+    if (!chosen.isEmpty() || formats.newest() < ClusterIdentity.FORMAT) {
+      return identityOf(chosen);
+    }
+    return answers.keySet().stream().allMatch(other -> other.compareTo(configuration.node()) > 0)
+        ? ClusterIdentity.random(random)
+        : null;
+  }
+
+  /** Whether the caller may still found the cluster with this node instead of joining it. */
+  private boolean isFoundingWith(FieldReader question) {
+    if (!isFounder || !question.text(FOUNDERS).equals(founders())) {
+      return false;
+    }
+    NodeId caller = new NodeId(question.text(NODE));
+    Long callerDirectory = question.integer(DIRECTORY, 0);
+    if (catalog == null
+        && configuration.others().stream().anyMatch(other -> other.id().equals(caller))) {
+      founderDirectories.put(caller, callerDirectory);
+    }
+    return callerDirectory.equals(founderDirectories.get(caller));
+  }
+
   private ClusterSeat seat(int incarnation, Founding founding) {
     return new ClusterSeat(configuration.cluster(), configuration.node(), incarnation, founding);
   }
@@ -226,9 +287,9 @@ public final class ClusterEntry {
     for (ClusterMember other : configuration.others()) {
       Answer answer = answers.get(other.id());
       if (answer == null) {
-        missing.add(other.id() + " is not there");
+        missing.add(other.id() + " is unreachable");
       } else if (answer.state == LATER) {
-        missing.add(other.id() + " cannot take this node now");
+        missing.add(other.id() + " is starting, or its cluster has no quorum");
       } else if (!answer.founders.equals(founders())) {
         missing.add(other.id() + " is configured for nodes " + answer.founders);
       } else if (answer.format != formats.newest()) {
@@ -282,7 +343,8 @@ public final class ClusterEntry {
                         (int) fields.integer(INCARNATION, 1),
                         fields.text(FOUNDERS),
                         (int) fields.integer(FORMAT, 0),
-                        fields.text(VERSION)));
+                        fields.text(VERSION),
+                        fields.text(IDENTITY)));
               }
             }
             replies.countDown();
@@ -304,11 +366,7 @@ public final class ClusterEntry {
               .toRecord());
       return;
     }
-    boolean isFounding =
-        foundedAtNanos != 0
-            && clock.monotonicNanos() - foundedAtNanos < FOUNDING_MAX.toNanos()
-            && question.text(FOUNDERS).equals(founders());
-    if (!hasCluster || isFounding) {
+    if (isFoundingWith(question) || (isFounder && identity.isEmpty())) {
       responder.answer(answer(NO_CLUSTER, formats.newest()).text(FOUNDERS, founders()).toRecord());
       return;
     }
@@ -336,27 +394,26 @@ public final class ClusterEntry {
       return LATER;
     }
     ClusterNode node = known.membership().find(id);
-    return node != null && node.isMember() && node.incarnation() == incarnation
-        ? STILL_MEMBER
-        : REMOVED;
+    // This replica may be behind, so a node that it does not know yet is not removed.
+    return node != null && node.retires(incarnation) ? REMOVED : STILL_MEMBER;
   }
 
   private static byte[] later() {
     return new FieldWriter().integer(STATE, LATER).toRecord();
   }
 
-  private static FieldWriter answer(int state, int format) {
+  private FieldWriter answer(int state, int format) {
     return new FieldWriter()
         .integer(STATE, state)
         .integer(FORMAT, format)
-        .text(VERSION, Version.text());
+        .text(VERSION, Version.text())
+        .text(IDENTITY, identity);
   }
 
-  private static void join(
-      FieldReader question, TableCatalog catalog, Transport.Responder responder) {
+  private void join(FieldReader question, TableCatalog catalog, Transport.Responder responder) {
     NodeId id = new NodeId(question.text(NODE));
     long directory = question.integer(DIRECTORY, 0);
-    Formats formats =
+    Formats readable =
         new Formats(
             (int) question.integer(OLDEST_FORMAT, 1), (int) question.integer(NEWEST_FORMAT, 1));
     AtomicBoolean isNew = new AtomicBoolean();
@@ -364,7 +421,7 @@ public final class ClusterEntry {
     catalog.changeMembership(
         present -> {
           format.set(present.format());
-          if (!formats.contains(present.format())) {
+          if (!readable.contains(present.format())) {
             return present;
           }
           ClusterNode known = present.find(id);
@@ -385,7 +442,7 @@ public final class ClusterEntry {
           ClusterNode joined = catalog.membership().find(id);
           if (!(outcome instanceof AppendOutcome.Applied)) {
             responder.answer(later());
-          } else if (!formats.contains(format.get())) {
+          } else if (!readable.contains(format.get())) {
             responder.answer(answer(OTHER_FORMAT, format.get()).toRecord());
           } else if (joined != null) {
             if (isNew.get()) {

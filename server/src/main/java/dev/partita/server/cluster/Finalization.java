@@ -74,6 +74,7 @@ final class Finalization {
   private int note(int format) {
     if (format <= formats.newest()) {
       directory.raiseFormat(format);
+      IdentityFiles.copy(directory);
     }
     return formats.newest();
   }

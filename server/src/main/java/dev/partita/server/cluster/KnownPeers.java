@@ -3,52 +3,132 @@ package dev.partita.server.cluster;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.peer.PeerNetwork;
+import dev.partita.replication.ratis.Member;
+import dev.partita.replication.ratis.Peers;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Keeps connections to the nodes that belong to the cluster, whoever comes and goes. */
-public final class KnownPeers {
+/**
+ * Keeps connections to the members of the cluster. A node may have three addresses: configured,
+ * stored, and announced by itself. While it is unreachable they are tried in turn, and the Raft
+ * logs use the same one.
+ */
+public final class KnownPeers implements Peers {
+  private static final Logger LOGGER = LoggerFactory.getLogger(KnownPeers.class);
   private static final int POLL_MILLIS = 500;
+  private static final int POLLS_PER_ADDRESS = 8;
 
+  private final ClusterConfiguration configuration;
   private final NodeId here;
   private final PeerNetwork network;
   private final Scheduler scheduler;
-  private final Map<NodeId, InetSocketAddress> addresses = new HashMap<>();
+  private final Map<NodeId, InetSocketAddress> addresses = new ConcurrentHashMap<>();
+  private final Map<NodeId, InetSocketAddress> configured = new HashMap<>();
+  private final Map<NodeId, InetSocketAddress> announced = new HashMap<>();
+  private final Map<NodeId, Integer> failedPolls = new HashMap<>();
+  private volatile Membership membership = Membership.NONE;
 
-  /** Knows those that the configuration names at once. */
+  /** Connects to the nodes that the configuration names. */
   public KnownPeers(ClusterConfiguration configuration, PeerNetwork network, Scheduler scheduler) {
+    this.configuration = configuration;
     this.here = configuration.node();
     this.network = network;
     this.scheduler = scheduler;
-    for (ClusterMember other : configuration.others()) {
-      know(other.id(), other.address());
-    }
+    configuration.others().forEach(other -> configured.put(other.id(), other.address()));
+    configured.forEach(this::know);
+  }
+
+  static InetSocketAddress addressOf(ClusterNode node) {
+    return InetSocketAddress.createUnresolved(node.host(), node.port());
   }
 
   private void know(NodeId node, InetSocketAddress address) {
-    if (!node.equals(here) && !address.equals(addresses.put(node, address))) {
+    if (!address.equals(addresses.put(node, address))) {
+      failedPolls.remove(node);
       network.know(node, address);
     }
   }
 
   /** Follows the list of nodes in the catalog from now on. */
-  public void follow(TableCatalog catalog) {
-    for (ClusterNode node : catalog.membership().nodes().values()) {
-      if (node.isMember()) {
-        know(node.id(), InetSocketAddress.createUnresolved(node.host(), node.port()));
+  public synchronized void follow(TableCatalog catalog) {
+    Membership latest = catalog.membership();
+    if (configured.isEmpty() && membership.members().size() < 2 && latest.members().size() > 1) {
+      LOGGER.warn(
+          "The setting 'nodes' names only this node. Add the others: after the loss of its disk it"
+              + " could not find cluster {}, and would start an empty one",
+          configuration.cluster());
+    }
+    for (ClusterNode node : latest.nodes().values()) {
+      if (node.isMember() && !node.id().equals(here)) {
+        connect(node);
       } else if (addresses.remove(node.id()) != null) {
         network.forget(node.id());
       }
     }
+    membership = latest;
     scheduler.schedule(() -> follow(catalog), POLL_MILLIS);
   }
 
-  /** Whether a node is there, or is this one. */
+  private void connect(ClusterNode node) {
+    NodeId id = node.id();
+    InetSocketAddress current = addresses.get(id);
+    if (isReachable(id)) {
+      failedPolls.remove(id);
+    } else if (current == null || failedPolls.merge(id, 1, Integer::sum) % POLLS_PER_ADDRESS == 0) {
+      List<InetSocketAddress> candidates =
+          Stream.of(addressOf(node), announced.get(id), configured.get(id))
+              .filter(Objects::nonNull)
+              .distinct()
+              .toList();
+      know(id, candidates.get((candidates.indexOf(current) + 1) % candidates.size()));
+    }
+  }
+
+  /** A known node has announced its address. Returns whether it is connected at that address. */
+  synchronized boolean announced(NodeId node, InetSocketAddress address) {
+    if (addresses.containsKey(node)
+        && !address.equals(announced.put(node, address))
+        && !isReachable(node)) {
+      know(node, address);
+    }
+    return isReachable(node) && address.equals(addresses.get(node));
+  }
+
+  /** Whether a node is connected, or is this one. */
   public boolean isReachable(NodeId node) {
     PeerNetwork.PeerState state = network.state(node);
     return node.equals(here) || (state != null && state.connected());
+  }
+
+  @Override
+  public List<Member> all() {
+    List<Member> members = new ArrayList<>();
+    addresses.forEach((id, address) -> {
+      ClusterNode node = membership.find(id);
+      members.add(
+          new Member(
+              id.text(),
+              node == null ? 1 : node.incarnation(),
+              address.getHostString(),
+              address.getPort() + 1));
+    });
+    return members;
+  }
+
+  @Override
+  public boolean isRetired(String node, int incarnation) {
+    ClusterNode known = membership.find(new NodeId(node));
+    return known != null && known.retires(incarnation);
   }
 }

@@ -11,6 +11,8 @@ import dev.partita.storage.DataDirectory;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,13 +44,18 @@ public final class NodeControl {
 
   private static final int STATUS_BYTES_MAX = 4 << 20;
   private static final int STATUS_TIMEOUT_MILLIS = 2_000;
+
+  /** Together they outlast a change of the metadata leader. */
+  private static final int RETRIES_MAX = 20;
+
+  private static final int RETRY_MILLIS = 250;
   private static final int TIMEOUT_MILLIS = 10_000;
   private static final int ANSWER_BYTES_MAX = 1_000;
   private static final int CHANGE = 1;
   private static final int NODE = 2;
   private static final int REFUSAL = 1;
   static final String NO_LEADER =
-      "no node leads the metadata group now: try again, or see whether most nodes are there";
+      "no node leads the metadata group now: retry, or see 'partita cluster status'";
 
   private final TableCatalog catalog;
   private final Transport transport;
@@ -123,6 +130,23 @@ public final class NodeControl {
   }
 
   private void lead(byte[] question, Consumer<@Nullable String> end) {
+    lead(question, RETRIES_MAX, end);
+  }
+
+  private void lead(byte[] question, int retries, Consumer<@Nullable String> end) {
+    sendToLeader(
+        question,
+        refusal -> {
+          if (retries > 0 && NO_LEADER.equals(refusal)) {
+            CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(() -> lead(question, retries - 1, end));
+          } else {
+            end.accept(refusal);
+          }
+        });
+  }
+
+  private void sendToLeader(byte[] question, Consumer<@Nullable String> end) {
     if (catalog.isLed()) {
       carryOut(question, end);
       return;
@@ -211,8 +235,8 @@ public final class NodeControl {
       return null;
     }
     return node.state() == ClusterNode.State.DRAINING
-        ? "%s has %d replicas yet that no other node can take: add a node first, or stop %s"
-            .formatted(node.id(), replicas, node.id())
+        ? "%s still has %d replicas that no other node can take: add a node first"
+            .formatted(node.id(), replicas)
         : "%s runs and has %d replicas: drain it first".formatted(node.id(), replicas);
   }
 }

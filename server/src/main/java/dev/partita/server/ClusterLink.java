@@ -1,0 +1,143 @@
+package dev.partita.server;
+
+import dev.partita.engine.metadata.MetadataUnavailableException;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.placement.PlacementKeeper;
+import dev.partita.engine.placement.PlacementSettings;
+import dev.partita.peer.PeerNetwork;
+import dev.partita.replication.ratis.RatisLog;
+import dev.partita.server.admin.ReplicaAdmin;
+import dev.partita.server.cluster.AddressChange;
+import dev.partita.server.cluster.ClusterAccess;
+import dev.partita.server.cluster.ClusterConfiguration;
+import dev.partita.server.cluster.ClusterEntry;
+import dev.partita.server.cluster.ClusterIdentity;
+import dev.partita.server.cluster.ClusterSeat;
+import dev.partita.server.cluster.IdentityFiles;
+import dev.partita.server.cluster.KnownPeers;
+import dev.partita.server.cluster.LeadersInReach;
+import dev.partita.server.cluster.NodeControl;
+import dev.partita.server.health.ReplicasCaughtUp;
+import dev.partita.server.recovery.QuorumRecovery;
+import dev.partita.server.recovery.RecoveryAgent;
+import dev.partita.storage.DataDirectory;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The parts that only a node of a cluster has. They become available in stages during startup. */
+final class ClusterLink {
+  private final NodeBasics basics;
+  private final ClusterConfiguration cluster;
+  private final DataDirectory directory;
+  private final PeerNetwork network;
+  private final KnownPeers peers;
+  private final ClusterEntry entry;
+  private final RecoveryAgent recovery;
+  private final ClusterAccess access;
+  private ClusterIdentity identity;
+  private Map<Integer, RatisLog> logs = Map.of();
+  private @Nullable NodeControl control;
+
+  /** Starts {@code network}, and waits until this node has founded or joined its cluster. */
+  ClusterLink(NodeBasics basics, DataDirectory directory, PeerNetwork network)
+      throws IOException, InterruptedException {
+    this.basics = basics;
+    this.cluster = Objects.requireNonNull(basics.configuration().cluster());
+    this.directory = directory;
+    this.network = network;
+    ClusterSeat seat = ClusterSeat.read(directory, cluster);
+    if (seat != null && seat.founding() != ClusterSeat.Founding.ALONE) {
+      network.identify(ClusterIdentity.read(directory, cluster.cluster()).text());
+    }
+    this.recovery = new RecoveryAgent(cluster.node(), directory, network);
+    network.start();
+    this.peers = new KnownPeers(cluster, network, basics.scheduler());
+    this.entry =
+        new ClusterEntry(
+            cluster, basics.configuration().formats(), network, basics.clock(), basics.random());
+    this.access = new ClusterAccess(cluster, entry.enter(directory), network);
+    this.identity = ClusterIdentity.read(directory, cluster.cluster());
+    network.identify(identity.text());
+    IdentityFiles.copy(directory);
+  }
+
+  ClusterAccess access() {
+    return access;
+  }
+
+  ClusterIdentity identity() {
+    return identity;
+  }
+
+  KnownPeers peers() {
+    return peers;
+  }
+
+  PeerNetwork network() {
+    return network;
+  }
+
+  /** Null before {@link #serve}. */
+  @Nullable NodeControl control() {
+    return control;
+  }
+
+  /** The metadata replica is open. It may need the other nodes' addresses to catch up. */
+  void metadataOpened(TableCatalog catalog, Map<Integer, RatisLog> openLogs) {
+    logs = openLogs;
+    recovery.opened(access.seat().incarnation(), catalog, logs);
+    peers.follow(catalog);
+    new AddressChange(cluster.self(), catalog, peers, network, basics.scheduler()).start();
+  }
+
+  /** All replicas are open: admits new nodes and starts to reconcile placements. */
+  void serve(DataGroups groups, Executor background) throws MetadataUnavailableException {
+    TableCatalog catalog = groups.catalog();
+    ClusterIdentity completed =
+        identity.completed(cluster.cluster(), catalog.secret(basics.random()));
+    if (!completed.equals(identity)) {
+      completed.write(directory);
+      identity = completed;
+      network.identify(identity.text());
+    }
+    IdentityFiles.copy(directory);
+    control =
+        new NodeControl(
+            cluster.node(),
+            basics.configuration().formats(),
+            directory,
+            catalog,
+            network,
+            peers::isReachable);
+    entry.know(catalog);
+    new PlacementKeeper(
+            cluster.node(),
+            catalog,
+            Objects.requireNonNull(groups.replicas()),
+            peers::isReachable,
+            basics.scheduler(),
+            background,
+            basics.clock(),
+            PlacementSettings.DEFAULT.replacingAfter(cluster.replaceAfter()))
+        .start();
+  }
+
+  BooleanSupplier readiness(DataGroups groups) {
+    LeadersInReach leaders =
+        new LeadersInReach(cluster.node(), groups.catalog(), groups.groups(), network);
+    ReplicasCaughtUp replicas =
+        new ReplicasCaughtUp(cluster.node(), groups.catalog(), logs, basics.clock());
+    return () -> leaders.getAsBoolean() && replicas.getAsBoolean();
+  }
+
+  ReplicaAdmin admin(TableCatalog catalog) {
+    return new ReplicaAdmin(
+        identity.text(),
+        logs,
+        new QuorumRecovery(catalog, recovery, peers::isReachable, basics.clock()));
+  }
+}

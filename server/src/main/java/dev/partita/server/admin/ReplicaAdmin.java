@@ -1,0 +1,134 @@
+package dev.partita.server.admin;
+
+import dev.partita.replication.ratis.RatisLog;
+import dev.partita.replication.ratis.ReplicaHealth;
+import dev.partita.server.health.ClusterVerdict;
+import dev.partita.server.recovery.QuorumRecovery;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The admin commands, status fields and metrics for the repair of a cluster's replicas. */
+public final class ReplicaAdmin {
+  private static final int CONFLICT = 409;
+
+  private final String clusterId;
+  private final Map<Integer, RatisLog> logs;
+  private final QuorumRecovery recovery;
+  private final AtomicBoolean isScrubbing = new AtomicBoolean();
+  private final AtomicBoolean isRecovering = new AtomicBoolean();
+
+  /** {@code logs} is a live view of this node's replicas, by group. */
+  public ReplicaAdmin(String clusterId, Map<Integer, RatisLog> logs, QuorumRecovery recovery) {
+    this.clusterId = clusterId;
+    this.logs = logs;
+    this.recovery = recovery;
+  }
+
+  String clusterId() {
+    return clusterId;
+  }
+
+  void addTo(Map<String, AdminCommand> commands) {
+    commands.put(
+        "scrub",
+        AdminCommand.post((_, reply) -> runAlone("scrub", isScrubbing, this::scrub, reply)));
+    commands.put(
+        "cluster/recovery-plan",
+        AdminCommand.get(
+            (_, reply) -> runAlone("recovery", isRecovering, () -> recovery.run(false), reply)));
+    commands.put(
+        "cluster/recover",
+        AdminCommand.post(
+            (_, reply) -> runAlone("recovery", isRecovering, () -> recovery.run(true), reply)));
+  }
+
+  private static void runAlone(
+      String name, AtomicBoolean isRunning, Callable<Map<String, Object>> task, AdminReply reply)
+      throws AdminException {
+    if (!isRunning.compareAndSet(false, true)) {
+      throw new AdminException(CONFLICT, "a " + name + " is already running");
+    }
+    Thread.ofPlatform()
+        .daemon()
+        .name(name)
+        .start(() -> {
+          try {
+            Map<String, Object> result = task.call();
+            isRunning.set(false);
+            reply.done(result);
+          } catch (Exception failed) {
+            isRunning.set(false);
+            reply.failed(CONFLICT, name + " failed: " + failed.getMessage());
+          }
+        });
+  }
+
+  private Map<String, Object> scrub() {
+    List<String> damage = new ArrayList<>();
+    new TreeMap<>(logs)
+        .forEach((group, log) -> {
+          String found = log.scrub();
+          if (found != null) {
+            damage.add("group " + group + ": " + found);
+          }
+        });
+    return Map.of("Damage", damage);
+  }
+
+  /** Adds the health of a replica to its status. */
+  void describe(int group, Map<String, Object> status) {
+    RatisLog log = logs.get(group);
+    ReplicaHealth health = log == null ? null : log.health();
+    status.put("Votes", health != null && health.votes());
+    if (health != null) {
+      status.put("VoterCount", health.members().voters().size());
+      status.put("BehindMilliseconds", health.millisBehind());
+      if (health.fault() != null) {
+        status.put("Fault", health.fault());
+      }
+    }
+  }
+
+  /** Reads the replicas from a node's status. A format 2 node reports neither lag nor faults. */
+  static Map<Integer, ClusterVerdict.Replica> replicasOf(Map<?, ?> status) {
+    Map<Integer, ClusterVerdict.Replica> replicas = new HashMap<>();
+    if (status.get("Groups") instanceof List<?> groups) {
+      for (Object element : groups) {
+        if (element instanceof Map<?, ?> group) {
+          replicas.put(
+              (int) number(group, "Group"),
+              new ClusterVerdict.Replica(
+                  Objects.equals(group.get("Leader"), status.get("Node")),
+                  Objects.equals(group.get("Votes"), true),
+                  (int) number(group, "VoterCount"),
+                  number(group, "BehindMilliseconds"),
+                  group.get("Fault") instanceof String fault ? fault : null));
+        }
+      }
+    }
+    return replicas;
+  }
+
+  private static long number(Map<?, ?> object, String name) {
+    return object.get(name) instanceof Number number ? number.longValue() : 0;
+  }
+
+  void writeMetrics(MetricsText text) {
+    Map<Integer, ReplicaHealth> all = new TreeMap<>();
+    logs.forEach((group, log) -> all.put(group, log.health()));
+    String fenced = "partita_group_fenced";
+    text.gauge(fenced, "Whether this replica is out of service until it is rebuilt: 1 yes, 0 no.");
+    all.forEach((group, health) ->
+        text.sample(fenced, health.fault() == null ? 0 : 1, "group", group.toString()));
+    String repairs = "partita_group_repairs_total";
+    text.counter(repairs, "How often this replica was rebuilt after damage.");
+    all.forEach(
+        (group, health) -> text.sample(repairs, health.repairs(), "group", group.toString()));
+  }
+}

@@ -1,0 +1,136 @@
+package dev.partita.server.health;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.Placement;
+import dev.partita.engine.membership.PlacementPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The health of a cluster in one word, with its reasons and the operator's next step.
+ *
+ * @param verdict {@code unavailable} if a group has no leader; {@code degraded} if a node or a
+ *     replica is missing or behind; otherwise {@code healthy}
+ */
+public record ClusterVerdict(String verdict, List<String> problems, String nextStep) {
+  /** A replica with less lag counts as caught up. An idle follower's lag is up to a heartbeat. */
+  static final long CAUGHT_UP_MILLIS = 2_000;
+
+  /**
+   * What a node reports about one replica.
+   *
+   * @param voters the number of voters in its configuration; 0 if not reported
+   */
+  public record Replica(
+      boolean leads, boolean votes, int voters, long millisBehind, @Nullable String fault) {}
+
+  /** Judges the replicas, by node and group, of the nodes that responded. */
+  public static ClusterVerdict of(
+      Membership membership, Map<NodeId, Map<Integer, Replica>> reports) {
+    List<String> problems = new ArrayList<>();
+    List<String> down =
+        membership.members().stream()
+            .map(ClusterNode::id)
+            .filter(id -> !reports.containsKey(id))
+            .map(NodeId::text)
+            .toList();
+    down.forEach(node -> problems.add("node " + node + " does not respond"));
+    boolean isAvailable = true;
+    boolean hasQuorums = true;
+    for (Map.Entry<Integer, Placement> placed :
+        new TreeMap<>(placements(membership, reports.keySet())).entrySet()) {
+      int group = placed.getKey();
+      List<NodeId> wanted = placed.getValue().nodes();
+      List<Replica> replicas =
+          reports.values().stream()
+              .map(groups -> groups.get(group))
+              .filter(Objects::nonNull)
+              .toList();
+      Replica leader = replicas.stream().filter(Replica::leads).findFirst().orElse(null);
+      if (leader == null) {
+        long intact = replicas.stream().filter(Replica::votes).count();
+        int voters =
+            replicas.stream()
+                .mapToInt(Replica::voters)
+                .filter(count -> count > 0)
+                .max()
+                .orElse(wanted.size());
+        problems.add(
+            "group %d has no leader: %d of %d voters are up and intact"
+                .formatted(group, intact, voters));
+        isAvailable = false;
+        hasQuorums &= 2 * intact > voters;
+      } else if (leader.voters != 0 && leader.voters != wanted.size()) {
+        problems.add(
+            "group %d is changing from %d to %d voters"
+                .formatted(group, leader.voters, wanted.size()));
+      }
+      new TreeMap<>(reports)
+          .forEach((node, groups) -> {
+            String problem =
+                group == 0 || wanted.contains(node)
+                    ? problem(groups.get(group), wanted.contains(node), leader != null)
+                    : null;
+            if (problem != null) {
+              problems.add("group %d: the replica on %s %s".formatted(group, node, problem));
+            }
+          });
+    }
+    if (problems.isEmpty()) {
+      return new ClusterVerdict(
+          "healthy",
+          problems,
+          membership.members().size() < 3
+              ? "add nodes: it takes three to tolerate the loss of one"
+              : "none; one node at a time may be stopped");
+    }
+    return new ClusterVerdict(
+        isAvailable ? "degraded" : "unavailable",
+        problems,
+        nextStep(down, isAvailable, hasQuorums));
+  }
+
+  /**
+   * Includes the moves that a join or a drain is about to cause, which are stored a moment later.
+   */
+  private static Map<Integer, Placement> placements(Membership membership, Set<NodeId> up) {
+    return up.size() < membership.members().size()
+        ? membership.placements()
+        : PlacementPlan.next(membership, membership.placements().size() - 1, List.of())
+            .placements();
+  }
+
+  private static @Nullable String problem(
+      @Nullable Replica replica, boolean shouldVote, boolean hasLeader) {
+    if (replica != null && replica.fault != null) {
+      return "is fenced until it is rebuilt: " + replica.fault;
+    }
+    if (replica == null || (shouldVote && !replica.votes)) {
+      return "does not vote yet";
+    }
+    return hasLeader && replica.millisBehind > CAUGHT_UP_MILLIS ? "is catching up" : null;
+  }
+
+  private static String nextStep(List<String> down, boolean isAvailable, boolean hasQuorums) {
+    String start = "start " + String.join(", ", down);
+    if (!hasQuorums) {
+      return "delete nothing; "
+          + (down.isEmpty()
+              ? "if this persists"
+              : start + " with the existing data. If that is impossible")
+          + ", run 'partita cluster recover'";
+    }
+    if (!isAvailable) {
+      return "wait for the election; if this persists, check the network and the disks";
+    }
+    return (down.isEmpty() ? "wait for the replicas to catch up" : start)
+        + ", and stop no other node until then";
+  }
+}

@@ -1,0 +1,71 @@
+package dev.partita.server.health;
+
+import dev.partita.base.Clock;
+import dev.partita.base.NodeId;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.replication.ratis.RatisLog;
+import dev.partita.replication.ratis.ReplicaHealth;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of readiness that lets a rolling restart go on: this node's replicas vote and have
+ * caught up. Once that was so, only a fenced voter or a long lag makes the node unready again, so
+ * that rebalancing or a load peak does not take every node out of the load balancer.
+ */
+public final class ReplicasCaughtUp implements BooleanSupplier {
+  private static final long LAG_MILLIS_MAX = 10_000;
+
+  /** A group that has no leader for this long after the start is no longer waited for. */
+  private static final long LEADERLESS_NANOS = 30_000_000_000L;
+
+  private final NodeId node;
+  private final TableCatalog catalog;
+  private final Map<Integer, RatisLog> logs;
+  private final Clock clock;
+  private final long startNanos;
+  private volatile boolean wasReady;
+
+  /** {@code logs} is a live view of this node's replicas, by group. */
+  public ReplicasCaughtUp(
+      NodeId node, TableCatalog catalog, Map<Integer, RatisLog> logs, Clock clock) {
+    this.node = node;
+    this.catalog = catalog;
+    this.logs = logs;
+    this.clock = clock;
+    this.startNanos = clock.monotonicNanos();
+  }
+
+  @Override
+  public boolean getAsBoolean() {
+    boolean isReady =
+        catalog.membership().placements().entrySet().stream()
+            .allMatch(placed -> {
+              boolean shouldVote = placed.getValue().nodes().contains(node);
+              return (!shouldVote && placed.getKey() != 0)
+                  || isReady(logs.get(placed.getKey()), shouldVote);
+            });
+    if (isReady) {
+      wasReady = true;
+    }
+    return isReady;
+  }
+
+  private boolean isReady(@Nullable RatisLog log, boolean shouldVote) {
+    if (log == null) {
+      return wasReady;
+    }
+    ReplicaHealth health = log.health();
+    if (health.fault() != null) {
+      return false;
+    }
+    if (!health.hasLeader()) {
+      return wasReady || clock.monotonicNanos() - startNanos > LEADERLESS_NANOS;
+    }
+    if (shouldVote && !health.votes()) {
+      return wasReady;
+    }
+    return health.millisBehind() <= (wasReady ? LAG_MILLIS_MAX : ClusterVerdict.CAUGHT_UP_MILLIS);
+  }
+}

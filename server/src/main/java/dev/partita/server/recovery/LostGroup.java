@@ -1,0 +1,79 @@
+package dev.partita.server.recovery;
+
+import dev.partita.server.recovery.ReplicaReport.Voter;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group without a quorum.
+ *
+ * @param survivor the intact replica with the most recent log; null if there is none
+ * @param missing the voters that are unreachable, empty or fenced
+ * @param knownLostEntries how many more entries a damaged replica is known to have had
+ */
+record LostGroup(
+    int group, @Nullable ReplicaReport survivor, List<Voter> missing, long knownLostEntries) {
+  /** Null if the group has a leader, or enough intact voters to elect one. */
+  static @Nullable LostGroup find(int group, List<ReplicaReport> reports) {
+    List<ReplicaReport> replicas =
+        reports.stream().filter(replica -> replica.group() == group).toList();
+    if (replicas.stream().anyMatch(ReplicaReport::leads)) {
+      return null;
+    }
+    List<ReplicaReport> intact = replicas.stream().filter(ReplicaReport::isIntact).toList();
+    ReplicaReport best =
+        intact.stream()
+            .max(
+                Comparator.comparingLong(ReplicaReport::lastTerm)
+                    .thenComparingLong(ReplicaReport::lastIndex)
+                    .thenComparing(replica -> replica.self().node()))
+            .orElse(null);
+    if (best == null) {
+      return new LostGroup(group, null, List.of(), 0);
+    }
+    Set<Voter> present = intact.stream().map(ReplicaReport::self).collect(Collectors.toSet());
+    if (isQuorum(best.voters(), present)
+        && (best.previousVoters().isEmpty() || isQuorum(best.previousVoters(), present))) {
+      return null;
+    }
+    long furthest =
+        replicas.stream()
+            .filter(replica -> !replica.isIntact())
+            .mapToLong(ReplicaReport::acknowledged)
+            .max()
+            .orElse(0);
+    return new LostGroup(
+        group,
+        best,
+        Stream.concat(best.voters().stream(), best.previousVoters().stream())
+            .filter(voter -> !present.contains(voter))
+            .distinct()
+            .toList(),
+        Math.max(0, furthest - best.lastIndex()));
+  }
+
+  private static boolean isQuorum(List<Voter> voters, Set<Voter> present) {
+    return 2 * voters.stream().filter(present::contains).count() > voters.size();
+  }
+
+  Map<String, Object> toJson() {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("Group", group);
+    if (survivor != null) {
+      json.put("Survivor", survivor.self().node().text());
+      json.put("LastEntry", survivor.lastIndex());
+      json.put("LastWrite", Instant.ofEpochMilli(survivor.lastWriteMillis()));
+      json.put(
+          "MissingVoters", missing.stream().map(voter -> voter.node().text()).sorted().toList());
+      json.put("KnownLostEntries", knownLostEntries);
+    }
+    return json;
+  }
+}

@@ -1,0 +1,146 @@
+package dev.partita.server.recovery;
+
+import dev.partita.base.Clock;
+import dev.partita.base.NodeId;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.server.recovery.ReplicaReport.Voter;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Coordinates a recovery from any node. The metadata group comes first, because nodes may need it
+ * to open their other replicas. An interrupted recovery can be run again.
+ */
+public final class QuorumRecovery {
+  /** Long enough for leaders without a quorum to step down, and for followers to forget them. */
+  private static final Duration SETTLE = Duration.ofSeconds(7);
+
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+  private static final Duration POLL = Duration.ofMillis(200);
+
+  private final TableCatalog catalog;
+  private final RecoveryAgent agent;
+  private final Predicate<NodeId> isReachable;
+  private final Clock clock;
+
+  public QuorumRecovery(
+      TableCatalog catalog, RecoveryAgent agent, Predicate<NodeId> isReachable, Clock clock) {
+    this.catalog = catalog;
+    this.agent = agent;
+    this.isReachable = isReachable;
+    this.clock = clock;
+  }
+
+  /**
+   * Finds the groups without a quorum, and continues them if {@code isAccepted}. Blocks.
+   *
+   * @return the report, for JSON
+   * @throws IOException with a message for the operator
+   */
+  public Map<String, Object> run(boolean isAccepted) throws IOException, InterruptedException {
+    if (isAccepted) {
+      TimeUnit.MILLISECONDS.sleep(SETTLE.toMillis());
+    }
+    List<ReplicaReport> reports = survey("nodes to start", all -> !all.unopened().contains(0L));
+    List<LostGroup> lost = new ArrayList<>(lostGroups(0, 0, reports));
+    Set<String> removed = new TreeSet<>();
+    boolean isApplied = isAccepted && lost.stream().allMatch(group -> group.survivor() != null);
+    if (isApplied) {
+      continueAll(lost);
+      retire(lost, removed);
+      reports = survey("nodes to open their replicas", all -> all.unopened().isEmpty());
+    }
+    List<LostGroup> data = lostGroups(1, catalog.groupCount(), reports);
+    lost.addAll(data);
+    if (isApplied) {
+      retire(data, removed);
+      continueAll(data);
+    } else {
+      unreachable(lost).forEach(voter -> removed.add(voter.node().text()));
+    }
+    Map<String, Object> report = new LinkedHashMap<>();
+    report.put("Applied", isApplied);
+    report.put("Groups", lost.stream().map(LostGroup::toJson).toList());
+    report.put("RemovedNodes", List.copyOf(removed));
+    return report;
+  }
+
+  private static List<LostGroup> lostGroups(int first, int last, List<ReplicaReport> reports) {
+    return IntStream.rangeClosed(first, last)
+        .mapToObj(group -> LostGroup.find(group, reports))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private List<Voter> unreachable(List<LostGroup> lost) {
+    return lost.stream()
+        .flatMap(group -> group.missing().stream())
+        .filter(voter -> !isReachable.test(voter.node()))
+        .distinct()
+        .toList();
+  }
+
+  /** Lost voters must not return with their data: together they could continue the old history. */
+  private void retire(List<LostGroup> lost, Set<String> removed)
+      throws IOException, InterruptedException {
+    List<Voter> voters = unreachable(lost);
+    if (!voters.isEmpty()) {
+      agent.retire(awaitLeader(0), voters);
+      voters.forEach(voter -> removed.add(voter.node().text()));
+    }
+  }
+
+  private void continueAll(List<LostGroup> lost) throws IOException, InterruptedException {
+    for (LostGroup group : lost) {
+      ReplicaReport survivor = group.survivor();
+      if (survivor != null) {
+        agent.continueFrom(survivor);
+        awaitLeader(group.group());
+      }
+    }
+  }
+
+  private NodeId awaitLeader(int group) throws IOException, InterruptedException {
+    Predicate<ReplicaReport> leads = replica -> replica.group() == group && replica.leads();
+    return survey("a leader of group " + group, all -> all.replicas().stream().anyMatch(leads))
+        .stream()
+        .filter(leads)
+        .findFirst()
+        .orElseThrow()
+        .self()
+        .node();
+  }
+
+  /** Polls all reachable nodes until their combined reports meet a condition. */
+  private List<ReplicaReport> survey(String awaited, Predicate<RecoveryAgent.NodeReport> condition)
+      throws IOException, InterruptedException {
+    long start = clock.monotonicNanos();
+    while (clock.monotonicNanos() - start < WAIT_MAX.toNanos()) {
+      RecoveryAgent.NodeReport all =
+          new RecoveryAgent.NodeReport(new ArrayList<>(), new ArrayList<>());
+      for (ClusterNode node : catalog.membership().members()) {
+        if (isReachable.test(node.id())) {
+          RecoveryAgent.NodeReport report = agent.report(node.id());
+          all.replicas().addAll(report.replicas());
+          all.unopened().addAll(report.unopened());
+        }
+      }
+      if (condition.test(all)) {
+        return all.replicas();
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL.toMillis());
+    }
+    throw new IOException("timed out waiting for " + awaited + "; run the command again");
+  }
+}
