@@ -4,11 +4,22 @@ groups:
   - name: partita
     rules:
       - alert: PartitaNodeDown
-        expr: up{job=~"partita.*"} == 0
+        expr: >
+          up{job=~"partita.*"} == 0
+          or (up == 0 and on (job, instance) last_over_time(partita_node_info[1d]))
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
+      - alert: PartitaNoMetrics
+        expr: >
+          absent(partita_node_info)
+          or (count by (cluster) (last_over_time(partita_node_info[1d]))
+          unless count by (cluster) (partita_node_info))
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of cluster {{ $labels.cluster }} is being scraped"
       - alert: PartitaNoLeader
         expr: sum by (job, group) (partita_group_leader) == 0
         for: 30s
@@ -41,9 +52,20 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has damaged data in group {{ $labels.group }}"
-      - alert: PartitaReplicaBehind
-        expr: partita_group_behind_seconds > 60
+      - alert: PartitaReplicaFenced
+        expr: partita_group_fenced == 1
         for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The damaged replica of group {{ $labels.group }} on {{ $labels.instance }} is not rebuilt yet"
+      - alert: PartitaReplicaRepaired
+        expr: partita_group_repairs_total > 0 unless partita_group_repairs_total == partita_group_repairs_total offset 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} rebuilt its replica of group {{ $labels.group }}: check its disk"
+      - alert: PartitaReplicaBehind
+        expr: partita_group_behind_seconds > 10
+        for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is {{ $value | humanizeDuration }} behind in group {{ $labels.group }}"
