@@ -19,7 +19,7 @@ public final class RawClient implements AutoCloseable {
   static final String TARGET_PREFIX = "DynamoDB_20120810.";
   static final String STREAMS_TARGET_PREFIX = "DynamoDBStreams_20120810.";
   private static final String SCALING_TARGET_PREFIX = "AnyScaleFrontendService.";
-  static final String AUTHORIZATION =
+  public static final String AUTHORIZATION =
       "AWS4-HMAC-SHA256 Credential=key/20260101/us-east-1/dynamodb/aws4_request,"
           + " SignedHeaders=host;x-amz-date;x-amz-target, Signature="
           + "0".repeat(64);

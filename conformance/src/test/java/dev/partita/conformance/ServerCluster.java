@@ -28,7 +28,16 @@ public final class ServerCluster implements AutoCloseable {
    * @param host the name under which all nodes know it; one of its own loopback addresses
    * @param environment additional environment variables of its process
    */
-  public record Host(String host, Map<String, String> environment) {}
+  public record Host(String host, Map<String, String> environment) {
+    /** A copy with more variables; preloaded libraries add up. */
+    public Host with(Map<String, String> more) {
+      Map<String, String> all = new HashMap<>(environment);
+      more.forEach((name, value) ->
+          all.merge(
+              name, value, (old, added) -> name.equals("LD_PRELOAD") ? added + ":" + old : added));
+      return new Host(host, all);
+    }
+  }
 
   private final Path directory;
   private final List<Host> hosts;
@@ -94,7 +103,11 @@ public final class ServerCluster implements AutoCloseable {
   }
 
   private ServerProcess launch(int node) {
-    Map<String, String> environment = new HashMap<>(hosts.get(node).environment());
+    return launch(node, Map.of());
+  }
+
+  private ServerProcess launch(int node, Map<String, String> more) {
+    Map<String, String> environment = new HashMap<>(hosts.get(node).with(more).environment());
     environment.put("PARTITA_CLUSTER", CLUSTER);
     environment.put("PARTITA_CERTIFICATES", directory.resolve(CERTIFICATES).toString());
     environment.put("PARTITA_NODE", "node" + node);
@@ -154,8 +167,24 @@ public final class ServerCluster implements AutoCloseable {
 
   /** Starts a node that has ended, without waiting until it is ready. */
   public void relaunch(int node) {
+    relaunch(node, Map.of());
+  }
+
+  /** Like the method above, with additional environment variables for this process only. */
+  public void relaunch(int node, Map<String, String> environment) {
     former.add(nodes.get(node));
-    nodes.set(node, launch(node));
+    nodes.set(node, launch(node, environment));
+  }
+
+  /** The data directory of a node. */
+  public Path dataDirectory(int node) {
+    return directory.resolve("node" + node);
+  }
+
+  /** Sends SIGKILL to all nodes before it waits for any of them. */
+  public void killAll() {
+    nodes.forEach(ServerProcess::sendKill);
+    nodes.forEach(ServerProcess::awaitExit);
   }
 
   /** The processes that were followed by others, in the order in which that happened. */

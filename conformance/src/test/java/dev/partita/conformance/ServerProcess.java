@@ -240,6 +240,11 @@ public final class ServerProcess implements AutoCloseable {
     awaitExit();
   }
 
+  /** Sends SIGKILL without waiting. */
+  void sendKill() {
+    process.toHandle().destroyForcibly();
+  }
+
   /** Stops the process with SIGSTOP until {@link #resume}. */
   public void pause() {
     signal("STOP");

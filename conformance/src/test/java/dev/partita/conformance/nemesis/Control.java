@@ -1,6 +1,7 @@
 package dev.partita.conformance.nemesis;
 
 import dev.partita.conformance.Patience;
+import dev.partita.conformance.RawClient;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerProcess;
 import dev.partita.testing.reference.Json;
@@ -144,21 +145,82 @@ final class Control {
    * answer, or refuses.
    */
   private @Nullable Json ask(int node, String path, @Nullable String body) {
+    return ask(node, path, body, ANSWER_MAX);
+  }
+
+  private @Nullable Json ask(int node, String path, @Nullable String body, Duration timeout) {
     ServerProcess process = cluster.nodes().get(node);
     if (!process.isReady() || !process.isAlive()) {
       return null;
     }
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(process.address().resolve("/_partita/" + path)).timeout(ANSWER_MAX);
+        HttpRequest.newBuilder(process.address().resolve("/_partita/" + path)).timeout(timeout);
     if (body != null) {
       request
           .header("Content-Type", "application/json")
           .POST(HttpRequest.BodyPublishers.ofString(body));
     }
+    HttpResponse<String> response = send(request);
+    return response != null && response.statusCode() == 200 ? Json.parse(response.body()) : null;
+  }
+
+  /** Why the cluster is not healthy, as one node sees it; null if it is. */
+  @Nullable String problems(int asked) {
+    if (!(ask(asked, "cluster", null) instanceof Json.ObjectOf status)) {
+      return name(asked) + " does not answer";
+    }
+    return status.text("Verdict").orElseThrow().equals("healthy")
+        ? null
+        : status.member("Problems").orElseThrow().print();
+  }
+
+  /** Has a node verify all its files; returns whether it did. */
+  boolean scrub(int node) {
+    return ask(node, "scrub", "{}", Patience.MAX) != null;
+  }
+
+  /** Sends a DynamoDB request once, with ' for " in its body. Returns null without a response. */
+  @Nullable HttpResponse<String> call(int node, String operation, String body, Duration timeout) {
+    ServerProcess process = cluster.nodes().get(node);
+    if (!process.isReady() || !process.isAlive()) {
+      return null;
+    }
+    return send(
+        HttpRequest.newBuilder(process.address())
+            .timeout(timeout)
+            .header("X-Amz-Target", "DynamoDB_20120810." + operation)
+            .header("Content-Type", "application/x-amz-json-1.0")
+            .header("X-Amz-Date", "20260101T000000Z")
+            .header("Authorization", RawClient.AUTHORIZATION)
+            .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))));
+  }
+
+  /** The body of a CreateTable request with the string key {@code p} and more members. */
+  static String table(String name, String more) {
+    return "{'TableName':'"
+        + name
+        + "','BillingMode':'PAY_PER_REQUEST',"
+        + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
+        + "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]"
+        + more
+        + "}";
+  }
+
+  /** Creates such a table and waits until it is active. */
+  void createTable(String name, String more) {
+    Patience.await(
+        "table " + name + " is active",
+        () -> {
+          call(0, "CreateTable", table(name, more), ANSWER_MAX);
+          HttpResponse<String> table =
+              call(0, "DescribeTable", "{'TableName':'" + name + "'}", ANSWER_MAX);
+          return table != null && table.body().contains("\"TableStatus\":\"ACTIVE\"");
+        });
+  }
+
+  private @Nullable HttpResponse<String> send(HttpRequest.Builder request) {
     try {
-      HttpResponse<String> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-      return response.statusCode() == 200 ? Json.parse(response.body()) : null;
+      return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException noAnswer) {
       return null;
     } catch (InterruptedException interrupted) {

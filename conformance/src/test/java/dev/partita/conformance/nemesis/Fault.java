@@ -1,5 +1,6 @@
 package dev.partita.conformance.nemesis;
 
+import java.io.IOException;
 import java.util.random.RandomGenerator;
 
 /** A way to harm a cluster. */
@@ -20,5 +21,5 @@ interface Fault {
    *
    * @param node the victim, which nothing else harms now; 0 for the first
    */
-  Cure strike(int node, RandomGenerator random);
+  Cure strike(int node, RandomGenerator random) throws IOException;
 }

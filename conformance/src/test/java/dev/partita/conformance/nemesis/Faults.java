@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The faults that a cluster must survive, by name. */
 final class Faults {
@@ -23,7 +24,15 @@ final class Faults {
    * Faults after which data exists on fewer nodes until the cluster is whole again. Two of them at
    * the same time may lose data for good, which no cluster can prevent.
    */
-  static final Set<String> WITH_LOSS = Set.of("lost disk", "departure");
+  private static final Set<String> WITH_LOSS =
+      Set.of("lost disk", "departure", "bit flip", "truncation");
+
+  /** Faults that need all other nodes, or harm them too. */
+  private static final Set<String> EXCLUSIVE =
+      Set.of(
+          "kill all", "power loss", "power loss of all", "old directory", "kill during snapshot");
+
+  private static final int REPLICAS = 3;
 
   private static final int CLOCK_SECONDS_MAX = 600;
   private static final String FILLER = "filler";
@@ -56,10 +65,26 @@ final class Faults {
     if (!surroundings.disks().isEmpty()) {
       faults.addDisks(surroundings.disks());
     }
+    SlowDisks slow = surroundings.slowDisks();
+    if (slow != null) {
+      faults.byName.put(
+          "slow fsync",
+          (node, _) -> {
+            slow.setSlow(node, true);
+            return once(() -> slow.setSlow(node, false));
+          });
+    }
     return faults.byName;
   }
 
-  private static Fault.Cure once(Runnable cure) {
+  /** Whether two faults may happen at the same time, to different nodes. */
+  static boolean mayOverlap(String first, String second) {
+    return !EXCLUSIVE.contains(first)
+        && !EXCLUSIVE.contains(second)
+        && !(WITH_LOSS.contains(first) && WITH_LOSS.contains(second));
+  }
+
+  static Fault.Cure once(Runnable cure) {
     return () -> {
       cure.run();
       return true;
@@ -72,6 +97,12 @@ final class Faults {
         (node, _) -> {
           cluster.kill(node);
           return once(() -> cluster.relaunch(node));
+        });
+    byName.put(
+        "kill all",
+        (_, _) -> {
+          cluster.killAll();
+          return once(() -> IntStream.range(0, cluster.nodes().size()).forEach(cluster::relaunch));
         });
     byName.put(
         "pause",
@@ -111,6 +142,9 @@ final class Faults {
           cluster.loseDisk(node);
           return refill(node);
         });
+    if (cluster.nodes().size() <= REPLICAS) {
+      return; // No other node could take the replicas.
+    }
     byName.put(
         "departure",
         (node, _) -> {

@@ -1,7 +1,7 @@
 package dev.partita.conformance.nemesis;
 
-import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,14 +15,15 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Harms a cluster and heals it again, half of the time a node that leads. Most of the time one node
- * is harmed, sometimes two. The seed decides which faults happen to which nodes, and when.
+ * Harms a cluster and heals it again, half of the time a node that leads. Each round harms one or
+ * two nodes, or all, and ends with a liveness check. The seed decides which faults happen to which
+ * nodes, and when.
  */
 final class Nemesis {
   /** While one node is harmed, another one is with a chance of one in this many. */
-  private static final int SECOND_ONE_IN = 4;
+  private static final int SECOND_ONE_IN = 2;
 
-  private static final int PAUSE_MILLIS_MAX = 3_000;
+  private static final int PAUSE_MILLIS_MAX = 2_000;
   private static final int SHORT_MILLIS_MAX = 3_000;
   private static final int LONG_MILLIS_MAX = 10_000;
 
@@ -32,6 +33,7 @@ final class Nemesis {
   private final Map<String, Fault> faults;
   private final ServerCluster cluster;
   private final Control control;
+  private final Liveness liveness;
   private final RandomGenerator random;
   private final List<Wound> wounds = new ArrayList<>();
 
@@ -41,7 +43,9 @@ final class Nemesis {
   private final Map<String, Integer> counts = new TreeMap<>();
   private final long start = System.nanoTime();
 
-  Nemesis(Map<String, Fault> faults, ServerCluster cluster, RandomGenerator random) {
+  Nemesis(
+      Map<String, Fault> faults, ServerCluster cluster, Liveness liveness, RandomGenerator random) {
+    this.liveness = liveness;
     this.faults = faults;
     this.cluster = cluster;
     this.control = new Control(cluster);
@@ -49,25 +53,38 @@ final class Nemesis {
   }
 
   /** Harms the cluster for this long, and heals it. */
-  void run(Duration length) throws InterruptedException {
+  void run(Duration length) throws InterruptedException, IOException {
+    liveness.awaitHealthy();
     long end = System.nanoTime() + length.toNanos();
     while (System.nanoTime() < end) {
-      heal(System.nanoTime());
-      List<Integer> unharmed = unharmed();
-      int harmed = cluster.nodes().size() - unharmed.size();
-      if (harmed == 0 || (harmed == 1 && random.nextInt(SECOND_ONE_IN) == 0)) {
-        List<Integer> leaders = leaders(unharmed);
-        List<Integer> victims = leaders.isEmpty() || random.nextBoolean() ? unharmed : leaders;
-        strike(victims.get(random.nextInt(victims.size())));
-      }
-      TimeUnit.MILLISECONDS.sleep(random.nextInt(PAUSE_MILLIS_MAX));
+      round();
     }
-    Patience.await(
-        "the cluster heals after " + wounds,
-        () -> {
-          heal(Long.MAX_VALUE);
-          return wounds.isEmpty();
-        });
+  }
+
+  private void round() throws InterruptedException, IOException {
+    if (ahead.isEmpty()) {
+      ahead.addAll(faults.keySet());
+    }
+    String first = choose(ahead);
+    strike(first);
+    List<String> overlapping =
+        faults.keySet().stream().filter(name -> Faults.mayOverlap(first, name)).toList();
+    if (!overlapping.isEmpty() && random.nextInt(SECOND_ONE_IN) == 0) {
+      TimeUnit.MILLISECONDS.sleep(random.nextInt(PAUSE_MILLIS_MAX));
+      List<String> unused = overlapping.stream().filter(ahead::contains).toList();
+      strike(choose(unused.isEmpty() ? overlapping : unused));
+    }
+    int other = choose(unharmed());
+    Liveness.await(() -> {
+      heal(System.nanoTime());
+      return wounds.isEmpty() ? null : wounds.toString();
+    });
+    liveness.check(other);
+    say("recovered, and writable without node" + other);
+  }
+
+  private <T> T choose(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
   }
 
   /** The nodes that have no fault and are not just starting. */
@@ -86,15 +103,10 @@ final class Nemesis {
     return nodes.stream().filter(node -> names.contains(Control.name(node))).toList();
   }
 
-  private void strike(int node) {
-    boolean isComplete =
-        wounds.stream().noneMatch(wound -> Faults.WITH_LOSS.contains(wound.fault()));
-    List<String> possible = possible(isComplete);
-    if (possible.isEmpty()) {
-      ahead.addAll(faults.keySet());
-      possible = possible(isComplete);
-    }
-    String name = possible.get(random.nextInt(possible.size()));
+  private void strike(String name) throws IOException {
+    List<Integer> unharmed = unharmed();
+    List<Integer> leaders = leaders(unharmed);
+    int node = choose(random.nextBoolean() || leaders.isEmpty() ? unharmed : leaders);
     ahead.remove(name);
     long millis = random.nextInt(random.nextBoolean() ? LONG_MILLIS_MAX : SHORT_MILLIS_MAX);
     say("%s of node%d for %d ms".formatted(name, node, millis));
@@ -102,10 +114,6 @@ final class Nemesis {
     wounds.add(
         new Wound(name, node, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), cure));
     counts.merge(name, 1, Integer::sum);
-  }
-
-  private List<String> possible(boolean isComplete) {
-    return ahead.stream().filter(name -> isComplete || !Faults.WITH_LOSS.contains(name)).toList();
   }
 
   private void heal(long now) {

@@ -1,9 +1,12 @@
 package dev.partita.conformance.nemesis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
+import dev.partita.conformance.ServerCluster.Host;
 import dev.partita.conformance.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +21,10 @@ import java.util.stream.Stream;
 
 /** A cluster that is attacked for a while and then has to show that it kept its promises. */
 final class NemesisRun {
-  private static final int NODES = 4;
+  private static final int NODES = Integer.getInteger("partita.nemesis.nodes", 4);
+
+  /** The memory setting of each node, such as 512M or 4G; empty for that of other tests. */
+  private static final String MEMORY = System.getProperty("partita.nemesis.memory", "");
 
   private final long seed;
   private final Duration length;
@@ -41,31 +47,64 @@ final class NemesisRun {
    * @throws AssertionError if the cluster broke a promise
    */
   void run(Predicate<String> isWanted) throws Exception {
-    try (Surroundings surroundings = new Surroundings(NODES, directory);
+    try (Surroundings surroundings = new Surroundings(NODES, directory, length);
         ServerCluster cluster =
             ServerCluster.start(
-                surroundings.hosts(), directory, "--replication-groups", "2", "--test-controls")) {
+                surroundings.hosts().stream().map(NemesisRun::withMemory).toList(),
+                directory,
+                "--replication-groups",
+                "2",
+                "--test-controls")) {
       Clients clients = new Clients(cluster);
       Workloads workloads = new Workloads(clients);
       Map<String, Fault> faults = Faults.of(cluster, surroundings);
+      Liveness liveness = new Liveness(cluster);
+      StorageFaults storage =
+          new StorageFaults(cluster, liveness, surroundings.slowDisks(), directory);
+      faults.putAll(storage.byName());
       faults.keySet().removeIf(isWanted.negate());
-      Nemesis nemesis = new Nemesis(faults, cluster, new Random(seed));
-      try {
+      assertFalse(faults.isEmpty(), "none of the selected faults is available");
+      Nemesis nemesis = new Nemesis(faults, cluster, liveness, new Random(seed));
+      try (LargeWrites large = new LargeWrites(cluster, seed, length)) {
         clients.expectFaults();
         workloads.start(seed);
         nemesis.run(length);
         Patience.await(
             "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
         workloads.stop();
+        System.out.println(large.judge());
         System.out.println(workloads.judge("seed " + seed));
         new Aftermath(cluster, "seed " + seed).check();
-        assertEquals(List.of(), processes(cluster).flatMap(NemesisRun::errors).toList());
+        assertEquals(
+            List.of(),
+            processes(cluster)
+                .filter(process -> !storage.wasDamaged(process))
+                .flatMap(NemesisRun::errors)
+                .toList());
       } finally {
         System.out.println("faults: " + nemesis.counts());
+        System.out.println("damaged files: " + storage.damageCounts());
         System.out.println("answers: " + clients.summary());
         writeLogs(cluster);
       }
     }
+  }
+
+  /** Sizes the heap as the launcher does. */
+  private static Host withMemory(Host host) {
+    if (MEMORY.isEmpty()) {
+      return host;
+    }
+    assertTrue(MEMORY.matches("[0-9]{1,5}[MG]"), "partita.nemesis.memory must be like 512M or 4G");
+    int mebibytes =
+        Integer.parseInt(MEMORY.substring(0, MEMORY.length() - 1))
+            * (MEMORY.endsWith("G") ? 1_024 : 1);
+    return host.with(
+        Map.of(
+            "PARTITA_MEMORY",
+            MEMORY,
+            "_JAVA_OPTIONS",
+            "-Xmx" + Math.clamp(mebibytes * 3L / 8, 64, 4_096) + "m"));
   }
 
   private static Stream<ServerProcess> processes(ServerCluster cluster) {

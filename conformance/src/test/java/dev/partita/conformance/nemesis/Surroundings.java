@@ -5,8 +5,8 @@ import dev.partita.conformance.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,19 +23,22 @@ final class Surroundings implements AutoCloseable {
   private final int size;
   private final @Nullable PacketFilter network;
   private final @Nullable SteppedClocks clocks;
+  private final @Nullable SlowDisks slowDisks;
   private final List<SmallDisk> disks = new ArrayList<>();
 
   /**
    * @param size the number of nodes
    * @param directory where the cluster will have its data
+   * @param length of the run; the disks get another MiB for each second
    */
-  Surroundings(int size, Path directory) throws IOException {
+  Surroundings(int size, Path directory, Duration length) throws IOException {
     this.size = size;
+    this.slowDisks = SlowDisks.make(directory);
     this.network = PacketFilter.make(size, directory);
     this.clocks = SteppedClocks.make(size, directory);
     for (int node = 0; node < size; node++) {
       Path data = Files.createDirectory(directory.resolve(Control.name(node)));
-      SmallDisk disk = SmallDisk.mountIfPermitted(data, DISK_MEBIBYTES);
+      SmallDisk disk = SmallDisk.mountIfPermitted(data, DISK_MEBIBYTES + (int) length.toSeconds());
       if (disk == null) {
         System.out.println("no full disks: that needs Linux and root");
         break;
@@ -49,11 +52,8 @@ final class Surroundings implements AutoCloseable {
     List<Host> hosts = new ArrayList<>();
     for (int node = 0; node < size; node++) {
       Host host = network == null ? new Host("127.0.0.1", Map.of()) : network.host(node);
-      Map<String, String> environment = new HashMap<>(host.environment());
-      if (clocks != null) {
-        environment.putAll(clocks.environment(node));
-      }
-      hosts.add(new Host(host.host(), environment));
+      host = clocks == null ? host : host.with(clocks.environment(node));
+      hosts.add(slowDisks == null ? host : host.with(slowDisks.environment(node)));
     }
     return hosts;
   }
@@ -66,6 +66,11 @@ final class Surroundings implements AutoCloseable {
   /** Null if they cannot be harmed. */
   @Nullable SteppedClocks clocks() {
     return clocks;
+  }
+
+  /** Null if fsyncs cannot be delayed. */
+  @Nullable SlowDisks slowDisks() {
+    return slowDisks;
   }
 
   /** One for each node; empty if they cannot be harmed. */

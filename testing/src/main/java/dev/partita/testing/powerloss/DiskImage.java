@@ -70,10 +70,7 @@ final class DiskImage {
       DiskNode child = node;
       if (!name.equals(".")) {
         Path path = base.resolve(name);
-        child =
-            Files.isDirectory(path)
-                ? DiskNode.directory()
-                : DiskNode.file(Files.readAllBytes(path));
+        child = Files.isDirectory(path) ? DiskNode.directory() : DiskNode.file(path);
         node.names.put(name, child);
         node.baseNames.put(name, child);
         if (child.isDirectory) {
@@ -88,7 +85,7 @@ final class DiskImage {
     for (JournalEvent event : events) {
       switch (event) {
         case JournalEvent.Create create -> {
-          DiskNode file = DiskNode.file(new byte[0]);
+          DiskNode file = DiskNode.file(null);
           byInode.put(create.inode(), file);
           changeNames(event, entry(create.path(), file));
         }
@@ -116,7 +113,7 @@ final class DiskImage {
    * journal. Such a file gets no name, as if the disk had lost it.
    */
   private DiskNode node(long inode) {
-    return byInode.computeIfAbsent(inode, _ -> DiskNode.file(new byte[0]));
+    return byInode.computeIfAbsent(inode, _ -> DiskNode.file(null));
   }
 
   private void changeNames(JournalEvent event, Entry... entries) {
@@ -206,7 +203,7 @@ final class DiskImage {
       Path target,
       Random random,
       Map<DiskNode, Map<String, DiskNode>> names,
-      Map<DiskNode, byte[]> contents)
+      Map<DiskNode, Path> written)
       throws IOException {
     Files.createDirectories(target);
     for (Map.Entry<String, DiskNode> entry :
@@ -214,9 +211,11 @@ final class DiskImage {
       DiskNode node = entry.getValue();
       Path path = target.resolve(entry.getKey());
       if (node.isDirectory) {
-        writeDirectory(node, path, random, names, contents);
+        writeDirectory(node, path, random, names, written);
+      } else if (written.containsKey(node)) {
+        Files.copy(written.get(node), path);
       } else {
-        Files.write(path, contents.computeIfAbsent(node, file -> file.contentOnDisk(random)));
+        written.put(node, Files.write(path, node.contentOnDisk(random)));
       }
     }
   }

@@ -1,11 +1,15 @@
 package dev.partita.testing.powerloss;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A file or directory: its content for the process, and the part that must be on disk. */
 final class DiskNode {
@@ -17,23 +21,25 @@ final class DiskNode {
   /** The names that were durable when the journal began. */
   final Map<String, DiskNode> baseNames = new TreeMap<>();
 
-  private final byte[] base;
+  /** Read on demand, so that a directory can be larger than the heap. Null for no content. */
+  private final @Nullable Path base;
+
   private final List<JournalEvent> changes = new ArrayList<>();
 
   /** Everything before this position of the journal was forced to disk. */
   private long forcedUpTo = -1;
 
-  private DiskNode(boolean isDirectory, byte[] base) {
+  private DiskNode(boolean isDirectory, @Nullable Path base) {
     this.isDirectory = isDirectory;
     this.base = base;
   }
 
   static DiskNode directory() {
-    return new DiskNode(true, new byte[0]);
+    return new DiskNode(true, null);
   }
 
-  /** A file with the durable content {@code base} when the journal began. */
-  static DiskNode file(byte[] base) {
+  /** A file with the durable content of {@code base} when the journal began. */
+  static DiskNode file(@Nullable Path base) {
     return new DiskNode(false, base);
   }
 
@@ -50,7 +56,7 @@ final class DiskNode {
   }
 
   /** The forced content, plus none, all or a first part of the later writes. */
-  byte[] contentOnDisk(Random random) {
+  byte[] contentOnDisk(Random random) throws IOException {
     int forced = 0;
     while (forced < changes.size() && isForced(changes.get(forced).position())) {
       forced++;
@@ -62,7 +68,7 @@ final class DiskNode {
           case 1 -> later;
           default -> later == 0 ? 0 : random.nextInt(later + 1);
         };
-    Content content = new Content(base);
+    Content content = new Content(base == null ? new byte[0] : Files.readAllBytes(base));
     for (JournalEvent change : changes.subList(0, forced + kept)) {
       content.apply(change, Integer.MAX_VALUE);
     }
@@ -80,7 +86,7 @@ final class DiskNode {
     private int length;
 
     Content(byte[] base) {
-      bytes = base.clone();
+      bytes = base;
       length = base.length;
     }
 

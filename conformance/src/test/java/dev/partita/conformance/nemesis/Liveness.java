@@ -1,0 +1,100 @@
+package dev.partita.conformance.nemesis;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.conformance.Patience;
+import dev.partita.conformance.ServerCluster;
+import dev.partita.conformance.ServerProcess;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that a cluster recovers from a fault completely, and so tolerates the next one. */
+final class Liveness {
+  private static final Duration RECOVERY_MAX =
+      Duration.ofSeconds(Long.getLong("partita.nemesis.patience", Patience.MAX.toSeconds()));
+  private static final Duration REQUEST_MAX = Duration.ofSeconds(10);
+  private static final Duration POLL = Duration.ofMillis(200);
+
+  /** Enough to reach every partition of the table, and so every group. */
+  private static final int KEYS = 25;
+
+  private final ServerCluster cluster;
+  private final Control control;
+  private int writes;
+
+  /** Creates the table for its writes. */
+  Liveness(ServerCluster cluster) {
+    this.cluster = cluster;
+    this.control = new Control(cluster);
+    control.createTable("probes", "");
+  }
+
+  /** Waits until {@code obstacle} returns null, and fails with its last result otherwise. */
+  static void await(Supplier<@Nullable String> obstacle) {
+    long start = System.nanoTime();
+    for (String last = obstacle.get(); last != null; last = obstacle.get()) {
+      assertTrue(System.nanoTime() - start < RECOVERY_MAX.toNanos(), "no recovery: " + last);
+      LockSupport.parkNanos(POLL.toNanos());
+    }
+  }
+
+  /** Every replica catches up, and then all groups accept writes while {@code other} is frozen. */
+  void check(int other) {
+    awaitHealthy();
+    ServerProcess frozen = cluster.nodes().get(other);
+    frozen.pause();
+    try {
+      write((other + 1) % cluster.nodes().size());
+    } finally {
+      frozen.resume();
+    }
+    awaitHealthy();
+  }
+
+  /** Waits until each node reports that all replicas vote and have caught up. */
+  void awaitHealthy() {
+    IntStream.range(0, cluster.nodes().size())
+        .forEach(asked ->
+            await(() -> {
+              cluster.nodes().forEach(Liveness::assertAlive);
+              return control.problems(asked);
+            }));
+  }
+
+  static void assertAlive(ServerProcess node) {
+    assertTrue(node.isAlive(), () -> "a node exited:\n" + String.join("\n", node.output()));
+  }
+
+  /** Writes to every data group and to the metadata group, through one node. */
+  void write(int node) {
+    writes++;
+    String puts =
+        IntStream.range(0, KEYS)
+            .mapToObj(key ->
+                "{'PutRequest':{'Item':{'p':{'S':'%d'},'n':{'N':'%d'}}}}".formatted(key, writes))
+            .collect(Collectors.joining(","));
+    awaitSuccess(node, "BatchWriteItem", "{'RequestItems':{'probes':[" + puts + "]}}");
+    awaitSuccess(
+        node,
+        "TagResource",
+        "{'ResourceArn':'arn:aws:dynamodb:us-east-1:000000000000:table/probes',"
+            + "'Tags':[{'Key':'n','Value':'%d'}]}".formatted(writes));
+  }
+
+  private void awaitSuccess(int node, String operation, String body) {
+    await(() -> {
+      HttpResponse<String> response = control.call(node, operation, body, REQUEST_MAX);
+      if (response == null) {
+        return operation + " got no response";
+      }
+      return response.statusCode() == 200 && !response.body().contains("PutRequest")
+          ? null
+          : operation + ": " + response.body();
+    });
+  }
+}

@@ -1,0 +1,71 @@
+package dev.partita.conformance.nemesis;
+
+import dev.partita.testing.Directories;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Damages and replaces the files of a node that is not running. Leaves its quarantine alone. */
+record NodeFiles(Path directory) {
+  private static final String QUARANTINE = "quarantine";
+
+  private List<Path> entries() throws IOException {
+    try (Stream<Path> tree = Files.walk(directory)) {
+      return tree.skip(1)
+          .filter(path -> !path.startsWith(directory.resolve(QUARANTINE)))
+          .sorted()
+          .toList();
+    }
+  }
+
+  /** The files with content, by their path without numbers and ids, so that new kinds are found. */
+  Map<String, List<Path>> byKind() throws IOException {
+    Map<String, List<Path>> kinds = new TreeMap<>();
+    for (Path file : entries()) {
+      if (Files.isRegularFile(file) && Files.size(file) > 0) {
+        String kind = directory.relativize(file).toString().replaceAll("[0-9a-f-]{36}|[0-9]+", "#");
+        kinds.computeIfAbsent(kind, _ -> new ArrayList<>()).add(file);
+      }
+    }
+    return kinds;
+  }
+
+  /** Flips a bit or truncates, before any preallocated zeros. Returns the offset. */
+  static int damage(Path file, boolean truncates, RandomGenerator random) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    int used = bytes.length;
+    while (used > 1 && bytes[used - 1] == 0) {
+      used--;
+    }
+    int offset = random.nextInt(used);
+    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+      if (truncates) {
+        open.setLength(offset);
+      } else {
+        open.seek(offset);
+        open.write(bytes[offset] ^ (1 << random.nextInt(Byte.SIZE)));
+      }
+    }
+    return offset;
+  }
+
+  void copyTo(Path target) throws IOException {
+    for (Path entry : entries()) {
+      Files.copy(entry, target.resolve(directory.relativize(entry)));
+    }
+  }
+
+  void restoreFrom(Path copy) throws IOException {
+    for (Path entry : entries().reversed()) {
+      Files.delete(entry);
+    }
+    Directories.copy(copy, directory);
+  }
+}
