@@ -14,6 +14,7 @@ final class GroupMetrics {
 
   private final MetricsText text;
   private final TableCatalog catalog;
+  private final boolean replicated;
   private final List<Figures> groups;
 
   /** A group and the statistics of its store, read once. */
@@ -26,6 +27,7 @@ final class GroupMetrics {
   GroupMetrics(MetricsText text, NodeParts parts) {
     this.text = text;
     this.catalog = parts.catalog();
+    this.replicated = parts.place() != null;
     this.groups =
         parts.groups().all().stream()
             .map(group -> new Figures(group, group.storeStatistics()))
@@ -80,6 +82,15 @@ final class GroupMetrics {
   }
 
   private void store() {
+    counter(
+        "partita_group_log_entries_total",
+        "Log entries written to this node's store.",
+        of -> of.store.writes());
+    counter(
+        "partita_group_fsyncs_total",
+        "Log entries forced to disk before they were acknowledged.",
+        // In a cluster the Raft log forces every entry, and the store none.
+        of -> replicated ? of.store.writes() : of.store.fsyncs());
     gauge(
         "partita_group_partitions",
         "Partitions of tables and global indexes.",
