@@ -2,13 +2,14 @@ package dev.partita.server;
 
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterSeat;
+import dev.partita.server.migration.Format1Migration;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
 
 /**
  * Implements {@code partita cluster adopt}: makes the data directory of a server without a cluster
- * that of the first node of one. Nothing else in it changes; other nodes copy its data when they
- * join.
+ * that of the first node of one. Format 1 is migrated first, and nothing else changes; other nodes
+ * copy its data when they join.
  */
 public final class ClusterAdoption {
   private ClusterAdoption() {}
@@ -25,7 +26,8 @@ public final class ClusterAdoption {
       throw new DataDirectoryException(
           "the configuration names no cluster, or no data directory", null);
     }
-    try (DataDirectory directory = DataDirectory.open(configuration.dataDirectory())) {
+    try (DataDirectory directory =
+        Format1Migration.open(configuration.dataDirectory(), configuration.formats())) {
       String owner = directory.owner();
       if (owner != null) {
         throw new DataDirectoryException(

@@ -31,6 +31,7 @@ import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.cluster.IdentityFiles;
+import dev.partita.server.migration.Format1Migration;
 import dev.partita.server.page.PageHandler;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Durability;
@@ -75,7 +76,7 @@ public final class Node implements AutoCloseable {
         open(
             configuration.dataDirectory() == null
                 ? DataDirectory.openInMemoryMode()
-                : DataDirectory.open(configuration.dataDirectory(), configuration.formats()));
+                : Format1Migration.open(configuration.dataDirectory(), configuration.formats()));
     NodeBasics basics = NodeBasics.of(configuration, clock, random);
     IndexPropagation indexPropagation = indexPropagation(basics);
     PeerNetwork network = network(basics);

@@ -2,7 +2,6 @@ package dev.partita.storage;
 
 import dev.partita.base.Formats;
 import dev.partita.base.Invariant;
-import dev.partita.base.Version;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -30,13 +29,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataDirectory implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(DataDirectory.class);
-  private static final String VERSION_FILE = "VERSION";
   private static final String CURRENT_FILE = "CURRENT";
   private static final String OWNER_FILE = "OWNER";
   static final String GROUPS = "groups";
   private static final String MEMORY_PREFIX = "partita-memory-";
-  private static final Pattern VERSION_LINE =
-      Pattern.compile("partita-data-directory format=(\\d{1,9})(?: version=(\\S+))?");
   private static final Pattern CURRENT_LINE = Pattern.compile("generation=(\\d{1,18})");
   private static final int MEMORY_ATTEMPTS = 10;
 
@@ -80,8 +76,11 @@ public final class DataDirectory implements AutoCloseable {
       if (lock == null) {
         throw new DataDirectoryException(inUse(path), null);
       }
-      int format = checkOrCreateVersion(path, formats);
-      DataDirectory opened = new DataDirectory(path, format, lock, null);
+      VersionFile version = VersionFile.checkOrCreate(path, formats);
+      DataDirectory opened = new DataDirectory(path, version.format(), lock, null);
+      if (version.switchingGroups() > 0) {
+        opened.finishSwitch(version.switchingGroups());
+      }
       opened.remember(path.resolve(DirectoryLock.FILE_NAME));
       return opened;
     } catch (IOException e) {
@@ -110,7 +109,7 @@ public final class DataDirectory implements AutoCloseable {
         Files.createDirectory(path);
         DirectoryLock lock = DirectoryLock.tryAcquire(path);
         if (lock != null) {
-          int format = checkOrCreateVersion(path, Formats.CURRENT);
+          int format = VersionFile.checkOrCreate(path, Formats.CURRENT).format();
           Thread removal = new Thread(() -> removeQuietly(path), "remove-memory-directory");
           Runtime.getRuntime().addShutdownHook(removal);
           return new DataDirectory(path, format, lock, removal);
@@ -132,6 +131,17 @@ public final class DataDirectory implements AutoCloseable {
       Directories.forceParent(name);
     } catch (IOException e) {
       throw unusable(name, e);
+    }
+  }
+
+  /** Whether {@code directory} is a data directory of this format. Does not lock or change it. */
+  public static boolean hasFormat(Path directory, int format) {
+    Path path = directory.toAbsolutePath().normalize();
+    try {
+      return Files.exists(path.resolve(VersionFile.NAME))
+          && VersionFile.read(path).format() == format;
+    } catch (IOException e) {
+      throw unusable(path, e);
     }
   }
 
@@ -158,7 +168,7 @@ public final class DataDirectory implements AutoCloseable {
     checkOpen();
     if (next > format) {
       try {
-        writeVersion(path, next);
+        VersionFile.write(path, next, 0);
         format = next;
       } catch (IOException e) {
         throw unusable(path, e);
@@ -249,8 +259,7 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized Path nextGenerationDirectory(int replicationGroupId) {
     checkOpen();
     try {
-      long next = readGeneration(currentFile(replicationGroupId)) + 1;
-      Path directory = groupPath(replicationGroupId).resolve(Long.toString(next));
+      Path directory = nextGeneration(replicationGroupId);
       Directories.deleteTree(directory);
       return directory;
     } catch (IOException e) {
@@ -277,6 +286,41 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw unusable(group, e);
     }
+  }
+
+  /**
+   * Like {@link #switchToNextGeneration} for all groups with ids below {@code groups}, atomically
+   * with raising the format. If it is interrupted after its commit, {@link #open} finishes it.
+   */
+  public synchronized void switchAllToNextGeneration(int groups, int nextFormat) {
+    checkOpen();
+    try {
+      for (int id = 0; id < groups; id++) {
+        Directories.force(nextGeneration(id));
+        Directories.force(groupPath(id));
+      }
+      VersionFile.write(path, nextFormat, groups);
+      format = nextFormat;
+      finishSwitch(groups);
+    } catch (IOException e) {
+      throw unusable(path, e);
+    }
+  }
+
+  private void finishSwitch(int groups) throws IOException {
+    // A killed process may have renamed VERSION or a CURRENT without forcing its directory.
+    Directories.force(path);
+    for (int id = 0; id < groups; id++) {
+      if (Files.isDirectory(nextGeneration(id))) {
+        switchToNextGeneration(id);
+      }
+      Directories.force(groupPath(id));
+    }
+    VersionFile.write(path, format, 0);
+  }
+
+  private Path nextGeneration(int id) throws IOException {
+    return groupPath(id).resolve(Long.toString(readGeneration(currentFile(id)) + 1));
   }
 
   /**
@@ -358,52 +402,6 @@ public final class DataDirectory implements AutoCloseable {
 
   private Path currentFile(int replicationGroupId) {
     return groupPath(replicationGroupId).resolve(CURRENT_FILE);
-  }
-
-  private static void writeVersion(Path path, int format) throws IOException {
-    ChecksummedFile.write(
-        path.resolve(VERSION_FILE),
-        "partita-data-directory format=%d version=%s".formatted(format, Version.text()));
-  }
-
-  /** Returns the format of the directory, which is one of {@code formats}. */
-  private static int checkOrCreateVersion(Path path, Formats formats) throws IOException {
-    Path file = path.resolve(VERSION_FILE);
-    if (!Files.exists(file)) {
-      for (String name : Directories.names(path)) {
-        if (!name.equals(DirectoryLock.FILE_NAME)
-            && !name.equals(VERSION_FILE + ".new")
-            && !name.equals("lost+found")) {
-          throw new DataDirectoryException(
-              "directory " + path + " holds " + name + " but no VERSION: not a data directory",
-              null);
-        }
-      }
-      writeVersion(path, formats.oldest());
-      return formats.oldest();
-    }
-    Matcher matcher = VERSION_LINE.matcher(ChecksummedFile.read(file));
-    if (!matcher.matches()) {
-      throw new DataDirectoryException(
-          "directory " + path + " has a VERSION of unknown form", null);
-    }
-    int format = Integer.parseInt(matcher.group(1));
-    if (format > formats.newest()) {
-      String newer = matcher.group(2) == null ? "a newer one" : "Partita " + matcher.group(2);
-      throw new DataDirectoryException(
-          "directory %s has format %d, and this version reads %d: use %s"
-              .formatted(path, format, formats.newest(), newer),
-          null);
-    }
-    if (format < formats.oldest()) {
-      throw new DataDirectoryException(
-          "directory "
-              + path
-              + " was written by an earlier build: export its tables with that one, and import them"
-              + " into a new directory",
-          null);
-    }
-    return format;
   }
 
   private static long readGeneration(Path current) throws IOException {

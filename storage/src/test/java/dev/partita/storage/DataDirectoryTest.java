@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DataDirectoryTest {
   @TempDir Path temporary;
@@ -102,7 +104,32 @@ class DataDirectoryTest {
     ChecksummedFile.write(temporary.resolve("VERSION"), "partita-data-directory format=1");
     DataDirectoryException refusal =
         assertThrows(DataDirectoryException.class, () -> DataDirectory.open(temporary));
-    assertTrue(refusal.getMessage().contains("export its tables"), refusal.getMessage());
+    assertTrue(refusal.getMessage().contains("run 'partita start'"), refusal.getMessage());
+  }
+
+  /** A directory in place of a temporary file interrupts the switch at that file. */
+  @ParameterizedTest
+  @CsvSource({"VERSION, 1", "groups/0/CURRENT, 2", "groups/1/CURRENT, 2", "groups/2/CURRENT, 2"})
+  void switchesAllGroupsOrNone(String interruptedAt, int formatAndGeneration) throws IOException {
+    Formats formats = new Formats(1, 2);
+    try (DataDirectory directory = DataDirectory.open(temporary, formats)) {
+      for (int group = 0; group < 3; group++) {
+        directory.groupDirectory(group);
+        Files.createDirectory(directory.nextGenerationDirectory(group));
+      }
+      Path obstacle = Files.createDirectory(temporary.resolve(interruptedAt + ".new"));
+      assertThrows(DataDirectoryException.class, () -> directory.switchAllToNextGeneration(3, 2));
+      Files.delete(obstacle);
+    }
+    try (DataDirectory directory = DataDirectory.open(temporary, formats)) {
+      assertEquals(formatAndGeneration, directory.format());
+      assertEquals(0, VersionFile.read(temporary).switchingGroups());
+      for (int group = 0; group < 3; group++) {
+        assertEquals(
+            temporary.resolve("groups/" + group + "/" + formatAndGeneration),
+            directory.groupDirectory(group));
+      }
+    }
   }
 
   @Test

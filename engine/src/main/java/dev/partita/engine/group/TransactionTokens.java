@@ -55,7 +55,8 @@ final class TransactionTokens {
       return new Known(null, record);
     }
     boolean same = record.digest().equals(claim.digest());
-    if (same && record.tables() != claim.tables()) {
+    // A token migrated from format 1 has 0 for its tables, which are unknown.
+    if (same && record.tables() != 0 && record.tables() != claim.tables()) {
       return new Known(null, record); // Its tables are gone, and others have their names.
     }
     if (!same) {
