@@ -1,0 +1,163 @@
+package dev.partita.conformance.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.partita.conformance.Patience;
+import dev.partita.conformance.ServerProcess;
+import dev.partita.testing.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A single server, or a three-node cluster whose nodes may run different builds. */
+final class Deployment implements AutoCloseable {
+  private static final int CLUSTER_NODES = 3;
+  private static final int PEER_PORTS = 2 * CLUSTER_NODES;
+
+  /** Above the range of {@link FreePorts} and below that of outgoing connections. */
+  private static final int FIXED_PORT = 32_340;
+
+  private final Path directory;
+  private final int groups;
+  private final int size;
+  private final int firstPeerPort;
+  private final @Nullable ServerSocket reservation;
+  private final Map<Integer, ServerProcess> nodes = new ConcurrentHashMap<>();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private Deployment(
+      Path directory, int groups, int size, int firstPeerPort, @Nullable ServerSocket reservation) {
+    this.directory = directory;
+    this.groups = groups;
+    this.size = size;
+    this.firstPeerPort = firstPeerPort;
+    this.reservation = reservation;
+  }
+
+  static Deployment server(Path directory, int groups) {
+    return new Deployment(directory, groups, 1, 0, null);
+  }
+
+  static Deployment cluster(Path directory, int groups) {
+    return new Deployment(directory, groups, CLUSTER_NODES, FreePorts.first(PEER_PORTS), null);
+  }
+
+  /**
+   * A cluster stores the addresses of its nodes, so fixtures need fixed ports. One more port stays
+   * bound until {@link #close}, which makes concurrent builds on one machine take turns.
+   */
+  static Deployment clusterOnFixedPorts(Path directory, int groups) {
+    AtomicReference<@Nullable ServerSocket> reservation = new AtomicReference<>();
+    Patience.await(
+        "ports %d to %d are free".formatted(FIXED_PORT, FIXED_PORT + PEER_PORTS),
+        () -> {
+          try {
+            if (reservation.get() == null) {
+              reservation.set(bind(FIXED_PORT + PEER_PORTS));
+            }
+            for (int port = FIXED_PORT; port < FIXED_PORT + PEER_PORTS; port++) {
+              bind(port).close();
+            }
+            return true;
+          } catch (IOException inUse) {
+            return false;
+          }
+        });
+    return new Deployment(directory, groups, CLUSTER_NODES, FIXED_PORT, reservation.get());
+  }
+
+  private static ServerSocket bind(int port) throws IOException {
+    return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+  }
+
+  int size() {
+    return size;
+  }
+
+  Path dataDirectory(int node) {
+    return directory.resolve("node" + node);
+  }
+
+  ServerProcess node(int node) {
+    return Objects.requireNonNull(nodes.get(node));
+  }
+
+  /** A client of a node, valid until the node restarts. */
+  JsonClient client(int node) {
+    return new JsonClient(http, node(node).address());
+  }
+
+  /** Starts all nodes together, because each waits for a quorum. */
+  void start(Program program) {
+    List<CompletableFuture<Void>> starts =
+        IntStream.range(0, size)
+            .mapToObj(node ->
+                CompletableFuture.runAsync(() -> start(node, program), Thread::startVirtualThread))
+            .toList();
+    CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new)).join();
+  }
+
+  /** Starts one node and waits until it is ready. */
+  void start(int node, Program program) {
+    ProcessBuilder command = program.server(dataDirectory(node));
+    Map<String, String> environment = command.environment();
+    environment.put("PARTITA_REPLICATION_GROUPS", Integer.toString(groups));
+    if (size > 1) {
+      environment.put("PARTITA_CLUSTER", "upgrade");
+      environment.put("PARTITA_NODE", "node" + node);
+      environment.put("PARTITA_STALENESS_MAX", "0");
+      environment.put(
+          "PARTITA_NODES",
+          IntStream.range(0, size)
+              .mapToObj(peer -> "node%d=127.0.0.1:%d".formatted(peer, firstPeerPort + 2 * peer))
+              .collect(Collectors.joining(",")));
+    }
+    nodes.put(node, ServerProcess.start(command));
+  }
+
+  /** Waits until all nodes report the same checksum for every group. */
+  void awaitEqualReplicas() {
+    Set<JsonNode> checksums = new HashSet<>();
+    Patience.await(
+        () -> "replicas are equal: " + checksums,
+        () -> {
+          checksums.clear();
+          for (int node = 0; node < size; node++) {
+            checksums.add(client(node).post("checksum", "{}").required("Groups"));
+          }
+          return checksums.size() == 1;
+        });
+  }
+
+  void stop() {
+    nodes.values().forEach(node -> assertEquals(0, node.terminate()));
+  }
+
+  void kill() {
+    nodes.values().forEach(ServerProcess::kill);
+  }
+
+  @Override
+  public void close() throws IOException {
+    kill();
+    http.shutdownNow();
+    if (reservation != null) {
+      reservation.close();
+    }
+  }
+}

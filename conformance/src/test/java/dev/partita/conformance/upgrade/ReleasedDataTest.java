@@ -1,0 +1,56 @@
+package dev.partita.conformance.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** This build opens the data directories of every released format. */
+class ReleasedDataTest {
+  @TempDir Path directory;
+
+  private static Stream<Fixture> fixtures() {
+    return Fixture.formats().boxed().flatMap(Fixture::of);
+  }
+
+  static Stream<Fixture> killedServers() {
+    return fixtures().filter(fixture -> fixture.scenario() == Fixture.Scenario.KILLED_THREE_GROUPS);
+  }
+
+  static Stream<Fixture> otherFixtures() {
+    return fixtures().filter(fixture -> killedServers().noneMatch(fixture::equals));
+  }
+
+  @ParameterizedTest
+  @MethodSource("killedServers")
+  void opensAKilledServer(Fixture fixture) throws IOException {
+    open(fixture);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("otherFixtures")
+  void opensEveryOtherFixture(Fixture fixture) throws IOException {
+    open(fixture);
+  }
+
+  private void open(Fixture fixture) throws IOException {
+    try (Deployment nodes = fixture.deployment(directory)) {
+      Fixture.Extracted extracted = fixture.extract(directory);
+      nodes.start(extracted.program());
+      FixtureChecks.run(extracted, nodes.client(nodes.size() - 1));
+      if (nodes.size() > 1) {
+        nodes.awaitEqualReplicas();
+        assertEquals(
+            fixture.format(),
+            nodes.client(0).get("cluster").required("Format").asInt(),
+            "only finalize raises the format of a cluster");
+      }
+    }
+  }
+}
