@@ -23,6 +23,14 @@
     <schema-registry.version>1.1.24</schema-registry.version>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- The versions that the server ships with; the KCL would select older ones. -->
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <!-- The server under test is a process of its own, and only its command is known here. But
          disks after a power loss are so many that the tests open their stores themselves. -->
