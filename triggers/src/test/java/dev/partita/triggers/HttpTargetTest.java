@@ -137,7 +137,7 @@ class HttpTargetTest {
     delayMillis = 2000;
     DeliveryOutcome late = post(false, Duration.ofMillis(100));
     assertTrue(
-        assertInstanceOf(DeliveryOutcome.Failed.class, late).cause().contains("within 100 ms"),
+        assertInstanceOf(DeliveryOutcome.Failed.class, late).cause().contains("after 100 ms"),
         late::toString);
     delayMillis = 0;
     answer = "x".repeat(2_000_000);

@@ -273,7 +273,7 @@ class AdminEndpointTest {
         "{                            | not JSON",
         "{\"TableName\":99999999999999999999} | no table 99999999999999999999",
         "{}{}                         | more than one JSON object",
-        "{\"TableName\":{}}           | TableName must be a text",
+        "{\"TableName\":{}}           | TableName must be a string",
         "{\"Colour\":\"blue\"}        | unknown parameter Colour; known are TableName, IndexName",
         "{\"TableName\":\"t\"}        | no table t",
         "{\"indexname\":\"i\"}        | an index needs the name of its table"

@@ -130,7 +130,7 @@ class StoreCloseTest {
     StorageException refusal =
         assertThrows(StorageException.class, () -> leases.drain(Clock.SYSTEM, 1_000_000));
     assertEquals(
-        "store store was not closed: 1 readers or cursors are still inside", refusal.getMessage());
+        "failed to close store store: 1 readers or cursors are still open", refusal.getMessage());
     leases.exit(lease);
     leases.drain(Clock.SYSTEM, 0);
   }
