@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis;
 
+import java.util.concurrent.ConcurrentHashMap;
 import dev.partita.base.Scheduler;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,9 @@ final class SilentConnections {
 
   /** The nodes that do not answer, and since when, or since when they have a new connection. */
   private final Map<RaftPeerId, Long> silent = new HashMap<>();
+
+/** At most one reset per node is queued: a backlog would close connections that work again. */
+private final Set<RaftPeerId> resetting = ConcurrentHashMap.newKeySet();
 
   /**
    * The connections of a node.
@@ -50,10 +54,10 @@ final class SilentConnections {
     silent.keySet().retainAll(asked);
     for (RaftPeerId node : asked) {
       Long since = silent.putIfAbsent(node, nowNanos);
-      if (since != null && nowNanos - since > SILENT_NANOS_MAX) {
+      if (since != null && nowNanos - since > SILENT_NANOS_MAX && resetting.add(node)) {
         silent.put(node, nowNanos);
         closer.execute(
-            () -> connections.handleException(node, new TimeoutException("no answer"), true));
+            () -> { resetting.remove(node); connections.handleException(node, new TimeoutException("no answer"), true); });
       }
     }
   }
