@@ -145,12 +145,20 @@ final class Deployment implements AutoCloseable {
 
   void awaitText(String node, String path, String text) {
     AtomicReference<String> last = new AtomicReference<>();
-try {
- Patience.await(text, () -> { LockSupport.parkNanos(100_000_000); last.set(get(node, path)); return last.get().contains(text); });
-} catch (RuntimeException | AssertionError failed) {
- running.forEach((name, process) -> process.output().forEach(line -> System.out.println(name + ": " + line)));
- throw new AssertionError("no " + text + " in " + String.valueOf(last).replaceAll("\\s+", " "), failed);
-}
+    try {
+      Patience.await(
+          text,
+          () -> {
+            LockSupport.parkNanos(100_000_000);
+            last.set(get(node, path));
+            return last.get().contains(text);
+          });
+    } catch (RuntimeException | AssertionError failed) {
+      running.forEach((name, process) ->
+          process.output().forEach(line -> System.out.println(name + ": " + line)));
+      throw new AssertionError(
+          "no " + text + " in " + String.valueOf(last).replaceAll("\\s+", " "), failed);
+    }
   }
 
   void awaitLogged(String name, String text) {

@@ -76,7 +76,9 @@ final class LogUpkeep {
       }
       long transferLimit = copies.purgeable();
       RaftMember member = log.leadership().member();
-      if (isPurgeDue && member != null && !member.isClosed()) {
+      if (isPurgeDue
+          && member != null
+          && member.division.getInfo().getLifeCycleState().isRunning()) {
         purge(member, transferLimit);
       }
     } catch (IOException | RuntimeException failed) {

@@ -37,7 +37,7 @@ final class RaftSeat {
     this.groupId = groupId;
     this.founders = List.copyOf(founders);
     this.replica = replica;
-    this.record = new ReplicaRecord(node.path("replicas", groupId));
+    this.record = new ReplicaRecord(node.path("replicas", groupId), node.logDirectory(groupId));
   }
 
   ReplicaRecord record() {

@@ -8,13 +8,13 @@ import dev.partita.base.ThreadScheduler;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
+import dev.partita.storage.Directories;
 import dev.partita.storage.DiskSpace;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.WritableStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +112,7 @@ public final class RatisNode implements AutoCloseable {
             builder
                 .intercept(new RequestGuard(settings.self(), peers, this::receiver))
                 .addTransportFilter(lostLeaders));
-    Files.createDirectories(settings.logDirectory());
+    Directories.createDurably(settings.logDirectory());
     // A directory that is not there: groups begin when they are opened, each for itself.
     ServerProperties.setDirectory(properties, settings.logDirectory().resolve("none"));
     this.server =

@@ -92,7 +92,7 @@ final class Scrub {
   }
 
   private @Nullable Fault checkLog() throws IOException {
-    seat.record().write();
+    seat.record().writeDurably();
     // Ratis appends, renames and purges files meanwhile, so a finding must be reproducible.
     Fault found = seat.check().fault();
     if (found == null || !found.equals(seat.check().fault())) {

@@ -1,11 +1,11 @@
 package dev.partita.replication.ratis;
 
-import java.util.concurrent.ConcurrentHashMap;
 import dev.partita.base.Scheduler;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerRpc;
@@ -26,8 +26,8 @@ final class SilentConnections {
   /** The nodes that do not answer, and since when, or since when they have a new connection. */
   private final Map<RaftPeerId, Long> silent = new HashMap<>();
 
-/** At most one reset per node is queued: a backlog would close connections that work again. */
-private final Set<RaftPeerId> resetting = ConcurrentHashMap.newKeySet();
+  /** At most one reset per node is queued: a backlog would close connections that work again. */
+  private final Set<RaftPeerId> resetting = ConcurrentHashMap.newKeySet();
 
   /**
    * The connections of a node.
@@ -56,8 +56,10 @@ private final Set<RaftPeerId> resetting = ConcurrentHashMap.newKeySet();
       Long since = silent.putIfAbsent(node, nowNanos);
       if (since != null && nowNanos - since > SILENT_NANOS_MAX && resetting.add(node)) {
         silent.put(node, nowNanos);
-        closer.execute(
-            () -> { resetting.remove(node); connections.handleException(node, new TimeoutException("no answer"), true); });
+        closer.execute(() -> {
+          resetting.remove(node);
+          connections.handleException(node, new TimeoutException("no answer"), true);
+        });
       }
     }
   }

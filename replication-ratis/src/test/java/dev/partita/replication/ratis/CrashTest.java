@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashTest {
   private static final int GROUP = 1;
   private static final int ENTRIES = 120;
-  private static final int CUTS = 8;
+  private static final int CUTS = 16;
 
   /** The store is flushed and the log purged every few entries. */
   private static final LogBudget LITTLE =
@@ -80,7 +80,7 @@ class CrashTest {
       int kept = cut == 0 ? events : random.nextInt(events);
       long diskSeed = random.nextLong();
       Path disk = temporary.resolve("disk" + cut);
-      powerLoss.disk(disk, kept, FileSystemKind.JOURNALING, diskSeed);
+      powerLoss.disk(disk, kept, cut % 2 == 0 ? FileSystemKind.JOURNALING : FileSystemKind.POSIX, diskSeed);
       check(
           disk,
           powerLoss.notes(kept).size(),

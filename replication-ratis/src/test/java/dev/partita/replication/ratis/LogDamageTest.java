@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -82,7 +83,7 @@ class LogDamageTest {
 
   @Test
   void aDamagedSegmentIsCompleteOrReportedAsLost() throws IOException {
-    ReplicaRecord loaded = new ReplicaRecord(record);
+    ReplicaRecord loaded = new ReplicaRecord(record, log);
     assertNull(check(loaded).fault());
     assertEquals(entries.getLast().getIndex(), loaded.acknowledged());
     forEachDamage(
@@ -94,14 +95,36 @@ class LogDamageTest {
   }
 
   @Test
-  void aDamagedRecordIsNeverTrusted() throws IOException {
-    byte[] original = Files.readAllBytes(record);
+  void aDamagedRecordIsCompleteOrNotTrusted() throws IOException {
     forEachDamage(
         record,
-        () ->
-            assertEquals(
-                Arrays.equals(original, Files.readAllBytes(record)),
-                check(new ReplicaRecord(record)).fault() == null));
+        () -> {
+          ReplicaRecord loaded = new ReplicaRecord(record, log);
+          assertTrue(
+              check(loaded).fault() != null
+                  || loaded.acknowledged() == entries.getLast().getIndex());
+        });
+  }
+
+  @Test
+  void tornUpdatesOfTheRecordKeepTheLastForcedState(@TempDir Path scratch) throws IOException {
+    Path file = scratch.resolve("record");
+    Random random = new Random(3);
+    try (ReplicaRecord written = new ReplicaRecord(file, log)) {
+      written.open();
+      for (int index = 0; index < 20; index++) {
+        byte[] durable = Files.readAllBytes(file);
+        written.acknowledge(1, index);
+        written.force();
+        byte[] torn = Files.readAllBytes(file);
+        for (int at = 0; at < torn.length; at++) {
+          torn[at] = random.nextBoolean() ? torn[at] : durable[at];
+        }
+        assertTrue(
+            new ReplicaRecord(Files.write(scratch.resolve("torn"), torn), log).acknowledged()
+                >= index - 1);
+      }
+    }
   }
 
   @Test
@@ -110,7 +133,7 @@ class LogDamageTest {
     byte[] padded = Files.readAllBytes(segment);
     for (String lost : List.of("", "term=0\nvotedFor=\n", "term=1\nvotedFor=other\n", "\\u")) {
       Files.writeString(vote, lost);
-      try (ReplicaRecord loaded = new ReplicaRecord(record)) {
+      try (ReplicaRecord loaded = new ReplicaRecord(record, log)) {
         check(loaded).prepare();
       }
       assertEquals(

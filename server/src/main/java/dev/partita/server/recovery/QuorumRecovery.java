@@ -49,8 +49,7 @@ public final class QuorumRecovery {
    * @throws IOException with a message for the operator
    */
   public Map<String, Object> run(boolean isAccepted) throws IOException, InterruptedException {
-    if (isAccepted) {
-      TimeUnit.MILLISECONDS.sleep(SETTLE.toMillis());
+    if (isAccepted) { TimeUnit.MILLISECONDS.sleep(SETTLE.toMillis());
     }
     List<ReplicaReport> reports = survey("nodes to start", all -> !all.unopened().contains(0L));
     List<LostGroup> lost = new ArrayList<>(lostGroups(0, 0, reports));

@@ -84,7 +84,7 @@ public final class LogCheck {
     }
     // Read first: during a scrub, the log grows.
     long acknowledged = record.acknowledged();
-    readSegments();
+    readSegments(acknowledged);
     if (kept.isEmpty() || conflictsWithStore || last.getIndex() < stored.getIndex()) {
       if (!kept.isEmpty() && !record.exists()) {
         return Fault.ofLog(
@@ -110,9 +110,17 @@ public final class LogCheck {
     return findConfiguration(acknowledged);
   }
 
-  private void readSegments() throws IOException {
+  private void readSegments(long acknowledged) throws IOException {
     for (Segment segment : Segment.list(directory)) {
       long expected = last.getIndex() + 1;
+      if (record.exists()
+          && !kept.isEmpty()
+          && segment.first() > expected
+          && expected > Math.max(acknowledged, stored.getIndex())) {
+        // A power failure kept this unacknowledged segment, but lost an earlier one.
+        obsolete.add(new Segment.Extent(segment, -1, 0));
+        continue;
+      }
       Segment.Extent extent = segment.read(this::visit);
       if (extent.lastIndex() < segment.first()) {
         obsolete.add(extent);

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.jspecify.annotations.Nullable;
@@ -17,16 +18,28 @@ import org.jspecify.annotations.Nullable;
  * A checksummed record of a replica's vote and of how far its log must reach. Ratis's own files
  * cannot show that a log was truncated, and its vote file is neither checksummed nor durable.
  *
- * <p>The record fits one sector and is overwritten in place. Votes are forced to disk. Indexes are
- * written before each acknowledgement and forced in the background: they are exact after a process
- * crash, and a lower bound after power loss. Thread-safe.
+ * <p>Votes are forced to disk. Indexes are written before each acknowledgement and forced in the
+ * background: they are exact after a process crash, and a lower bound after power loss.
+ *
+ * <p>The file has three slots, of which the newest valid one counts. Slot 0 takes every update.
+ * Forced updates alternate between the others, so a torn write never harms the last durable state.
+ * Thread-safe.
  */
 public final class ReplicaRecord implements AutoCloseable {
   private static final byte VERSION = 1;
   private static final int BYTES = 128;
   private static final int CHECKED_BYTES = BYTES - Integer.BYTES;
 
+  private static final int SLOTS = 3;
+
   private final Path path;
+  private final SegmentNames segments;
+
+  /** Serializes forced updates. Taken before this object's monitor. */
+  private final Object forcing = new Object();
+
+  private long sequence;
+  private int forcedSlot = 1;
 
   /** Not a channel: Ratis interrupts its threads, which would close one. */
   private @Nullable RandomAccessFile file;
@@ -37,7 +50,7 @@ public final class ReplicaRecord implements AutoCloseable {
   private volatile long acknowledged = -1;
   private long committed = -1;
   private int configurationChecksum;
-  private boolean isDirty;
+  private long forcedSequence;
 
   /** Acknowledgements to leaders before this term may be for entries that were since replaced. */
   private long truncationTerm;
@@ -53,38 +66,54 @@ public final class ReplicaRecord implements AutoCloseable {
   }
 
   /** Loads the record, if there is one. Nothing is written before {@link #open}. */
-  public ReplicaRecord(Path path) {
+  public ReplicaRecord(Path path, Path logDirectory) {
+    this.segments = new SegmentNames(logDirectory);
     this.path = path;
     exists = Files.exists(path);
     if (exists) {
       try (InputStream in = Files.newInputStream(path)) {
-        decode(in.readNBytes(BYTES + 1));
+        load(in.readNBytes(SLOTS * BYTES + 1));
       } catch (IOException failed) {
         problem = "failed to read " + path + ": " + failed;
       }
     }
   }
 
-  private void decode(byte[] bytes) {
-    ByteBuffer in = ByteBuffer.wrap(bytes);
-    if (bytes.length != BYTES
-        || in.getInt(CHECKED_BYTES) != SegmentRecords.checksum(bytes, 0, CHECKED_BYTES)
-        || in.get() != VERSION) {
-      problem = "damaged file " + path + ": checksum mismatch";
+  private void load(byte[] bytes) {
+    problem = "damaged file " + path + ": truncated, or checksum mismatch";
+    if (bytes.length != SLOTS * BYTES) {
       return;
     }
+    for (int slot = SLOTS - 1; slot >= 0; slot--) {
+      ByteBuffer in = ByteBuffer.wrap(Arrays.copyOfRange(bytes, slot * BYTES, (slot + 1) * BYTES));
+      if (in.getInt(CHECKED_BYTES) == SegmentRecords.checksum(in.array(), 0, CHECKED_BYTES)
+          && in.get() == VERSION
+          && in.getLong(1) > sequence) {
+        decode(in);
+        forcedSlot = slot == 0 ? forcedSlot : slot;
+      }
+    }
+  }
+
+  private void decode(ByteBuffer in) {
+    sequence = in.getLong();
     problem = in.get() == 0 ? null : "its repair was interrupted by a restart";
     acknowledged = in.getLong();
     committed = in.getLong();
     configurationChecksum = in.getInt();
     long term = in.getLong();
-    int length = in.get();
-    vote = new Vote(term, new String(bytes, in.position(), length, StandardCharsets.US_ASCII));
+    byte[] candidate = new byte[in.get()];
+    in.get(candidate);
+    vote = new Vote(term, new String(candidate, StandardCharsets.US_ASCII));
   }
 
   private byte[] encode() {
     byte[] candidate = vote.candidate.getBytes(StandardCharsets.US_ASCII);
-    ByteBuffer out = ByteBuffer.allocate(BYTES).put(VERSION).put((byte) (problem == null ? 0 : 1));
+    ByteBuffer out =
+        ByteBuffer.allocate(BYTES)
+            .put(VERSION)
+            .putLong(++sequence)
+            .put((byte) (problem == null ? 0 : 1));
     out.putLong(acknowledged).putLong(committed).putInt(configurationChecksum);
     out.putLong(vote.term).put((byte) candidate.length).put(candidate);
     return out.putInt(CHECKED_BYTES, SegmentRecords.checksum(out.array(), 0, CHECKED_BYTES))
@@ -121,25 +150,35 @@ public final class ReplicaRecord implements AutoCloseable {
 
   /** Opens the file for updates; creates it if necessary. */
   public synchronized void open() throws IOException {
+    segments.invalidate();
     if (file == null) {
-      if (!Files.exists(path) || Files.size(path) != BYTES) {
+      if (!Files.exists(path) || Files.size(path) != SLOTS * BYTES) {
         Directories.createDurably(Objects.requireNonNull(path.getParent()));
-        ChecksummedFile.replace(path, encode());
+        ChecksummedFile.replace(
+            path,
+            ByteBuffer.allocate(SLOTS * BYTES).put(encode()).put(encode()).put(encode()).array());
       }
       file = new RandomAccessFile(path.toFile(), "rw");
+      // A killed process may have written its last forced slot without forcing it.
+      if (exists) {
+        file.getFD().sync();
+      }
       exists = true;
     }
   }
 
   /** Durably records a vote, before anything depends on it. */
-  public synchronized void voted(Vote cast) throws IOException {
-    vote = vote.orLater(cast);
+  public void voted(Vote cast) throws IOException {
+    synchronized (this) {
+      vote = vote.orLater(cast);
+    }
     writeDurably();
   }
 
   /** Records a durable index before it is acknowledged to the leader of {@code term}. */
   public synchronized void acknowledge(long term, long index) throws IOException {
     if (term >= truncationTerm && index > acknowledged) {
+      segments.force();
       acknowledged = index;
       write();
     }
@@ -148,16 +187,22 @@ public final class ReplicaRecord implements AutoCloseable {
   /** Records a committed index before its entry is applied. */
   public synchronized void commit(long index) throws IOException {
     if (index > committed) {
+      if (index > acknowledged) {
+        segments.force();
+        acknowledged = index;
+      }
       committed = index;
-      acknowledged = Math.max(acknowledged, index);
       write();
     }
   }
 
   /** Durably allows the leader of {@code term} to replace the entries after {@code index}. */
-  public synchronized void truncate(long term, long index) throws IOException {
-    truncationTerm = Math.max(truncationTerm, term);
-    acknowledged = Math.max(committed, Math.min(acknowledged, index));
+  public void truncate(long term, long index) throws IOException {
+    synchronized (this) {
+      segments.invalidate();
+      truncationTerm = Math.max(truncationTerm, term);
+      acknowledged = Math.max(committed, Math.min(acknowledged, index));
+    }
     writeDurably();
   }
 
@@ -174,52 +219,78 @@ public final class ReplicaRecord implements AutoCloseable {
   }
 
   /** Durably marks the log as untrusted until {@link #reset}. */
-  public synchronized void invalidate(String reason) throws IOException {
-    problem = reason;
-    open();
+  public void invalidate(String reason) throws IOException {
+    synchronized (this) {
+      problem = reason;
+      open();
+    }
     writeDurably();
   }
 
   /** Durably makes the record valid for a replica that consists of a snapshot at {@code index}. */
-  public synchronized void reset(long index, Vote assumed) throws IOException {
-    problem = null;
-    acknowledged = index;
-    committed = index;
-    voted(assumed);
+  public void reset(long index, Vote assumed) throws IOException {
+    synchronized (this) {
+      problem = null;
+      acknowledged = index;
+      committed = index;
+      vote = vote.orLater(assumed);
+    }
+    writeDurably();
   }
 
-  /** Writes the current state, which also overwrites any damage to the file. */
-  public synchronized void write() throws IOException {
+  private synchronized void write() throws IOException {
     if (file != null) {
       file.seek(0);
       file.write(encode());
-      isDirty = true;
     }
   }
 
-  private void writeDurably() throws IOException {
+  /** Writes and forces the current state. */
+  public void writeDurably() throws IOException {
     write();
     force();
   }
 
   /** Forces earlier updates to disk without blocking concurrent ones. */
   public void force() throws IOException {
-    RandomAccessFile dirty;
-    synchronized (this) {
-      dirty = isDirty ? file : null;
-      isDirty = false;
-    }
-    if (dirty != null) {
+    synchronized (forcing) {
+      RandomAccessFile dirty;
+      long written;
+      synchronized (this) {
+        dirty = file;
+        if (dirty == null || sequence == forcedSequence) {
+          return;
+        }
+        dirty.seek((long) (SLOTS - forcedSlot) * BYTES);
+        dirty.write(encode());
+        // Restores the length of a file that was truncated meanwhile.
+        if (dirty.length() != SLOTS * BYTES) {
+          dirty.setLength(SLOTS * BYTES);
+        }
+        written = sequence;
+      }
       dirty.getFD().sync();
+      forcedSlot = SLOTS - forcedSlot;
+      forcedSequence = written;
     }
   }
 
   @Override
-  public synchronized void close() throws IOException {
-    try (RandomAccessFile _ = file) {
-      force();
-    } finally {
-      file = null;
+  public void close() throws IOException {
+    synchronized (forcing) {
+      try {
+        force();
+      } finally {
+        closeFile();
+      }
+    }
+  }
+
+  private synchronized void closeFile() throws IOException {
+    RandomAccessFile opened = file;
+    file = null;
+    if (opened != null) {
+      opened.close();
     }
   }
 }
