@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
  */
 final class FollowerWatch implements RequestGuard.Group {
   private static final Logger LOGGER = LoggerFactory.getLogger(FollowerWatch.class);
+  private static final long FLUSH_WAIT_NANOS_MAX = 3_000_000_000L;
+  private static final long FLUSH_POLL_NANOS = 1_000_000;
   private static final long STALL_NANOS = 10_000_000_000L;
   private static final long NOTIFICATION_PAUSE_NANOS = 100_000_000;
 
@@ -118,9 +120,8 @@ final class FollowerWatch implements RequestGuard.Group {
     if (reply instanceof AppendEntriesReplyProto appended
         && appended.getServerReply().getSuccess()
         && member != null) {
-      seat.record()
-          .acknowledge(
-              appended.getTerm(), Math.min(appended.getMatchIndex(), member.durableIndex()));
+      awaitDurable(member, appended.getMatchIndex());
+      seat.record().acknowledge(appended.getTerm(), appended.getMatchIndex());
     } else if (reply instanceof RequestVoteReplyProto vote
         && vote.getServerReply().getSuccess()
         && request instanceof RequestVoteRequestProto asked
@@ -130,6 +131,21 @@ final class FollowerWatch implements RequestGuard.Group {
               new ReplicaRecord.Vote(
                   vote.getTerm(), asked.getServerRequest().getRequestorId().toStringUtf8()));
     }
+  }
+
+  /** Ratis acknowledges a resent entry at once, even if its first copy is not forced yet. */
+  private void awaitDurable(RaftMember member, long index) throws IOException {
+    for (long waited = 0; index > member.durableIndex(); waited += FLUSH_POLL_NANOS) {
+      if (waited > FLUSH_WAIT_NANOS_MAX) {
+        throw new IOException("entry " + index + " is not durable yet");
+      }
+      LockSupport.parkNanos(FLUSH_POLL_NANOS);
+    }
+  }
+
+  @Override
+  public boolean isFenced() {
+    return log.isFenced();
   }
 
   /**

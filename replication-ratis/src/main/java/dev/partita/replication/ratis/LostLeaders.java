@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,8 @@ final class LostLeaders extends ServerTransportFilter {
 
   /** How long a voter leaves the election to the one before it. */
   private static final int TURN_MILLIS = 300;
+
+  private static final Attributes.Key<Boolean> ESTABLISHED = Attributes.Key.create("established");
 
   private final Supplier<List<RaftMember>> members;
   private final int silentMillisMax;
@@ -64,10 +67,17 @@ final class LostLeaders extends ServerTransportFilter {
     }
   }
 
-  /** Another node has closed a connection. */
   @Override
-  public void transportTerminated(Attributes transport) {
-    Thread.startVirtualThread(this::look);
+  public Attributes transportReady(Attributes transport) {
+    return transport.toBuilder().set(ESTABLISHED, true).build();
+  }
+
+  /** Another node has closed a connection. Its probes do not count, or they would trigger ours. */
+  @Override
+  public void transportTerminated(@Nullable Attributes transport) {
+    if (transport != null && transport.get(ESTABLISHED) != null) {
+      Thread.startVirtualThread(this::look);
+    }
   }
 
   private void look() {

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -24,6 +23,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.MemberCare;
 import org.apache.ratis.server.impl.ReplicationProgress;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
@@ -166,11 +166,10 @@ final class RaftMember {
       return;
     }
     if (info.isLeader()) {
-      for (ServerRpcProto follower :
-          info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
-        RaftPeerId id = RaftPeerId.valueOf(follower.getId().getId());
+      for (LogAppender appender : ReplicationProgress.appenders(division)) {
+        RaftPeerId id = appender.getFollowerId();
         asked.add(id);
-        if (follower.getLastRpcElapsedTimeMs() < SILENT_MILLIS_MAX) {
+        if (appender.getFollower().getLastRpcResponseTime().elapsedTimeMs() < SILENT_MILLIS_MAX) {
           answering.add(id);
         }
       }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.StreamSupport;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -79,6 +80,11 @@ final class RaftSeat {
     RaftGroup group =
         RaftGroup.valueOf(node.raftId(groupId), founders.stream().map(Member::toPeer).toList());
     try {
+      if (isInServer()) {
+        // An earlier request timed out and then succeeded.
+        remove();
+        throw new IOException("an earlier start was still running");
+      }
       check.prepare();
       send(GroupManagementRequest.newAdd(client, server.getId(), ++calls, group, false));
       // Ratis forgets the commit index, and would apply nothing until a leader is elected.
@@ -97,14 +103,23 @@ final class RaftSeat {
     if (isTaken) {
       isTaken = false;
       try {
-        send(
-            GroupManagementRequest.newRemove(
-                client, server.getId(), ++calls, node.raftId(groupId), false, false));
+        remove();
       } catch (IOException failed) {
         throw new StorageException(
             "failed to close the log of group " + groupId + ": " + failed.getMessage(), failed);
       }
     }
+  }
+
+  private boolean isInServer() {
+    return StreamSupport.stream(server.getGroupIds().spliterator(), false)
+        .anyMatch(node.raftId(groupId)::equals);
+  }
+
+  private void remove() throws IOException {
+    send(
+        GroupManagementRequest.newRemove(
+            client, server.getId(), ++calls, node.raftId(groupId), false, false));
   }
 
   private void send(GroupManagementRequest request) throws IOException {

@@ -6,7 +6,6 @@ import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.replication.ratis.integrity.Fault;
-import dev.partita.replication.ratis.integrity.LogCheck;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StorageException;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -257,6 +255,10 @@ public final class RatisLog implements ReplicationLog {
     return followerWatch;
   }
 
+  boolean isRunning() {
+    return seat.isTaken();
+  }
+
   boolean isFenced() {
     return repair.fault() != null;
   }
@@ -318,7 +320,7 @@ public final class RatisLog implements ReplicationLog {
     return new ReplicaHealth(
         leads(),
         leads() || leadership.followsLeader(),
-        fault == null && members().hasVoter(node.self()),
+        fault == null && seat.isTaken() && members().hasVoter(node.self()),
         members(),
         member == null ? List.of() : member.previousVoters(),
         millisBehind(),
@@ -326,12 +328,20 @@ public final class RatisLog implements ReplicationLog {
         last.getIndex(),
         seat.record().acknowledged(),
         fault == null ? null : fault.reason(),
+        replica.applied().getIndex(),
+        repair.sufficientIndex(),
+        repair.isBlocked(),
         repair.repairs());
   }
 
   /** On the leader: whether a voter has recently been much slower than the others. */
   public boolean isSlow(Member voter) {
     return leaderWatch.isSlow(voter);
+  }
+
+  /** Has this replica discard its log, because another one will {@link #continueAlone}. */
+  public void abandonLog() throws IOException {
+    repair.abandonLog();
   }
 
   /**
@@ -341,17 +351,7 @@ public final class RatisLog implements ReplicationLog {
    * @throws IOException if the replica is not intact
    */
   public void continueAlone() throws IOException {
-    attendance.restart(() -> {
-      LogCheck check = seat.check();
-      if (isFenced() || check.fault() != null) {
-        throw new IOException("the replica of group " + groupId + " is damaged");
-      }
-      check.forceConfiguration(
-          RaftConfigurationProto.newBuilder()
-              .addPeers(node.self().toPeer().getRaftPeerProto())
-              .build());
-      LOGGER.warn("group {}: forced recovery made this replica the only voter", groupId);
-    });
+    repair.continueAlone();
   }
 
   @Override

@@ -251,6 +251,7 @@ public final class RatisNode implements AutoCloseable {
   /** This node's places in its groups. */
   private List<RaftMember> members() {
     return groups.values().stream()
+        .filter(RatisLog::isRunning)
         .map(group -> group.leadership().member())
         .filter(member -> member != null && !member.isClosed())
         .toList();

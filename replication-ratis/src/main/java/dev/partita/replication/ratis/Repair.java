@@ -1,12 +1,14 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.LogCheck;
 import dev.partita.replication.ratis.integrity.Segment;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,8 +56,16 @@ final class Repair {
 
   private volatile @Nullable Thread worker;
 
+  /** The oldest snapshot that can rebuild the fenced replica without a quorum. */
+  private volatile long sufficientIndex = NONE;
+
+  /** Whether the last attempt found no replica to rebuild from. */
+  private volatile boolean isBlocked;
+
   // Confined to the worker.
   private long barrierIndex = NONE;
+  private @Nullable Fault attempted;
+  private boolean hasSource;
   private long nextReportNanos;
   private final Set<Member> suspects = new HashSet<>();
 
@@ -73,6 +84,16 @@ final class Repair {
 
   long repairs() {
     return repairs.get();
+  }
+
+  boolean isBlocked() {
+    return isBlocked;
+  }
+
+  /** The index that a source must have applied; the maximum if only a quorum can help. */
+  long sufficientIndex() {
+    Fault found = fault;
+    return found == null || found.isLogLost() ? Long.MAX_VALUE : sufficientIndex;
   }
 
   boolean isRunning() {
@@ -95,6 +116,40 @@ final class Repair {
       log.leadership().changed();
       start();
     }
+  }
+
+  /** Durably gives up the log, and any snapshot in transfer, whose history is being abandoned. */
+  void abandonLog() throws IOException {
+    Fault abandoned =
+        Fault.ofLog(
+            "the forced recovery at "
+                + Instant.ofEpochMilli(node.clock().wallMillis())
+                + " abandoned its log");
+    log.attendance()
+        .restart(() -> {
+          seat.record().invalidate(abandoned.reason());
+          synchronized (this) {
+            fence(abandoned);
+            fault = abandoned;
+          }
+        });
+  }
+
+  /** As {@link RatisLog#continueAlone}. */
+  void continueAlone() throws IOException {
+    log.attendance()
+        .restart(() -> {
+          LogCheck check = seat.check();
+          if (fault != null || check.fault() != null) {
+            throw new IOException("the replica of group " + groupId + " is damaged");
+          }
+          neededIndex = NONE;
+          check.forceConfiguration(
+              RaftConfigurationProto.newBuilder()
+                  .addPeers(node.self().toPeer().getRaftPeerProto())
+                  .build());
+          LOGGER.warn("group {}: forced recovery made this replica the only voter", groupId);
+        });
   }
 
   /** Installs a snapshot, unless the replica applies {@code index} by itself first. */
@@ -127,6 +182,7 @@ final class Repair {
       try {
         attempt();
       } catch (IOException | RuntimeException failed) {
+        isBlocked = !hasSource;
         report(failed);
       }
       if (isNeeded()) {
@@ -147,6 +203,11 @@ final class Repair {
 
   private void attempt() throws IOException {
     Fault found = fault;
+    hasSource = false;
+    if (!Objects.equals(found, attempted)) {
+      attempted = found;
+      barrierIndex = NONE;
+    }
     if (found != null && seat.isTaken()) {
       log.newHandOver().abdicate();
       log.attendance()
@@ -213,6 +274,8 @@ final class Repair {
         if (fetch.lastIndex() < requiredIndex(found, fetch)) {
           throw new IOException("its snapshot is too old");
         }
+        hasSource = true;
+        isBlocked = false;
         return fetch.fetch(node.path("incoming", groupId));
       } finally {
         fetch.release();
@@ -228,7 +291,9 @@ final class Repair {
     }
     if (!found.isLogLost()) {
       List<Segment> segments = Segment.list(node.logDirectory(groupId));
-      return segments.isEmpty() ? seat.record().acknowledged() : segments.getFirst().first() - 1;
+      sufficientIndex =
+          segments.isEmpty() ? seat.record().acknowledged() : segments.getFirst().first() - 1;
+      return sufficientIndex;
     }
     if (barrierIndex == NONE) {
       // The first source is the leader that committed the barrier.
@@ -249,6 +314,7 @@ final class Repair {
     }
     replacement.install(snapshot, found);
     barrierIndex = NONE;
+    sufficientIndex = NONE;
     synchronized (this) {
       neededIndex = NONE;
       if (found != null && found.equals(fault)) {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param lastIndex the index of that entry; -1 if it has none, or is fenced
  * @param acknowledged the highest index that it is known to have had on disk
  * @param fault why it is fenced: it neither votes, leads nor serves reads. Null if it is not
+ * @param sufficientIndex if fenced: the index that another replica must have applied to rebuild it
+ *     without a quorum; otherwise, or if none suffices, the maximum
+ * @param isRepairBlocked whether its repair finds no source
  * @param repairs how often it was rebuilt since the node started
  */
 public record ReplicaHealth(
@@ -24,4 +27,7 @@ public record ReplicaHealth(
     long lastIndex,
     long acknowledged,
     @Nullable String fault,
+    long appliedIndex,
+    long sufficientIndex,
+    boolean isRepairBlocked,
     long repairs) {}

@@ -40,6 +40,10 @@ final class RequestGuard implements ServerInterceptor {
   interface Group {
     boolean admits(Object request) throws IOException;
 
+    default boolean isFenced() {
+      return false;
+    }
+
     /** On a stream, {@code request} is the latest one. */
     default void beforeReply(Object request, Object reply) throws IOException {}
   }
@@ -95,7 +99,7 @@ final class RequestGuard implements ServerInterceptor {
       RaftRpcRequestProto route = routeOf(request);
       if (route != null && !isClosed) {
         try {
-          admit(route, request);
+          return admit(route, request);
         } catch (IOException | RuntimeException failed) {
           reject(failed.toString());
         }
@@ -103,18 +107,25 @@ final class RequestGuard implements ServerInterceptor {
       return !isClosed;
     }
 
-    private void admit(RaftRpcRequestProto route, Object request) throws IOException {
+    private boolean admit(RaftRpcRequestProto route, Object request) throws IOException {
       RaftPeerId sender = RaftPeerId.valueOf(route.getRequestorId());
       Group group = groups.apply(ProtoUtils.toRaftGroupId(route.getRaftGroupId()));
       if (!route.getReplyId().equals(self)) {
         reject("this is another incarnation of the node");
       } else if (peers.isRetired(Member.nodeId(sender), Member.incarnation(sender))) {
         reject("the caller was removed from the cluster");
+      } else if (group != null
+          && group.isFenced()
+          && request instanceof AppendEntriesRequestProto) {
+        // Dropped, because a fence can last long and the leader leaks a stream with each error.
+        request(1);
       } else if (group == null || !group.admits(request)) {
         reject("the replica is absent, starting or fenced");
       } else {
         admitted = new Admitted(group, request);
+        return true;
       }
+      return false;
     }
 
     private void reject(String reason) {

@@ -91,6 +91,8 @@ final class ServerProperties {
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
     // By default a follower that returns waits up to 7.5 s for the next attempt.
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 300ms,2000000000");
+    // With it, Ratis takes an append for a duplicate by its first index alone, and acknowledges it.
+    RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // An entry that says what is committed would double the number of entries.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
     // We choose when to purge, and how far.

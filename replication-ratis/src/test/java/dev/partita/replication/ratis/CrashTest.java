@@ -80,7 +80,8 @@ class CrashTest {
       int kept = cut == 0 ? events : random.nextInt(events);
       long diskSeed = random.nextLong();
       Path disk = temporary.resolve("disk" + cut);
-      powerLoss.disk(disk, kept, cut % 2 == 0 ? FileSystemKind.JOURNALING : FileSystemKind.POSIX, diskSeed);
+      powerLoss.disk(
+          disk, kept, cut % 2 == 0 ? FileSystemKind.JOURNALING : FileSystemKind.POSIX, diskSeed);
       check(
           disk,
           powerLoss.notes(kept).size(),

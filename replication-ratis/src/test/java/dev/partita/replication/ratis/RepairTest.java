@@ -220,4 +220,18 @@ class RepairTest {
     cluster.start(node);
     awaitEqual(node);
   }
+
+  @Test
+  void anAbandonedHistoryDoesNotReturnAfterAForcedRecovery() throws IOException {
+    int leader = cluster.leaderIndex();
+    int survivor = (leader + 1) % 3;
+    cluster.stop(survivor);
+    cluster.put("abandoned", "1");
+    cluster.stop((leader + 2) % 3);
+    cluster.replica(leader).log.abandonLog();
+    cluster.start(survivor).log.continueAlone();
+    TestCluster.await(() -> cluster.replica(leader).log.health().repairs() > 0);
+    cluster.change(List.of(survivor, leader), List.of());
+    awaitEqual(leader);
+  }
 }

@@ -86,7 +86,7 @@ public final class LogCheck {
     long acknowledged = record.acknowledged();
     readSegments(acknowledged);
     if (kept.isEmpty() || conflictsWithStore || last.getIndex() < stored.getIndex()) {
-      if (!kept.isEmpty() && !record.exists()) {
+      if (stored.getTerm() > 0 && !record.exists()) {
         return Fault.ofLog(
             "the store is at " + stored + ", but the log " + directory + " ends at " + last);
       }
