@@ -13,7 +13,7 @@ final class RecoveryReport {
   static int print(Map<String, Object> report, PrintWriter out) {
     List<Map<?, ?>> groups = ClusterStatus.objects(report.get("Groups"));
     if (groups.isEmpty()) {
-      out.println("Every group has a leader or a quorum: nothing to recover.");
+      out.println("Every group has a quorum, or regains it by a repair: nothing to recover.");
       return 0;
     }
     boolean isApplied = Objects.equals(report.get("Applied"), true);
@@ -27,7 +27,7 @@ final class RecoveryReport {
     }
     out.println(
         isApplied
-            ? "Next: replace the lost nodes, then run 'partita admin check-index'."
+            ? "Next: replace any lost nodes, then run 'partita admin check-index'."
             : "Nothing was changed. If the missing voters cannot return with their data, run this"
                 + " command with --accept-data-loss.");
     return isApplied && groups.stream().allMatch(group -> group.containsKey("Survivor")) ? 0 : 1;

@@ -60,9 +60,10 @@ class DiskFaultsTest {
     cluster.flip("b", "OWNER");
     cluster.flip("b", "VERSION");
     cluster.start("bc");
+    assertEquals("not ready\n", cluster.get("b", "health/ready"));
     String status = cluster.command("c", 4, "status --check");
     assertTrue(status.contains("group 1: the replica on b is fenced"), status);
-    assertEquals("not ready\n", cluster.get("b", "health/ready"));
+
     cluster.start("a");
     cluster.awaitHealthy();
     cluster.assertAllItems("b");

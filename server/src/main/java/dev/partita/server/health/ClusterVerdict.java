@@ -123,7 +123,7 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
     if (!hasQuorums) {
       return "delete nothing; "
           + (down.isEmpty()
-              ? "if this persists"
+              ? "wait for running repairs. If there are none"
               : start + " with the existing data. If that is impossible")
           + ", run 'partita cluster recover'";
     }

@@ -57,10 +57,11 @@ public final class ReplicasCaughtUp implements BooleanSupplier {
       return wasReady;
     }
     ReplicaHealth health = log.health();
-    if (health.fault() != null) {
+    if (health.fault() != null && !health.isRepairBlocked()) {
       return false;
     }
-    if (!health.hasLeader()) {
+    // An unavailable group must not take all nodes, and so all other groups, out of service.
+    if (health.fault() != null || !health.hasLeader()) {
       return wasReady || clock.monotonicNanos() - startNanos > LEADERLESS_NANOS;
     }
     if (shouldVote && !health.votes()) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LostGroup(
     int group, @Nullable ReplicaReport survivor, List<Voter> missing, long knownLostEntries) {
-  /** Null if the group has a leader, or enough intact voters to elect one. */
+  /** Null if the group has a leader, or a quorum of voters that are intact or being rebuilt. */
   static @Nullable LostGroup find(int group, List<ReplicaReport> reports) {
     List<ReplicaReport> replicas =
         reports.stream().filter(replica -> replica.group() == group).toList();
@@ -38,7 +38,12 @@ record LostGroup(
     if (best == null) {
       return new LostGroup(group, null, List.of(), 0);
     }
-    Set<Voter> present = intact.stream().map(ReplicaReport::self).collect(Collectors.toSet());
+    long applied = intact.stream().mapToLong(ReplicaReport::appliedIndex).max().orElseThrow();
+    Set<Voter> present =
+        replicas.stream()
+            .filter(replica -> replica.isIntact() || replica.sufficientIndex() <= applied)
+            .map(ReplicaReport::self)
+            .collect(Collectors.toSet());
     if (isQuorum(best.voters(), present)
         && (best.previousVoters().isEmpty() || isQuorum(best.previousVoters(), present))) {
       return null;

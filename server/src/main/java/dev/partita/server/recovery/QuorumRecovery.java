@@ -49,14 +49,15 @@ public final class QuorumRecovery {
    * @throws IOException with a message for the operator
    */
   public Map<String, Object> run(boolean isAccepted) throws IOException, InterruptedException {
-    if (isAccepted) { TimeUnit.MILLISECONDS.sleep(SETTLE.toMillis());
+    if (isAccepted) {
+      TimeUnit.MILLISECONDS.sleep(SETTLE.toMillis());
     }
     List<ReplicaReport> reports = survey("nodes to start", all -> !all.unopened().contains(0L));
     List<LostGroup> lost = new ArrayList<>(lostGroups(0, 0, reports));
     Set<String> removed = new TreeSet<>();
     boolean isApplied = isAccepted && lost.stream().allMatch(group -> group.survivor() != null);
     if (isApplied) {
-      continueAll(lost);
+      continueAll(lost, reports);
       retire(lost, removed);
       reports = survey("nodes to open their replicas", all -> all.unopened().isEmpty());
     }
@@ -64,7 +65,7 @@ public final class QuorumRecovery {
     lost.addAll(data);
     if (isApplied) {
       retire(data, removed);
-      continueAll(data);
+      continueAll(data, reports);
     } else {
       unreachable(lost).forEach(voter -> removed.add(voter.node().text()));
     }
@@ -100,10 +101,16 @@ public final class QuorumRecovery {
     }
   }
 
-  private void continueAll(List<LostGroup> lost) throws IOException, InterruptedException {
+  private void continueAll(List<LostGroup> lost, List<ReplicaReport> reports)
+      throws IOException, InterruptedException {
     for (LostGroup group : lost) {
       ReplicaReport survivor = group.survivor();
       if (survivor != null) {
+        for (ReplicaReport other : reports) {
+          if (other.group() == group.group() && !other.isIntact() && other.acknowledged() >= 0) {
+            agent.abandon(other);
+          }
+        }
         agent.continueFrom(survivor);
         awaitLeader(group.group());
       }

@@ -31,6 +31,7 @@ public final class RecoveryAgent {
   // Fields of requests. One without fields only asks for the reports.
   private static final int CONTINUE_GROUP = 1;
   private static final int RETIRE = 2;
+  private static final int ABANDON_GROUP = 3;
 
   // Fields of responses.
   private static final int REPLICA = 1;
@@ -73,6 +74,11 @@ public final class RecoveryAgent {
   /** Makes a replica the only voter of its group. */
   void continueFrom(ReplicaReport survivor) throws IOException {
     call(survivor.self().node(), new FieldWriter().integer(CONTINUE_GROUP, survivor.group()));
+  }
+
+  /** Keeps a fenced replica from returning with the history that the recovery abandons. */
+  void abandon(ReplicaReport fenced) throws IOException {
+    call(fenced.self().node(), new FieldWriter().integer(ABANDON_GROUP, fenced.group()));
   }
 
   /** Has the metadata leader remove nodes, unless they have rejoined as a later incarnation. */
@@ -134,6 +140,10 @@ public final class RecoveryAgent {
         throw new IOException("group " + group + " has changed, or still has a leader");
       }
       log.continueAlone();
+    }
+    RatisLog abandoned = node.logs.get((int) request.integer(ABANDON_GROUP, -1));
+    if (abandoned != null) {
+      abandoned.abandonLog();
     }
     for (FieldReader fields : request.nested(RETIRE)) {
       Voter lost = Voter.decode(fields);

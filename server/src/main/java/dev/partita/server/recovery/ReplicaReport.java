@@ -15,6 +15,7 @@ import java.util.List;
  * @param lastIndex the end of its log; -1 if it is empty or fenced
  * @param acknowledged the highest index that it has had, even if it is damaged now
  * @param lastWriteMillis the time of the last entry that it has applied
+ * @param sufficientIndex as in {@link ReplicaHealth}
  * @param voters those of its latest configuration
  * @param previousVoters those whose quorum is needed too, during a change of members
  */
@@ -26,6 +27,8 @@ record ReplicaReport(
     long lastIndex,
     long acknowledged,
     long lastWriteMillis,
+    long appliedIndex,
+    long sufficientIndex,
     List<Voter> voters,
     List<Voter> previousVoters) {
   private static final int NODE = 1;
@@ -38,6 +41,8 @@ record ReplicaReport(
   private static final int LAST_WRITE = 8;
   private static final int VOTER = 9;
   private static final int PREVIOUS_VOTER = 10;
+  private static final int APPLIED = 11;
+  private static final int SUFFICIENT = 12;
 
   /** One incarnation of a node. */
   record Voter(NodeId node, int incarnation) {
@@ -60,6 +65,8 @@ record ReplicaReport(
         health.lastIndex(),
         health.acknowledged(),
         HybridLogicalClock.wallMillis(log.position().hybridTime()),
+        health.appliedIndex(),
+        health.sufficientIndex(),
         votersOf(health.members().voters()),
         votersOf(health.previousVoters()));
   }
@@ -82,7 +89,9 @@ record ReplicaReport(
             .integer(LAST_TERM, lastTerm)
             .integer(LAST_INDEX, lastIndex)
             .integer(ACKNOWLEDGED, acknowledged)
-            .integer(LAST_WRITE, lastWriteMillis);
+            .integer(LAST_WRITE, lastWriteMillis)
+            .integer(APPLIED, appliedIndex)
+            .integer(SUFFICIENT, sufficientIndex);
     voters.forEach(voter -> fields.nested(VOTER, voter.encode()));
     previousVoters.forEach(voter -> fields.nested(PREVIOUS_VOTER, voter.encode()));
     return fields;
@@ -97,6 +106,8 @@ record ReplicaReport(
         fields.integer(LAST_INDEX, -1),
         fields.integer(ACKNOWLEDGED, -1),
         fields.integer(LAST_WRITE, 0),
+        fields.integer(APPLIED, -1),
+        fields.integer(SUFFICIENT, Long.MAX_VALUE),
         fields.nested(VOTER).stream().map(Voter::decode).toList(),
         fields.nested(PREVIOUS_VOTER).stream().map(Voter::decode).toList());
   }

@@ -28,6 +28,8 @@ class LostGroupTest {
             index,
             50,
             0,
+            index,
+            Long.MAX_VALUE,
             voters(voters),
             voters(previous));
     assertEquals(report, ReplicaReport.decode(FieldReader.ofRecord(report.encode().toRecord())));
@@ -56,6 +58,16 @@ class LostGroupTest {
         LostGroup.find(
                 1, List.of(replica("a", 2, 40, "abd", "abc"), replica("d", 2, 40, "abd", "abc")))
             .missing());
+  }
+
+  @Test
+  void aReplicaThatTheSurvivorCanRebuildCountsForTheQuorum() {
+    ReplicaReport fenced =
+        new ReplicaReport(
+            voters("b").getFirst(), 1, false, 0, -1, 50, 0, -1, 10, List.of(), List.of());
+    assertNull(LostGroup.find(1, List.of(replica("a", 1, 10, "abc", ""), fenced)));
+    assertEquals(
+        41, LostGroup.find(1, List.of(replica("a", 1, 9, "abc", ""), fenced)).knownLostEntries());
   }
 
   @Test
