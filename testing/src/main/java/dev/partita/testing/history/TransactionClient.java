@@ -11,10 +11,12 @@ import dev.partita.testing.reference.Operation.TransactGetItems;
 import dev.partita.testing.reference.Operation.TransactWrite;
 import dev.partita.testing.reference.Operation.TransactWriteItems;
 import dev.partita.testing.reference.Reply;
+import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Sends transactions. A write with an unknown outcome is repeated unchanged, with the same token,
@@ -45,6 +47,9 @@ public final class TransactionClient {
   private static final String CANCELLED = "TransactionCanceledException";
   private static final long PAUSE_MILLIS = 5;
 
+  /** How many cancellations are retried while an earlier attempt may still be executed. */
+  private static final int CANCELLATIONS_MAX = 200;
+
   private final Endpoint endpoint;
   private final int attemptsMax;
 
@@ -67,10 +72,17 @@ public final class TransactionClient {
     GeneratedOperation request =
         new GeneratedOperation(
             new TransactWriteItems(writes, Optional.of(token), Capacity.NONE), style);
-    for (int attempt = 0; attempt < attemptsMax; attempt++) {
-      Optional<TransactionOutcome> outcome = send(request);
-      if (outcome.isPresent() && !(outcome.get() instanceof TransactionOutcome.Unknown)) {
-        return outcome.get();
+    // An attempt that timed out may wait in a paused server and run after a retry was cancelled.
+    // From then on only a success is final, because it makes the token reject that attempt.
+    AtomicBoolean hasTimedOut = new AtomicBoolean();
+    int cancellations = 0;
+    for (int attempt = 0; attempt < attemptsMax && cancellations < CANCELLATIONS_MAX; attempt++) {
+      TransactionOutcome outcome =
+          send(request, () -> hasTimedOut.set(true)).orElse(new TransactionOutcome.Unknown());
+      if (outcome instanceof TransactionOutcome.Cancelled && hasTimedOut.get()) {
+        cancellations++;
+      } else if (!(outcome instanceof TransactionOutcome.Unknown)) {
+        return outcome;
       }
       ClientThreads.pause(PAUSE_MILLIS);
     }
@@ -86,18 +98,22 @@ public final class TransactionClient {
    * Sends a single operation without retries. It is not a transaction but may conflict with one.
    */
   public TransactionOutcome once(Operation operation, long style) {
-    return send(new GeneratedOperation(operation, style)).orElse(new TransactionOutcome.Unknown());
+    return send(new GeneratedOperation(operation, style), () -> {})
+        .orElse(new TransactionOutcome.Unknown());
   }
 
   /**
    * Sends the request. Returns empty if it should be repeated, because its outcome is not known
    * yet.
    */
-  private Optional<TransactionOutcome> send(GeneratedOperation request) {
+  private Optional<TransactionOutcome> send(GeneratedOperation request, Runnable timedOut) {
     Reply reply;
     try {
       reply = endpoint.send(request);
     } catch (EndpointUnavailableException lost) {
+      if (lost.getCause() instanceof HttpTimeoutException) {
+        timedOut.run();
+      }
       return Optional.of(new TransactionOutcome.Unknown());
     }
     if (reply.succeeded()) {
