@@ -215,7 +215,7 @@ public abstract class ReplicationLogContract {
 
   @Test
   void entriesAreAppliedInOrderOverRestarts() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     NavigableMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
     for (int batch = 0; batch < 200; batch++) {

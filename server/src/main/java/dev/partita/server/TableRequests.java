@@ -94,7 +94,7 @@ final class TableRequests {
               callback,
               new ApiError(
                   ErrorType.SERVICE_UNAVAILABLE,
-                  "Tables cannot be changed now: the node that does it is not there. Try again"));
+                  "Tables cannot be changed now: the metadata leader is unreachable. Try again"));
       case Transport.Reply.Lost _ ->
           fail(callback, new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error"));
     }

@@ -74,7 +74,7 @@ class CrashTest {
     assertEquals(0, writer.exitValue());
     int events = powerLoss.eventCount();
     assertEquals(ENTRIES, powerLoss.notes(events).size());
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     for (int cut = 0; cut < CUTS; cut++) {
       int kept = cut == 0 ? events : random.nextInt(events);

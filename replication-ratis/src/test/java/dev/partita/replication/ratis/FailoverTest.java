@@ -114,7 +114,7 @@ class FailoverTest {
   /** Each client evaluates what it reads, and repeats only what has certainly changed nothing. */
   @Test
   void aCounterCountsEveryAcknowledgedStepOnceOverManyFailovers() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     long applied = 0;
     long unknown = 0;

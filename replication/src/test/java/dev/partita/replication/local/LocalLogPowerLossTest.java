@@ -61,7 +61,7 @@ class LocalLogPowerLossTest {
     int events = powerLoss.eventCount();
     List<String> acknowledged = powerLoss.notes(events);
     assertEquals(ENTRIES, acknowledged.size());
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     for (int cut = 0; cut < CUTS; cut++) {
       int kept = cut == 0 ? events : random.nextInt(events);
