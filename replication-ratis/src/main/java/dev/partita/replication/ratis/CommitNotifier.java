@@ -12,6 +12,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
  */
 final class CommitNotifier {
   private static final long IDLE_MILLIS = 2;
+
+  /** Commits that are closer than this are a stream, whose next entry is waited for this long. */
+  private static final long STREAM_MILLIS = 25;
+
   private static final long RETRY_MILLIS_MAX = 16;
   private static final long GIVE_UP_MILLIS = 500;
 
@@ -19,6 +23,7 @@ final class CommitNotifier {
   private final Leadership leadership;
   private final AtomicBoolean isScheduled = new AtomicBoolean();
   private volatile long committedAtNanos;
+  private volatile long delayMillis = IDLE_MILLIS;
 
   CommitNotifier(NodeParts node, Leadership leadership) {
     this.node = node;
@@ -27,8 +32,10 @@ final class CommitNotifier {
 
   /** This replica has applied an entry as the leader. */
   void committed() {
-    committedAtNanos = node.clock().monotonicNanos();
-    schedule(IDLE_MILLIS);
+    long now = node.clock().monotonicNanos();
+    delayMillis = now - committedAtNanos < STREAM_MILLIS * 1_000_000 ? STREAM_MILLIS : IDLE_MILLIS;
+    committedAtNanos = now;
+    schedule(delayMillis);
   }
 
   private void schedule(long millis) {
@@ -44,6 +51,10 @@ final class CommitNotifier {
     if (member == null || !member.leads() || idleMillis > GIVE_UP_MILLIS) {
       return;
     }
+    if (idleMillis < delayMillis) {
+      schedule(delayMillis - idleMillis);
+      return;
+    }
     RaftLog log = member.division.getRaftLog();
     long committed = log.getLastCommittedIndex();
     if (log.getNextIndex() > committed + 1) {
@@ -53,7 +64,7 @@ final class CommitNotifier {
       FollowerInfo follower = appender.getFollower();
       if (follower.getCommitIndex() < committed) {
         // A heartbeat carries the commit index only when no entry is in flight.
-        if (idleMillis >= IDLE_MILLIS && follower.getMatchIndex() >= committed) {
+        if (follower.getMatchIndex() >= committed) {
           appender.triggerHeartbeat();
         }
         schedule(Math.clamp(idleMillis, IDLE_MILLIS, RETRY_MILLIS_MAX));
