@@ -125,7 +125,7 @@ public final class DirectorySalvage {
     NodeBasics basics = NodeBasics.of(configuration, Clock.SYSTEM, RandomSource.SYSTEM);
     try (DataDirectory directory = DataDirectory.open(target);
         DataGroups groups =
-            new DataGroups(basics, directory, /* cluster= */ null, ChangeListener.NONE)) {
+            new DataGroups(basics, directory, /* link= */ null, ChangeListener.NONE)) {
       return salvage.restore(groups.catalog(), groups.groups(), Clock.SYSTEM.wallMillis());
     } catch (MetadataUnavailableException unavailable) {
       throw new DataDirectoryException(
