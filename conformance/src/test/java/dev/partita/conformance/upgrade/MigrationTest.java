@@ -42,6 +42,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The migration of format 1 when it is interrupted, lacks space or finds damage. */
 class MigrationTest {
@@ -134,6 +136,30 @@ class MigrationTest {
   @Test
   void doesNotSkipADamagedGroup() throws IOException {
     Files.delete(data.resolve("groups/3/CURRENT"));
+    assertThrows(DamagedFileException.class, () -> Format1Migration.run(data, AMPLE, _ -> {}));
+    assertTrue(DataDirectory.hasFormat(data, 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2, 3})
+  void keepsFormat1UntilAMissingGroupIsRestored(int group) throws IOException {
+    List<Map<String, String>> before = records(data);
+    Path store = data.resolve("groups/" + group);
+    Path aside = Files.move(store, root.resolve("aside"));
+    assertThrows(DamagedFileException.class, () -> Format1Migration.run(data, AMPLE, _ -> {}));
+    assertTrue(DataDirectory.hasFormat(data, 1));
+
+    Files.move(aside, store);
+    assertEquals(before, records(data));
+    Format1Migration.run(data, AMPLE, _ -> {});
+    assertTrue(DataDirectory.hasFormat(data, 2));
+  }
+
+  @Test
+  void rejectsAnEmptyCatalogBesideItems() throws IOException {
+    Path catalog = data.resolve("groups/0/1");
+    Files.move(catalog, root.resolve("aside"));
+    Files.createDirectory(catalog);
     assertThrows(DamagedFileException.class, () -> Format1Migration.run(data, AMPLE, _ -> {}));
     assertTrue(DataDirectory.hasFormat(data, 1));
   }

@@ -3,9 +3,12 @@ package dev.partita.server.migration;
 import static dev.partita.server.migration.RecordRewriter.copy;
 
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.Cursor;
+import dev.partita.storage.Direction;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
+import dev.partita.storage.format.KeyRange;
 import java.nio.ByteBuffer;
 
 /**
@@ -49,6 +52,14 @@ final class CatalogConversion {
     return settings == null
         ? 0
         : (int) FieldReader.ofRecord(settings).integer(SETTINGS_GROUP_COUNT, 0);
+  }
+
+  static boolean hasTables(KeyValueStore catalog) {
+    byte[] prefix = {TABLE_KEY};
+    try (Cursor tables =
+        catalog.cursor(ColumnFamily.META, prefix, KeyRange.prefixEnd(prefix), Direction.FORWARD)) {
+      return tables.isValid();
+    }
   }
 
   static void run(RecordRewriter rewriter) {

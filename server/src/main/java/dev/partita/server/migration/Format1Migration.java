@@ -99,17 +99,11 @@ public final class Format1Migration {
 
   /** Returns the number of groups, including the metadata group. */
   private int buildNextGenerations() throws IOException {
-    space.checkForCheckpoints(removeUnusedGenerations());
-    int groups;
-    // The catalog also counts groups that the directory does not list because they are damaged.
-    try (KeyValueStore catalog = openStore(directory.groupDirectory(METADATA_GROUP))) {
-      groups = 1 + CatalogConversion.dataGroupCount(catalog);
-    } catch (InvariantBrokenException damage) {
-      throw damaged(directory.groupDirectory(METADATA_GROUP), damage);
-    }
+    long checkpointBytes = space.checkForCheckpoints(removeUnusedGenerations());
+    int groups = new GroupInventory(directory, this::openStore).verifiedCount();
     List<Path> tokenSources =
         IntStream.range(1, groups).mapToObj(directory::groupDirectory).toList();
-    space.checkForTokens(tokenBytes(tokenSources) * tokenSources.size());
+    space.checkForTokens(checkpointBytes, tokenBytes(tokenSources) * tokenSources.size());
     for (int group = 0; group < groups; group++) {
       String step = "migrating group %d (%d of %d): ".formatted(group, group + 1, groups);
       Path built = buildNextGeneration(group, tokenSources, line -> progress.accept(step + line));
@@ -168,7 +162,7 @@ public final class Format1Migration {
     return next;
   }
 
-  private static DamagedFileException damaged(Path store, InvariantBrokenException cause) {
+  static DamagedFileException damaged(Path store, InvariantBrokenException cause) {
     return new DamagedFileException(
         store.toString(),
         DamagedFileException.UNKNOWN_POSITION,

@@ -15,8 +15,11 @@ record MigrationSpace(FreeSpaceProbe probe) {
   /** For the write-ahead log and the flushes of the store that is being converted. */
   private static final long RESERVE_BYTES = 64 * MEBIBYTE;
 
-  /** Logs are flushed and copied. Data files need room only where hard links are unavailable. */
-  void checkForCheckpoints(List<Path> stores) throws IOException {
+  /**
+   * Returns the bytes needed. Logs are flushed and copied. Data files need room only where hard
+   * links are unavailable.
+   */
+  long checkForCheckpoints(List<Path> stores) throws IOException {
     long bytes = 0;
     for (Path store : stores) {
       int dataFileCopies = supportsHardLinks(store) ? 0 : 1;
@@ -27,11 +30,12 @@ record MigrationSpace(FreeSpaceProbe probe) {
       }
     }
     require(bytes);
+    return bytes;
   }
 
   /** Each token comes with an expiry mark, and both are flushed and then compacted. */
-  void checkForTokens(long tokenBytes) throws IOException {
-    require(4 * tokenBytes);
+  void checkForTokens(long checkpointBytes, long tokenBytes) throws IOException {
+    require(checkpointBytes + 4 * tokenBytes);
   }
 
   private void require(long bytes) throws IOException {
