@@ -288,7 +288,8 @@ class PlantedDefectsTest {
           }
         },
         "stream of",
-        "TRIMMED_DATA_ACCESS");
+        "TRIMMED_DATA_ACCESS",
+        "Shard does not exist");
   }
 
   @Test
