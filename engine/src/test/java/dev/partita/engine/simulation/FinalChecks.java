@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What must hold of a node that has come to rest. */
 final class FinalChecks {
+  private static final int STREAM_REQUESTS_MAX = 20_000;
   private static final long LINEARIZABILITY_STEPS_MAX = 3_000_000;
   private static final int STEPS_MAX = 300_000;
   private static final int RECORDS_PER_READ = 9;
@@ -172,8 +173,12 @@ final class FinalChecks {
   }
 
   private void readOn(StreamFollower follower) {
-    follower.lookAgain();
-    while (!follower.isAtTheEnd()) {
+    follower.catchUp();
+    for (int requests = 0; !follower.isAtTheEnd(); requests++) {
+      if (requests == STREAM_REQUESTS_MAX) {
+        throw new SimulationFailure(
+            "a stream reader never finishes: " + follower.shardCount() + " shards");
+      }
       follower.take(simulation.ask(follower.next()));
     }
   }

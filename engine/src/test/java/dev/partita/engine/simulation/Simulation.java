@@ -324,6 +324,7 @@ final class Simulation {
   /** Sends a request that must succeed, and gives the answer. */
   ApiResponse ask(ApiRequest request) {
     List<ApiResponse> answers = new ArrayList<>();
+    List<ApiError> errors = new ArrayList<>();
     node.execute(
         request,
         new ApiCallback() {
@@ -334,7 +335,7 @@ final class Simulation {
 
           @Override
           public void failed(ApiError error) {
-            throw new SimulationFailure("without faults " + request + " got " + error);
+            errors.add(error); // A future may swallow an exception thrown here.
           }
 
           @Override
@@ -342,7 +343,10 @@ final class Simulation {
             return false;
           }
         });
-    until(() -> !answers.isEmpty(), "an answer", REST_STEPS_MAX);
+    until(() -> !answers.isEmpty() || !errors.isEmpty(), "an answer", REST_STEPS_MAX);
+    if (!errors.isEmpty()) {
+      throw new SimulationFailure("without faults " + request + " got " + errors.getFirst());
+    }
     return answers.getFirst();
   }
 

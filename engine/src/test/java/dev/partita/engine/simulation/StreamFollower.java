@@ -31,6 +31,8 @@ final class StreamFollower {
   /** Whether shards were listed since the last record or end of a shard. */
   private boolean listed;
 
+  private boolean catchingUp;
+
   private int emptyReads;
 
   private static final class Place {
@@ -70,10 +72,18 @@ final class StreamFollower {
     return Requests.describeStream(streamArn, null);
   }
 
-  /** Has it look again whether there is more. */
-  void lookAgain() {
+  /**
+   * Lists shards now, and then only when one ends without a known child. Listing after every shard
+   * can be slower than shard rollover. No partition may split from here on.
+   */
+  void catchUp() {
     listed = false;
     emptyReads = 0;
+    catchingUp = true;
+  }
+
+  private boolean hasKnownChild(Place parent) {
+    return shards.values().stream().anyMatch(place -> parent.shard.equals(place.parent));
   }
 
   /** The next request. */
@@ -104,7 +114,7 @@ final class StreamFollower {
       place.iterator = nextIterator;
       place.ended = nextIterator == null;
       emptyReads = page.isEmpty() && !place.ended ? emptyReads + 1 : 0;
-      listed = !place.ended;
+      listed = !place.ended || (catchingUp && hasKnownChild(place));
     }
     choose();
   }
