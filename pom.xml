@@ -72,9 +72,6 @@
     <test.timeout>30 m</test.timeout>
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
-    <!-- The slow tier is the tests tagged "slow" and the classes that a module names here. -->
-    <test.slow.classes>none</test.slow.classes>
-    <test.slow.classes.skip>true</test.slow.classes.skip>
     <skipTests>false</skipTests>
     <test.tags>!slow</test.tags>
     <!-- Quick tests end before the optimizing compiler pays off. -->
@@ -194,15 +191,6 @@
             <id>default-test</id>
             <configuration>
               <groups>${test.tags}</groups>
-              <excludes><exclude>**/*$*</exclude><exclude>${test.slow.classes}</exclude></excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>slow-classes</id>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <skipTests>${test.slow.classes.skip}</skipTests>
-              <includes><include>${test.slow.classes}</include></includes>
             </configuration>
           </execution>
         </executions>
@@ -310,18 +298,18 @@
     <!-- Both test tiers. -->
     <profile>
       <id>full</id>
-      <properties><test.tags/><test.slow.classes.skip>${skipTests}</test.slow.classes.skip><test.jit/></properties>
+      <properties><test.tags/><test.jit/></properties>
     </profile>
     <!-- Only the tests that `mvn verify` leaves out. -->
     <profile>
       <id>slow</id>
-      <properties><test.tags>slow</test.tags><test.slow.classes.skip>${skipTests}</test.slow.classes.skip><test.jit/></properties>
+      <properties><test.tags>slow</test.tags><test.jit/></properties>
     </profile>
     <!-- -Dtest=NAME runs that test once, whatever its tier. -->
     <profile>
       <id>selected-tests</id>
       <activation><property><name>test</name></property></activation>
-      <properties><test.tags/><test.slow.classes.skip>true</test.slow.classes.skip><test.jit/></properties>
+      <properties><test.tags/><test.jit/></properties>
     </profile>
     <!-- Tests the classes of the previous build without compiling. -->
     <profile>

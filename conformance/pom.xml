@@ -14,7 +14,6 @@
     <!-- Clients wait for servers, and servers for disks and clocks: meanwhile another JVM, with servers
          of its own, can use the machine. -->
     <test.forks>2</test.forks>
-    <test.slow.classes>**/nemesis/*Test.java</test.slow.classes>
     <!-- The newest version that has all the artifacts used here: later ones lack dynamodb-enhanced. -->
     <aws-sdk.version>2.42.0</aws-sdk.version>
     <!-- The newest of 2.x that Maven Central serves, with the Kinesis Client Library it is made for. -->

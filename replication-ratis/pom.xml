@@ -12,8 +12,6 @@
   <properties>
     <!-- The tests mostly wait, for elections and for members that are gone. -->
     <test.forks>3</test.forks>
-    <!-- These wait for real elections. -->
-    <test.slow.classes>CatchUpTest,CrashTest,FailoverTest,FullLogTest,HandOverTest,LeaseTest,ManyGroupsTest,MembersTest,RatisLogTest,RemovedReplicaTest,ThreeReplicasTest</test.slow.classes>
   </properties>
 
   <dependencies>

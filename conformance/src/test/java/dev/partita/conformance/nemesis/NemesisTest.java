@@ -4,6 +4,7 @@ import dev.partita.conformance.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients use all nodes of a cluster while these fail in every way that {@link Faults} knows.
  * {@code -Dpartita.nemesis.seconds} sets the length.
  */
+@Tag("slow")
 class NemesisTest {
   private static final Duration LENGTH =
       Duration.ofSeconds(Integer.getInteger("partita.nemesis.seconds", 180));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * show the harm that planted defects do, so they would show a real one. Needs Linux, root and
  * {@code nft}.
  */
+@Tag("slow")
 class TakeoverTest {
   private static final int NODES = 3;
   private static final String ITEM = "'Item':{'p':{'S':'%s'},'n':{'N':'%d'}}";

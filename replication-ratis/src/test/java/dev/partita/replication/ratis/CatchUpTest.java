@@ -19,10 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that was away gets what it has missed: from the log, or as a copy of the store. */
+@Tag("slow")
 class CatchUpTest {
   /** Little log is kept, in files of 1 MiB. */
   private static final LogBudget LITTLE =

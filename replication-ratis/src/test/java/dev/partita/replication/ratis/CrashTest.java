@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was acknowledged is there after a crash, whole and in order, without any close. */
+@Tag("slow")
 class CrashTest {
   private static final int GROUP = 1;
   private static final int ENTRIES = 120;

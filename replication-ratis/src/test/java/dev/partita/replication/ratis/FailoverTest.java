@@ -21,10 +21,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is said of an entry stays true, whatever becomes of its leader. */
+@Tag("slow")
 class FailoverTest {
   private static final byte[] KEY = "key".getBytes(UTF_8);
 

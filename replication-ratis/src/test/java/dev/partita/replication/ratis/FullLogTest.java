@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody else takes the last byte of the disk, and the watermark does not help. */
+@Tag("slow")
 class FullLogTest {
   private static final LogBudget LITTLE =
       new LogBudget(1, 5 << 20, 64 << 20, Duration.ofHours(1), 1 << 30);

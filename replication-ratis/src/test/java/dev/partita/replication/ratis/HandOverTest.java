@@ -23,10 +23,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leaderships go from member to member while the group is used. */
+@Tag("slow")
 class HandOverTest {
   private static final byte[] KEY = "key".getBytes(UTF_8);
 

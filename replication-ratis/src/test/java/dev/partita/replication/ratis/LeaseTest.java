@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may answer reads alone, and for how long. */
+@Tag("slow")
 class LeaseTest {
   private static final byte[] KEY = "key".getBytes(UTF_8);
 

@@ -18,10 +18,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups that come and go leave nothing in memory, no threads and no files. */
+@Tag("slow")
 class ManyGroupsTest {
   private static final int GROUPS = Integer.getInteger("partita.groups", 30);
   private static final int AT_ONCE = 10;

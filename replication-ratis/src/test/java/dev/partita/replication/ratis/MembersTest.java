@@ -15,10 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.apache.ratis.server.impl.LostSender;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups get other members while they work. */
+@Tag("slow")
 class MembersTest {
   /** Little log is kept, so that new members need a copy of the store. */
   private static final LogBudget LITTLE =

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A group of one replica keeps the contract of logs. */
+@Tag("slow")
 class RatisLogTest extends ReplicationLogContract {
   @TempDir Path directory;
   private final Member self = Ports.members(1).getFirst();

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that its group has removed disturbs nobody, finds out, and can come back. */
+@Tag("slow")
 class RemovedReplicaTest {
   private static final List<Integer> ALL = List.of(0, 1, 2, 3);
 

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A group of three replicas keeps the contract of logs, whoever leads. */
+@Tag("slow")
 class ThreeReplicasTest extends ReplicationLogContract {
   @TempDir Path directory;
   private TestCluster cluster;
