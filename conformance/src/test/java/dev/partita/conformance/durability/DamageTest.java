@@ -252,9 +252,13 @@ class DamageTest {
   }
 
   private CommandRun salvage(Path target) throws IOException, InterruptedException {
+    return salvage(target, 0);
+  }
+
+  private CommandRun salvage(Path target, int exitCode) throws IOException, InterruptedException {
     CommandRun run =
         CommandRun.of("admin", "salvage", "--data", data().toString(), "--to", target.toString());
-    assertEquals(0, run.exitCode(), run.output());
+    assertEquals(exitCode, run.exitCode(), run.output());
     return run;
   }
 
@@ -285,7 +289,8 @@ class DamageTest {
       }
     }
     assertTrue(refusal().contains("partita admin salvage"), "the refused start says what to do");
-    CommandRun run = salvage(directory.resolve("salvaged"));
+    CommandRun run = salvage(directory.resolve("salvaged"), 1);
+    assertTrue(run.output().contains("replication groups [0] are missing"), run.output());
     assertTrue(run.output().contains("the name of a table is lost"), run.output());
     try (ServerProcess server = ServerProcess.start(directory.resolve("salvaged"));
         TableClient client = new TableClient(server.address())) {
