@@ -44,8 +44,8 @@ class TakeoverTest {
       value = {
         "LEADS_FOR_LONG                |",
         "READS_WITHOUT_LEASE           | OLD_VALUE_RETURNED",
-        // It also takes the lease for renewed.
-        "ACKNOWLEDGES_WITHOUT_MAJORITY | OLD_VALUE_RETURNED WRITE_LOST"
+        // Lease renewal commits no entry, so this defect does not affect the read.
+        "ACKNOWLEDGES_WITHOUT_MAJORITY | WRITE_LOST"
       })
   void onlyADefectDoesHarm(PlantedDefect defect, @Nullable String harms, @TempDir Path directory)
       throws Exception {
