@@ -1,0 +1,28 @@
+package dev.partita.backup.store;
+
+import java.io.IOException;
+
+/** A failure of an object store that a retry cannot fix. */
+public final class ObjectStoreException extends IOException {
+  private static final long serialVersionUID = 1;
+
+  /** Why the store rejected the request. */
+  public enum Reason {
+    NO_SUCH_BUCKET,
+    NO_SUCH_KEY,
+    ACCESS_DENIED,
+    MODIFIED,
+    KMS_KEY_NOT_FOUND
+  }
+
+  private final Reason reason;
+
+  public ObjectStoreException(Reason reason, String message) {
+    super(message);
+    this.reason = reason;
+  }
+
+  public Reason reason() {
+    return reason;
+  }
+}

@@ -1,0 +1,29 @@
+package dev.partita.backup.store;
+
+import org.jspecify.annotations.Nullable;
+
+/** The buckets that this server can reach. No method performs I/O. */
+public interface ObjectStores extends AutoCloseable {
+  /** A bucket as a request names it. */
+  record Bucket(
+      String name,
+      @Nullable String owner,
+      @Nullable String sseAlgorithm,
+      @Nullable String kmsKeyId) {}
+
+  /**
+   * Checks that there is a store that all nodes share.
+   *
+   * @throws dev.partita.model.api.ApiException naming the setting if there is none
+   */
+  void require();
+
+  /** The bucket of backups. */
+  ObjectStore archive();
+
+  /** A bucket for exports and imports. It denies access to the archive. */
+  ObjectStore bucket(Bucket bucket);
+
+  @Override
+  void close();
+}
