@@ -28,6 +28,8 @@
     <module>http</module>
     <module>peer</module>
     <module>monitoring</module>
+    <module>itemfile</module>
+    <module>backup</module>
     <module>server</module>
     <module>client</module>
     <module>bench</module>
@@ -42,17 +44,21 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <api-model.version>1.0.14</api-model.version>
     <archunit.version>1.5.0</archunit.version>
-    <aws-sdk.version>2.57.8</aws-sdk.version>
+    <aws-sdk.shipped.version>2.57.8</aws-sdk.shipped.version>
+    <aws-sdk.version>${aws-sdk.shipped.version}</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
     <commonmark.version>0.33.0</commonmark.version>
     <datasketches.version>9.1.0</datasketches.version>
     <error-prone.version>2.50.0</error-prone.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <ion.version>1.12.1</ion.version>
     <jackson.version>2.22.4</jackson.version>
     <jline.version>4.6.0</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -72,7 +78,6 @@
     <test.timeout>30 m</test.timeout>
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
-    <skipTests>false</skipTests>
     <test.tags>!slow</test.tags>
     <!-- Quick tests end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -99,6 +104,12 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-triggers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-testing</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-itemfile</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>com.amazon.ion</groupId><artifactId>ion-java</artifactId><version>${ion.version}</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
+      <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>${hash4j.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>org.apache.datasketches</groupId><artifactId>datasketches-java</artifactId><version>${datasketches.version}</version></dependency>

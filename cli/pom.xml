@@ -15,6 +15,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-model</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-storage</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-server</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-itemfile</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-peer</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId></dependency>

@@ -24,8 +24,9 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- The versions that the server ships with; the KCL would select older ones. -->
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+      <!-- Not available in the SDK version of these tests. -->
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws-sdk.shipped.version}</version></dependency>
+      <!-- The version that the server ships with; the KCL would select an older one. -->
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
     </dependencies>
   </dependencyManagement>

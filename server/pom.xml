@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-backup</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-monitoring</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-peer</artifactId></dependency>

@@ -5,6 +5,7 @@ import dev.partita.base.NodeId;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.peer.certificate.CertificateFiles;
+import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
@@ -110,6 +111,8 @@ final class ConfigurationReader {
     boolean logRequests = bool(value(values, Setting.LOG_REQUESTS));
     boolean testControls = bool(value(values, Setting.TEST_CONTROLS));
     @Nullable ClusterConfiguration cluster = cluster(values);
+    BackupSettings backup = backup(values);
+    errors.addAll(backup.errors(data.orElse(null)));
     if (!errors.isEmpty()) {
       throw new ConfigurationException(errors);
     }
@@ -126,6 +129,7 @@ final class ConfigurationReader {
             .capacity(capacity)
             .logRequests(logRequests)
             .cluster(cluster)
+            .backup(backup)
             .transitionDelay(transitionDelay)
             .timeToLiveInterval(timeToLiveInterval);
     if (cluster != null) {
@@ -300,6 +304,15 @@ final class ConfigurationReader {
     }
   }
 
+  private BackupSettings backup(Map<Setting, Value> values) {
+    return new BackupSettings(
+        value(values, Setting.OBJECT_STORE).text,
+        value(values, Setting.ARCHIVE_BUCKET).text,
+        value(values, Setting.KINESIS_ENDPOINT).text,
+        size(value(values, Setting.CHANGE_BACKLOG_MAX), 0)
+            .orElse(BackupSettings.DEFAULT.backlogBytesMax()));
+  }
+
   /** The files that {@code partita cert} has made. */
   private static CertificateFiles certificates(Path directory, String node) {
     return new CertificateFiles(
@@ -373,6 +386,10 @@ final class ConfigurationReader {
     if (value.source == Source.DEFAULT) {
       return OptionalLong.empty();
     }
+    return size(value, NodeConfiguration.MEMORY_BYTES_MIN);
+  }
+
+  private OptionalLong size(Value value, long bytesMin) {
     Matcher size = SIZE.matcher(value.text);
     if (!size.matches()) {
       wrong(value, "is not a size such as 512M or 1.5G");
@@ -381,10 +398,8 @@ final class ConfigurationReader {
     long tenths = 10 * Long.parseLong(size.group(1));
     tenths += size.group(2) == null ? 0 : Long.parseLong(size.group(2));
     long bytes = (tenths << (size.group(3).equalsIgnoreCase("G") ? 30 : 20)) / 10;
-    if (bytes < NodeConfiguration.MEMORY_BYTES_MIN) {
-      wrong(
-          value,
-          "is too small; the minimum is " + (NodeConfiguration.MEMORY_BYTES_MIN >> 20) + "M");
+    if (bytes < bytesMin) {
+      wrong(value, "is too small; the minimum is " + (bytesMin >> 20) + "M");
     }
     return OptionalLong.of(bytes);
   }

@@ -51,6 +51,18 @@ enum StartOption {
   LOG_REQUESTS(Setting.LOG_REQUESTS, "", "Log every request on one line."),
   TEST_CONTROLS(
       Setting.TEST_CONTROLS, "", "Enable fault injection for tests; see docs/use/testing.md."),
+  OBJECT_STORE(
+      Setting.OBJECT_STORE,
+      "DIR|s3|URL",
+      "Store for backups, exports and imports: an existing folder, Amazon S3 or a compatible"
+          + " store. Default: objects in the data directory."),
+  ARCHIVE_BUCKET(Setting.ARCHIVE_BUCKET, "NAME", "Bucket of backups. Default: partita-archive."),
+  KINESIS_ENDPOINT(
+      Setting.KINESIS_ENDPOINT, "aws|URL", "Where Kinesis destinations deliver. Default: none."),
+  CHANGE_BACKLOG_MAX(
+      Setting.CHANGE_BACKLOG_MAX,
+      "SIZE",
+      "Changes that a partition retains while the object store or Kinesis is down. Default: 1G."),
   CONFIG(null, "FILE", "A properties file; also PARTITA_CONFIG.", "--config"),
   HELP(null, "", "Show this.", "-h", "--help", "-help"),
   SHARED_DATABASE(

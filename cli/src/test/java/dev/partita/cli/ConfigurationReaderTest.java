@@ -3,7 +3,9 @@ package dev.partita.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.storage.Durability;
 import java.io.IOException;
@@ -55,6 +57,39 @@ class ConfigurationReaderTest {
   }
 
   @Test
+  void readsBackupSettings() throws Exception {
+    assertEquals(BackupSettings.DEFAULT, read(Map.of(), Map.of()).backup());
+    assertEquals(
+        new BackupSettings("http://127.0.0.1:1", "mine", "aws", 2 << 20),
+        read(
+                Map.of(),
+                Map.of(),
+                "object-store: http://127.0.0.1:1",
+                "archive-bucket: mine",
+                "kinesis-endpoint: aws",
+                "change-backlog-max: 2M")
+            .backup());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "object-store,s3://bucket",
+    "object-store,http://host/bucket",
+    "object-store,http://user:secret@host",
+    "object-store,.",
+    "archive-bucket,../x",
+    "kinesis-endpoint,host:4567",
+    "change-backlog-max,0M",
+    "change-backlog-max,much"
+  })
+  void rejectsInvalidBackupSettings(String key, String value) {
+    ConfigurationException failure =
+        assertThrows(
+            ConfigurationException.class, () -> read(Map.of(), Map.of(), key + ": " + value));
+    assertTrue(failure.errors().getFirst().contains(key));
+  }
+
+  @Test
   void optionsWinOverEnvironmentOverFile() throws Exception {
     String[] lines = {"port = 1", "region = file-1", "host = h1", "durability = async"};
     Map<String, String> environment = Map.of("PARTITA_PORT", "2", "PARTITA_REGION", "env-1");
@@ -84,7 +119,9 @@ class ConfigurationReaderTest {
             file
                 + ": unknown key colour; known are host, port, data, in-memory, durability, region,"
                 + " replication-groups, memory, time-to-live-interval, cors, like-aws,"
-                + " capacity, partition-limit, log-requests, test-controls, cluster, node, nodes,"
+                + " capacity, partition-limit, log-requests, test-controls,"
+                + " object-store, archive-bucket, kinesis-endpoint, change-backlog-max,"
+                + " cluster, node, nodes,"
                 + " staleness-max, replace-after, certificates",
             "--host: 'a b' is not an address or a host name",
             "--port: '70000' is not a port (0 to 65535)",

@@ -5,6 +5,7 @@ import dev.partita.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -112,6 +113,12 @@ public final class ServerCluster implements AutoCloseable {
     environment.put("PARTITA_CERTIFICATES", directory.resolve(CERTIFICATES).toString());
     environment.put("PARTITA_NODE", "node" + node);
     environment.put("PARTITA_NODES", String.join(",", addresses));
+    try {
+      Path objects = Files.createDirectories(directory.resolve("objects"));
+      environment.putIfAbsent("PARTITA_OBJECT_STORE", objects.toString());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
     // Tests expect to read what they have written.
     environment.put("PARTITA_STALENESS_MAX", "0");
     return ServerProcess.launch(directory.resolve("node" + node), environment, options);

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param formats the formats that this program reads; default those of this version. Tests of
  *     upgrades choose others
  * @param cluster the node's part in a cluster; null for a node that is alone; default null
+ * @param backup the object store and the Kinesis endpoint; default a folder in the data directory
  */
 public record NodeConfiguration(
     String host,
@@ -74,7 +75,8 @@ public record NodeConfiguration(
     List<String> allowedOrigins,
     long openFilesMax,
     Formats formats,
-    @Nullable ClusterConfiguration cluster) {
+    @Nullable ClusterConfiguration cluster,
+    BackupSettings backup) {
   /** The minimum memory of a node. */
   public static final long MEMORY_BYTES_MIN = 256L << 20;
 
@@ -85,6 +87,56 @@ public record NodeConfiguration(
   private static final Pattern ACCOUNT_ID = Pattern.compile("[0-9]{12}");
 
   private static final Pattern ORIGIN = Pattern.compile("\\*|(?i)[a-z][a-z0-9+.-]*://[^/,\\s]+");
+
+  /** A configuration with the default backup settings. */
+  public NodeConfiguration(
+      String host,
+      int port,
+      @Nullable Path dataDirectory,
+      Durability durability,
+      String region,
+      String accountId,
+      int replicationGroups,
+      Duration transitionDelay,
+      Duration timeToLiveInterval,
+      Duration expiryPollInterval,
+      Duration shardLifetime,
+      boolean testControls,
+      @Nullable AwsHabits likeAws,
+      Capacities.Settings capacity,
+      boolean logRequests,
+      long memoryBytes,
+      int readThreads,
+      int eventLoops,
+      List<String> allowedOrigins,
+      long openFilesMax,
+      Formats formats,
+      @Nullable ClusterConfiguration cluster) {
+    this(
+        host,
+        port,
+        dataDirectory,
+        durability,
+        region,
+        accountId,
+        replicationGroups,
+        transitionDelay,
+        timeToLiveInterval,
+        expiryPollInterval,
+        shardLifetime,
+        testControls,
+        likeAws,
+        capacity,
+        logRequests,
+        memoryBytes,
+        readThreads,
+        eventLoops,
+        allowedOrigins,
+        openFilesMax,
+        formats,
+        cluster,
+        BackupSettings.DEFAULT);
+  }
 
   /** Whether {@code text} is an origin as browsers write it, or *. */
   public static boolean isOrigin(String text) {
@@ -144,6 +196,7 @@ public record NodeConfiguration(
         cluster == null || dataDirectory != null,
         "a node of a cluster needs a data directory");
     require(errors, eventLoops >= 1, "eventLoops must be at least 1, is " + eventLoops);
+    errors.addAll(backup.errors(dataDirectory));
     return errors;
   }
 
@@ -193,6 +246,7 @@ public record NodeConfiguration(
     private long openFilesMax = OpenFiles.ofProcess().max();
     private Formats formats = Formats.CURRENT;
     private @Nullable ClusterConfiguration cluster;
+    private BackupSettings backup = BackupSettings.DEFAULT;
 
     private Builder() {}
 
@@ -307,6 +361,11 @@ public record NodeConfiguration(
       return this;
     }
 
+    public Builder backup(BackupSettings value) {
+      backup = value;
+      return this;
+    }
+
     /** Returns the settings without checking them: see {@link NodeConfiguration#errors()}. */
     public NodeConfiguration build() {
       return new NodeConfiguration(
@@ -331,7 +390,8 @@ public record NodeConfiguration(
           allowedOrigins,
           openFilesMax,
           formats,
-          cluster);
+          cluster,
+          backup);
     }
   }
 }

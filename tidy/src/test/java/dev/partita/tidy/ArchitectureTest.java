@@ -58,6 +58,10 @@ class ArchitectureTest {
           .definedBy("dev.partita.peer..")
           .layer("monitoring")
           .definedBy("dev.partita.monitoring..")
+          .layer("itemfile")
+          .definedBy("dev.partita.itemfile..")
+          .layer("backup")
+          .definedBy("dev.partita.backup..")
           .layer("server")
           .definedBy("dev.partita.server..")
           .layer("client")
@@ -88,6 +92,10 @@ class ArchitectureTest {
           .mayOnlyAccessLayers("base")
           .whereLayer("monitoring")
           .mayOnlyAccessLayers("engine", "http", "model", "storage", "base")
+          .whereLayer("itemfile")
+          .mayOnlyAccessLayers("protocol", "model", "base")
+          .whereLayer("backup")
+          .mayOnlyAccessLayers("engine", "itemfile", "protocol", "model", "storage", "base")
           .whereLayer("client")
           .mayOnlyAccessLayers("base")
           .whereLayer("bench")
@@ -134,6 +142,16 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAPackage("io.netty..");
 
+  @ArchTest
+  static final ArchRule AWS_SDK_STAYS_AT_THE_EDGE =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "dev.partita.backup.store..", "dev.partita.backup.kinesis..", "dev.partita.client..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("software.amazon.awssdk..");
+
   /** It is large, and no server that runs needs it. */
   @ArchTest
   static final ArchRule BOUNCY_CASTLE_STAYS_IN_ITS_PACKAGE =
@@ -154,6 +172,8 @@ class ArchitectureTest {
               "dev.partita.storage..",
               "dev.partita.replication..",
               "dev.partita.engine..",
+              "dev.partita.backup..",
+              "dev.partita.itemfile..",
               "dev.partita.http..",
               "dev.partita.peer..",
               "dev.partita.server..",

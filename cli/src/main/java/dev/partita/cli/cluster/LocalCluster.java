@@ -61,7 +61,8 @@ record LocalCluster(Path directory, int size, int port) {
    * @param memory for each node, as {@code --memory} takes it
    */
   void write(String memory) throws IOException {
-    Files.createDirectories(directory);
+    Path objects = directory.resolve("objects");
+    Files.createDirectories(objects);
     String members =
         IntStream.rangeClosed(1, size)
             .mapToObj(node -> "node%d/zone%d=127.0.0.1:%d".formatted(node, node, peerPort(node)))
@@ -79,8 +80,10 @@ record LocalCluster(Path directory, int size, int port) {
           port: %d
           memory: %s
           data: %s
+          object-store: %s
           """
-              .formatted(node, node, members, port + node - 1, memory, home.resolve("data")));
+              .formatted(
+                  node, node, members, port + node - 1, memory, home.resolve("data"), objects));
     }
     Files.writeString(file(directory), "nodes: %d\nport: %d\n".formatted(size, port));
   }

@@ -1,0 +1,61 @@
+package dev.partita.server;
+
+import dev.partita.backup.store.FolderStores;
+import dev.partita.backup.store.ObjectStores;
+import dev.partita.backup.store.S3Stores;
+import dev.partita.backup.store.UnconfiguredStores;
+import dev.partita.base.Clock;
+import dev.partita.storage.DataDirectory;
+import dev.partita.storage.DataDirectoryException;
+import dev.partita.storage.DiskSpace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** Selects the object stores of a node from its settings. */
+public final class ObjectStoreWiring {
+  private ObjectStoreWiring() {}
+
+  /** Performs no I/O, so a store that is down never delays the start. */
+  public static ObjectStores open(NodeConfiguration configuration, DataDirectory directory) {
+    BackupSettings settings = configuration.backup();
+    if (settings.usesS3()) {
+      return new S3Stores(
+          BackupSettings.url(settings.objectStore()),
+          Objects.requireNonNullElse(System.getenv("AWS_REGION"), configuration.region()),
+          settings.archiveBucket(),
+          configuration.accountId());
+    }
+    boolean isDefault = settings.objectStore().isEmpty();
+    if (isDefault && configuration.cluster() != null) {
+      return new UnconfiguredStores();
+    }
+    return new FolderStores(
+        isDefault ? directory.path().resolve("objects") : Path.of(settings.objectStore()),
+        isDefault,
+        settings.archiveBucket(),
+        configuration.accountId(),
+        folder -> reserveBytes(configuration, folder),
+        Clock.SYSTEM);
+  }
+
+  /**
+   * Twice the database's watermark, plus room for the changes that a full archive holds back. It
+   * applies to every file system, since another node's data may be there.
+   */
+  private static long reserveBytes(NodeConfiguration configuration, Path folder)
+      throws IOException {
+    long backlog =
+        Math.min(
+            2 * configuration.backup().backlogBytesMax(),
+            Files.getFileStore(folder).getTotalSpace() / 10);
+    try {
+      DiskSpace disk =
+          DiskSpace.watching(folder, configuration.memory().writeBufferBytes(), Clock.SYSTEM);
+      return 2 * disk.watermarkBytes() + backlog;
+    } catch (DataDirectoryException failed) {
+      throw new IOException(failed.getMessage(), failed);
+    }
+  }
+}
