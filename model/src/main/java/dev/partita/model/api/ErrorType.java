@@ -6,16 +6,26 @@ package dev.partita.model.api;
  */
 public enum ErrorType {
   ACCESS_DENIED(Namespace.CORAL_SERVICE, "AccessDeniedException", 400, false),
+  BACKUP_IN_USE(Namespace.DYNAMODB, "BackupInUseException", 400, false),
+  BACKUP_NOT_FOUND(Namespace.DYNAMODB, "BackupNotFoundException", 400, false),
   CONDITIONAL_CHECK_FAILED(Namespace.DYNAMODB, "ConditionalCheckFailedException", 400, false),
   DUPLICATE_ITEM(Namespace.DYNAMODB, "DuplicateItemException", 400, false),
   EXPIRED_ITERATOR(Namespace.DYNAMODB, "ExpiredIteratorException", 400, false),
+  EXPORT_CONFLICT(Namespace.DYNAMODB, "ExportConflictException", 400, false),
+  EXPORT_NOT_FOUND(Namespace.DYNAMODB, "ExportNotFoundException", 400, false),
   GLOBAL_TABLE_NOT_FOUND(Namespace.DYNAMODB, "GlobalTableNotFoundException", 400, false),
   IDEMPOTENT_PARAMETER_MISMATCH(
       Namespace.DYNAMODB, "IdempotentParameterMismatchException", 400, false),
+  IMPORT_CONFLICT(Namespace.DYNAMODB, "ImportConflictException", 400, false),
+  IMPORT_NOT_FOUND(Namespace.DYNAMODB, "ImportNotFoundException", 400, false),
   INTERNAL_SERVER_ERROR(Namespace.DYNAMODB, "InternalServerError", 500, true),
+  INVALID_EXPORT_TIME(Namespace.DYNAMODB, "InvalidExportTimeException", 400, false),
+  INVALID_RESTORE_TIME(Namespace.DYNAMODB, "InvalidRestoreTimeException", 400, false),
   ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED(
       Namespace.DYNAMODB, "ItemCollectionSizeLimitExceededException", 400, false),
   LIMIT_EXCEEDED(Namespace.DYNAMODB, "LimitExceededException", 400, true),
+  POINT_IN_TIME_RECOVERY_UNAVAILABLE(
+      Namespace.DYNAMODB, "PointInTimeRecoveryUnavailableException", 400, false),
   PROVISIONED_THROUGHPUT_EXCEEDED(
       Namespace.DYNAMODB, "ProvisionedThroughputExceededException", 400, true),
   REQUEST_LIMIT_EXCEEDED(Namespace.DYNAMODB, "RequestLimitExceeded", 400, true),
@@ -25,6 +35,8 @@ public enum ErrorType {
   REQUEST_TOO_LARGE(Namespace.CORAL_SERVICE, "RequestEntityTooLargeException", 413, false),
   SERIALIZATION(Namespace.CORAL_SERVICE, "SerializationException", 400, false),
   SERVICE_UNAVAILABLE(Namespace.CORAL_AVAILABILITY, "ServiceUnavailable", 503, true),
+  TABLE_ALREADY_EXISTS(Namespace.DYNAMODB, "TableAlreadyExistsException", 400, false),
+  TABLE_IN_USE(Namespace.DYNAMODB, "TableInUseException", 400, false),
   TABLE_NOT_FOUND(Namespace.DYNAMODB, "TableNotFoundException", 400, false),
   THROTTLING(Namespace.CORAL_AVAILABILITY, "ThrottlingException", 400, true),
   TRANSACTION_CANCELED(Namespace.DYNAMODB, "TransactionCanceledException", 400, false),

@@ -33,6 +33,9 @@ public interface Slots {
   /** A number that need not be whole. */
   Slot<Double> decimal(String name);
 
+  /** A time in epoch milliseconds. Times outside the years 1 to 9999 are rejected. */
+  Slot<Long> timestamp(String name);
+
   /**
    * An enum whose constants have the names that the API uses. It must have all values of the model.
    */
@@ -48,6 +51,7 @@ public interface Slots {
 
   Slot<List<AttributeValue>> attributeValueList(String name);
 
+  /** A list of strings, or of the names of enum constants. */
   Slot<List<String>> stringList(String name);
 
   Slot<Map<String, String>> stringMap(String name);

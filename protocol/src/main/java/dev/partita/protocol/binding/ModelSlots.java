@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * and by index later.
  */
 final class ModelSlots implements Slots {
+  private static final long TIMESTAMP_MS_MIN = -62_135_596_800_000L;
+  private static final long TIMESTAMP_MS_MAX = 253_402_300_799_999L;
+
   private final StructureShape shape;
   private final Set<String> handled = new HashSet<>();
   private final List<Refused> refused = new ArrayList<>();
@@ -152,6 +155,24 @@ final class ModelSlots implements Slots {
     return plain(number(name, Shape.Numeric.Kind.DOUBLE));
   }
 
+  @Override
+  public Slot<Long> timestamp(String name) {
+    Slot<Double> plain = plain(number(name, Shape.Numeric.Kind.TIMESTAMP));
+    return value -> {
+      Double seconds = plain.get(value);
+      if (seconds == null) {
+        return null;
+      }
+      // Round to microseconds first: the double nearest to a whole millisecond may be below it.
+      long millis = Math.floorDiv(Math.round(seconds * 1e6), 1000);
+      if (millis < TIMESTAMP_MS_MIN || millis > TIMESTAMP_MS_MAX) {
+        throw ApiException.validation(
+            ErrorTexts.INVALID_VALUES + name + " is not a valid time in seconds since 1970");
+      }
+      return millis;
+    };
+  }
+
   private StructureShape.Member number(String name, Shape.Numeric.Kind kind) {
     StructureShape.Member member = take(name);
     Invariant.check(
@@ -227,7 +248,9 @@ final class ModelSlots implements Slots {
   public Slot<List<String>> stringList(String name) {
     StructureShape.Member member = take(name);
     Invariant.check(
-        member.shape() instanceof Shape.Listing list && list.element() instanceof Shape.Text,
+        member.shape() instanceof Shape.Listing list
+            && (list.element() instanceof Shape.Text
+                || list.element() instanceof Shape.Enumeration),
         "No list of strings: " + name);
     return plain(member);
   }

@@ -24,6 +24,11 @@ public final class NamePattern {
     return printed;
   }
 
+  /** Whether matching takes linear time and constant stack space for any text. */
+  public boolean isLinear() {
+    return printed.equals(NAME);
+  }
+
   /** Whether all of {@code text} matches. */
   public boolean matches(String text) {
     return printed.equals(NAME) ? isName(text) : compiled.matcher(text).matches();

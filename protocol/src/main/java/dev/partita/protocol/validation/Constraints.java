@@ -45,6 +45,10 @@ final class Constraints {
       return value.length() > ARN_LENGTH_MAX ? List.of(lengthAtMost(ARN_LENGTH_MAX)) : List.of();
     }
     NamePattern pattern = shape.pattern();
+    if (pattern != null && !pattern.isLinear() && shape.lengthOf(value) > shape.length().max()) {
+      // Some patterns of the model backtrack: the one for bucket names takes cubic time.
+      return List.of(lengthAtMost(shape.length().max()));
+    }
     boolean matches = pattern == null || pattern.matches(value);
     String length = brokenLength(shape.length(), shape.lengthOf(value));
     if (pattern == null || matches) {
