@@ -1,5 +1,6 @@
 package dev.partita.monitoring.documents;
 
+import dev.partita.engine.system.SystemTable;
 import dev.partita.model.api.ApiError;
 import dev.partita.monitoring.history.InternalTable;
 import dev.partita.monitoring.wire.Parameters;
@@ -47,7 +48,7 @@ public final class Documents {
    */
   public void put(String kind, String name, Map<String, ?> members, long expires) {
     awaitTable();
-    InternalTable.Kept kept = new InternalTable.Kept(name, TreeCodec.JSON.write(members));
+    SystemTable.Kept kept = new SystemTable.Kept(name, TreeCodec.JSON.write(members));
     await(end -> records.put(kind, kept, expires, end));
   }
 
@@ -75,7 +76,7 @@ public final class Documents {
 
   /** A document; null if there is none with this name. */
   public @Nullable Parameters find(String kind, String name) {
-    List<InternalTable.Kept> found = records.read(kind, name, name).join();
+    List<SystemTable.Kept> found = records.read(kind, name, name).join();
     return found.isEmpty() ? null : read(found.getFirst());
   }
 
@@ -108,7 +109,7 @@ public final class Documents {
    *
    * @throws ServiceException if it is damaged
    */
-  public static Parameters read(InternalTable.Kept kept) {
+  public static Parameters read(SystemTable.Kept kept) {
     try {
       return new Parameters(TreeCodec.JSON.read(kept.content()));
     } catch (IOException damaged) {

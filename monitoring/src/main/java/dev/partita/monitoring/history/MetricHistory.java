@@ -1,5 +1,6 @@
 package dev.partita.monitoring.history;
 
+import dev.partita.engine.system.SystemTable;
 import dev.partita.model.api.ApiError;
 import dev.partita.monitoring.metric.TablePoints;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ public final class MetricHistory {
       Consumer<@Nullable ApiError> end) {
     records.put(
         resolution.kind(table),
-        new InternalTable.Kept(key, points.encode()),
+        new SystemTable.Kept(key, points.encode()),
         second + resolution.keptSeconds(),
         end);
   }
@@ -163,7 +164,7 @@ public final class MetricHistory {
    */
   public CompletableFuture<NavigableMap<Long, TablePoints>> read(
       String table, long from, long to, long now, List<CountedMinute> unkept) {
-    List<CompletableFuture<List<InternalTable.Kept>>> parts = new ArrayList<>();
+    List<CompletableFuture<List<SystemTable.Kept>>> parts = new ArrayList<>();
     long end = to;
     for (Resolution resolution : Resolution.values()) {
       long begin = Math.max(from, now - resolution.keptSeconds());
@@ -176,8 +177,8 @@ public final class MetricHistory {
         .thenApply(_ -> {
           NavigableMap<Long, TablePoints> points = new TreeMap<>();
           Set<String> found = new HashSet<>();
-          for (CompletableFuture<List<InternalTable.Kept>> part : parts) {
-            for (InternalTable.Kept kept : part.join()) {
+          for (CompletableFuture<List<SystemTable.Kept>> part : parts) {
+            for (SystemTable.Kept kept : part.join()) {
               found.add(kept.key());
               points
                   .computeIfAbsent(kept.second(), _ -> new TablePoints())

@@ -9,6 +9,7 @@ import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.InsightRule;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.system.SystemTable;
 import dev.partita.monitoring.history.InternalTable;
 import dev.partita.monitoring.wire.TreeCodec;
 import java.time.Duration;
@@ -140,7 +141,7 @@ public final class InsightRecorder {
     waiting.add(counted);
     records.put(
         KIND + rule.name(),
-        new InternalTable.Kept(counted.key, TreeCodec.JSON.write(counted.counted)),
+        new SystemTable.Kept(counted.key, TreeCodec.JSON.write(counted.counted)),
         counted.second + KEPT_SECONDS,
         failure -> {
           waiting.remove(counted);

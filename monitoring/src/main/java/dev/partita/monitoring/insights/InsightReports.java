@@ -4,6 +4,7 @@ import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.InsightRule;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.system.SystemTable;
 import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import dev.partita.monitoring.documents.Documents;
@@ -155,7 +156,7 @@ public final class InsightReports {
     List<InsightRecorder.Minute> unkept = recorder.unkept(rule);
     List<InsightRecorder.Minute> minutes = new ArrayList<>();
     Set<String> found = new HashSet<>();
-    for (InternalTable.Kept kept :
+    for (SystemTable.Kept kept :
         records.read(InsightRecorder.KIND + rule.name(), from, to).join()) {
       found.add(kept.key());
       minutes.add(

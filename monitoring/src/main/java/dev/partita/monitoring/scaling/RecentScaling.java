@@ -1,6 +1,7 @@
 package dev.partita.monitoring.scaling;
 
 import dev.partita.base.Clock;
+import dev.partita.engine.system.SystemTable;
 import dev.partita.monitoring.documents.Documents;
 import dev.partita.monitoring.history.InternalTable;
 import dev.partita.monitoring.wire.Parameters;
@@ -30,7 +31,7 @@ public record RecentScaling(InternalTable records, Clock clock) {
         .read(Activities.KIND, first, END)
         .thenApply(found -> {
           List<Change> changes = new ArrayList<>();
-          for (InternalTable.Kept kept : found) {
+          for (SystemTable.Kept kept : found) {
             Parameters activity = Documents.read(kept);
             if (ScalableResource.of(activity).table().equals(table)) {
               changes.add(
