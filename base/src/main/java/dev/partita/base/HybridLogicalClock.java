@@ -39,4 +39,14 @@ public final class HybridLogicalClock {
   public static long wallMillis(long timestamp) {
     return timestamp >>> COUNTER_BITS;
   }
+
+  /** The greatest timestamp within a millisecond. */
+  public static long endOf(long wallMillis) {
+    return ((wallMillis + 1) << COUNTER_BITS) - 1;
+  }
+
+  /** A timestamp in microseconds since 1970; its counter stands for the fraction. */
+  public static long micros(long timestamp) {
+    return wallMillis(timestamp) * 1_000 + Math.min(timestamp & ((1 << COUNTER_BITS) - 1), 999);
+  }
 }

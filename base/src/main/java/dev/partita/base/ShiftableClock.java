@@ -104,4 +104,20 @@ public final class ShiftableClock implements Clock {
   public long ageMillis(long otherWallMillis) {
     return wallMillis() - translate(otherWallMillis);
   }
+
+  /**
+   * The inverse of {@link #translate}. A time that a shift skipped maps to the moment of that
+   * shift.
+   */
+  public long untranslate(long wallMillis) {
+    long end = Long.MAX_VALUE;
+    for (Shift shift : shifts.reversed()) {
+      long other = wallMillis - shift.totalMillis;
+      if (other > shift.from) {
+        return Math.min(other, end);
+      }
+      end = shift.from;
+    }
+    return end;
+  }
 }

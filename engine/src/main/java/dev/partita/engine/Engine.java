@@ -107,6 +107,7 @@ public final class Engine implements Database {
   private final ExecuteTransaction executeTransaction;
   private final List<Operation<?>> operations;
   private final Streams streams;
+  private final TableDescriptions descriptions;
 
   /**
    * Wires the operations.
@@ -154,8 +155,7 @@ public final class Engine implements Database {
     batchExecuteStatement = new BatchExecuteStatement(statements, router, writer, reads);
     executeTransaction =
         new ExecuteTransaction(statements, router, transactWriteItems, transactGetItems);
-    TableDescriptions descriptions =
-        new TableDescriptions(router, reads, identity, capacities.clock());
+    descriptions = new TableDescriptions(router, reads, identity, capacities.clock());
     ThroughputQuotas quotas = new ThroughputQuotas(catalog, capacities, identity);
     TableSettingsRules settings = new TableSettingsRules(identity);
     TaggedTables tagged = new TaggedTables(router, identity);
@@ -184,6 +184,11 @@ public final class Engine implements Database {
             LegacyGlobalTables.list(),
             LegacyGlobalTables.update());
     this.streams = streams;
+  }
+
+  /** Describes tables for operations of other modules. */
+  public TableDescriptions descriptions() {
+    return descriptions;
   }
 
   /** The operations beside those that have requests of their own. */

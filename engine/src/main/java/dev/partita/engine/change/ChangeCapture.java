@@ -11,13 +11,15 @@ import java.util.List;
  * @param newImages whether a follower needs the item as it became
  * @param indexNumbers the global indexes that follow the log; empty if there are none, or if an
  *     earlier version wrote the descriptor
+ * @param subscriptions the ids of the subscribers of the partition feed
  */
 public record ChangeCapture(
     boolean globalIndexes,
     long streamId,
     boolean oldImages,
     boolean newImages,
-    List<Integer> indexNumbers) {
+    List<Integer> indexNumbers,
+    List<String> subscriptions) {
   /** Nothing is recorded: no index or stream follows. */
   public static final ChangeCapture NONE = new ChangeCapture(false, 0, false, false);
 
@@ -26,8 +28,18 @@ public record ChangeCapture(
     this(globalIndexes, streamId, oldImages, newImages, List.of());
   }
 
+  /** A capture without subscribers. */
+  public ChangeCapture(
+      boolean globalIndexes,
+      long streamId,
+      boolean oldImages,
+      boolean newImages,
+      List<Integer> indexNumbers) {
+    this(globalIndexes, streamId, oldImages, newImages, indexNumbers, List.of());
+  }
+
   /** Whether changes are recorded. */
   public boolean isOn() {
-    return globalIndexes || streamId != 0;
+    return globalIndexes || streamId != 0 || !subscriptions.isEmpty();
   }
 }

@@ -4,6 +4,7 @@ import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param indexedThrough the global indexes hold all changes up to this sequence
  * @param shardCount how many shards the partition has had
  * @param shards those whose records may still be read, oldest first
+ * @param cursors one for each subscriber of the partition feed
  */
 public record ChangeLogState(
-    long trimmedThrough, long indexedThrough, int shardCount, List<StreamShard> shards) {
+    long trimmedThrough,
+    long indexedThrough,
+    int shardCount,
+    List<StreamShard> shards,
+    List<FeedCursor> cursors) {
   /** Nothing was ever recorded. */
   public static final ChangeLogState EMPTY = new ChangeLogState(0, 0, 0, List.of());
 
@@ -23,6 +29,53 @@ public record ChangeLogState(
   private static final int INDEXED_THROUGH = 2;
   private static final int SHARD_COUNT = 3;
   private static final int SHARD = 4;
+  private static final int CURSOR = 5;
+
+  /** A state without subscribers. */
+  public ChangeLogState(
+      long trimmedThrough, long indexedThrough, int shardCount, List<StreamShard> shards) {
+    this(trimmedThrough, indexedThrough, shardCount, shards, List.of());
+  }
+
+  /** The cursor of a subscriber; null if it has none. */
+  public @Nullable FeedCursor cursor(String subscription) {
+    for (FeedCursor cursor : cursors) {
+      if (cursor.subscription().equals(subscription)) {
+        return cursor;
+      }
+    }
+    return null;
+  }
+
+  /** Whether records were trimmed that the subscriber had not confirmed. */
+  public boolean isBroken(FeedCursor cursor) {
+    return cursor.confirmed() < trimmedThrough;
+  }
+
+  /** A copy with other cursors. */
+  public ChangeLogState withCursors(List<FeedCursor> others) {
+    return new ChangeLogState(trimmedThrough, indexedThrough, shardCount, shards, others);
+  }
+
+  /** A copy with exactly these subscribers. New ones start after {@code lastSequence}. */
+  public ChangeLogState withSubscribers(List<String> subscriptions, long lastSequence, long now) {
+    return withCursors(
+        subscriptions.stream()
+            .map(
+                id -> Objects.requireNonNullElse(cursor(id), new FeedCursor(id, lastSequence, now)))
+            .toList());
+  }
+
+  /** A copy in which a subscriber has advanced. A broken cursor stays broken. */
+  public ChangeLogState confirm(String subscription, long sequence) {
+    return withCursors(
+        cursors.stream()
+            .map(cursor ->
+                cursor.subscription().equals(subscription) && !isBroken(cursor)
+                    ? cursor.advance(sequence)
+                    : cursor)
+            .toList());
+  }
 
   /** The shard of {@code streamId} that is open; null if there is none. */
   public @Nullable StreamShard openShard(long streamId) {
@@ -41,7 +94,7 @@ public record ChangeLogState(
       changed.add(
           shard.streamId() == streamId && shard.isOpen() ? shard.close(lastSequence, now) : shard);
     }
-    return new ChangeLogState(trimmedThrough, indexedThrough, shardCount, changed);
+    return new ChangeLogState(trimmedThrough, indexedThrough, shardCount, changed, cursors);
   }
 
   /**
@@ -69,7 +122,7 @@ public record ChangeLogState(
     List<StreamShard> changed = new ArrayList<>(shards);
     changed.add(
         new StreamShard(streamId, number, parent, firstSequence, StreamShard.OPEN, opened, 0));
-    return new ChangeLogState(trimmedThrough, indexedThrough, number, changed);
+    return new ChangeLogState(trimmedThrough, indexedThrough, number, changed, cursors);
   }
 
   /**
@@ -85,7 +138,11 @@ public record ChangeLogState(
       }
     }
     return new ChangeLogState(
-        Math.max(trimmedThrough, trimmed), Math.max(indexedThrough, indexed), shardCount, kept);
+        Math.max(trimmedThrough, trimmed),
+        Math.max(indexedThrough, indexed),
+        shardCount,
+        kept,
+        cursors);
   }
 
   /** The record to store. */
@@ -98,6 +155,7 @@ public record ChangeLogState(
     for (StreamShard shard : shards) {
       fields.nested(SHARD, shard.encode());
     }
+    cursors.forEach(cursor -> fields.nested(CURSOR, cursor.encode()));
     return fields.toRecord();
   }
 
@@ -108,6 +166,7 @@ public record ChangeLogState(
         fields.integer(TRIMMED_THROUGH, 0),
         fields.integer(INDEXED_THROUGH, 0),
         (int) fields.integer(SHARD_COUNT, 0),
-        fields.nested(SHARD).stream().map(StreamShard::decode).toList());
+        fields.nested(SHARD).stream().map(StreamShard::decode).toList(),
+        fields.nested(CURSOR).stream().map(FeedCursor::decode).toList());
   }
 }

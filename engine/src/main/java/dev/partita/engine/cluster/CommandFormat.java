@@ -17,6 +17,7 @@ import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.TokenClaim;
+import dev.partita.engine.group.TransactionCommand;
 import dev.partita.engine.group.TransactionCommand.CommitTransaction;
 import dev.partita.engine.group.TransactionCommand.FinishTransaction;
 import dev.partita.engine.group.TransactionCommand.ForgetTransactions;
@@ -45,6 +46,9 @@ final class CommandFormat {
   private static final int FINISH_TRANSACTION = 13;
   private static final int FORGET_TRANSACTIONS = 14;
   private static final int SPLIT_PARTITION = 15;
+  private static final int APPLY_ITEMS = 16;
+  private static final int CLOSE_TIME = 17;
+  private static final int CONFIRM_CHANGES = 18;
 
   private static final int BEFORE = 1;
   private static final int AFTER = 2;
@@ -98,6 +102,25 @@ final class CommandFormat {
               .bytes(split.upper().encode())
               .flag(split.isCountedOnly());
       case SweepTransactions sweep -> out.tag(SWEEP_TRANSACTIONS).number(sweep.countMax());
+      case GroupCommand.ApplyItems apply -> {
+        items(out.tag(APPLY_ITEMS), apply.items());
+        out.number(apply.queuedBytes());
+      }
+      case GroupCommand.CloseTime close ->
+          out.tag(CLOSE_TIME).number(close.tableId()).number(close.observed());
+      case GroupCommand.ConfirmChanges confirm ->
+          out.tag(CONFIRM_CHANGES)
+              .number(confirm.tableId())
+              .text(confirm.subscription())
+              .list(
+                  confirm.positions(),
+                  position -> out.number(position.partition().value()).number(position.sequence()));
+      case TransactionCommand step -> writeStep(out, step);
+    }
+  }
+
+  private static void writeStep(MessageWriter out, TransactionCommand step) {
+    switch (step) {
       case TransactWrite write -> {
         id(out.tag(TRANSACT_WRITE), write.id());
         items(out, write.items());
@@ -220,6 +243,14 @@ final class CommandFormat {
               in.flag(),
               callback);
       case SWEEP_TRANSACTIONS -> new SweepTransactions(in.count(), callback);
+      case APPLY_ITEMS -> new GroupCommand.ApplyItems(items(), in.count(), callback);
+      case CLOSE_TIME -> new GroupCommand.CloseTime(in.count(), in.number(), callback);
+      case CONFIRM_CHANGES ->
+          new GroupCommand.ConfirmChanges(
+              in.count(),
+              in.text(),
+              in.list(() -> new GroupCommand.ConfirmChanges.Position(partition(), in.number())),
+              callback);
       case TRANSACT_WRITE -> new TransactWrite(id(), items(), token(), in.count(), callback);
       case PREPARE_TRANSACTION ->
           new PrepareTransaction(

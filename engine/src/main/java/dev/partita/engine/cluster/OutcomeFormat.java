@@ -47,6 +47,8 @@ final class OutcomeFormat {
   private static final int SWEPT = 21;
   private static final int THROTTLED = 22;
   private static final int NOT_READY = 23;
+  private static final int ITEMS_APPLIED = 24;
+  private static final int TIME_CLOSED = 25;
 
   /** Room for the outcome of a command about one item or none, without images. */
   static final int LEAST_BYTES_MAX = 16 << 10;
@@ -72,6 +74,11 @@ final class OutcomeFormat {
       case WriteItem write -> LEAST_BYTES_MAX + bytesMax(write.images());
       case TransactWrite write -> bytesMax(write.items());
       case PrepareTransaction prepare -> bytesMax(prepare.items());
+      // The evaluator stops reading old items at 8 MiB.
+      case GroupCommand.ApplyItems apply ->
+          apply.items().getFirst().images().equals(Images.NONE)
+              ? IMAGE_BYTES_MAX
+              : 12 * IMAGE_BYTES_MAX;
       case GroupCommand _ -> LEAST_BYTES_MAX;
     };
   }
@@ -100,6 +107,7 @@ final class OutcomeFormat {
       case WriteItem write -> write(out, outcome, write.images(), _ -> Images.NONE);
       case TransactWrite write -> write(out, outcome, Images.NONE, images(write.items()));
       case PrepareTransaction prepare -> write(out, outcome, Images.NONE, images(prepare.items()));
+      case GroupCommand.ApplyItems apply -> write(out, outcome, Images.NONE, images(apply.items()));
       case GroupCommand _ -> write(out, outcome, Images.NONE, _ -> Images.NONE);
     }
   }
@@ -146,12 +154,11 @@ final class OutcomeFormat {
           items(out.tag(TRANSACTION_APPLIED).number(time), items, ofPlace);
       case Outcome.TransactionPrepared(long time, var items) ->
           items(out.tag(TRANSACTION_PREPARED).number(time), items, ofPlace);
-      case Outcome.TransactionCanceled(var items) -> {
-        out.tag(TRANSACTION_CANCELED).number(items.size());
-        for (int place = 0; place < items.size(); place++) {
-          write(out, items.get(place), ofPlace.apply(place), _ -> Images.NONE);
-        }
-      }
+      case Outcome.TransactionCanceled(var items) ->
+          each(out.tag(TRANSACTION_CANCELED), items, ofPlace);
+      case Outcome.ItemsApplied(var items) -> each(out.tag(ITEMS_APPLIED), items, ofPlace);
+      case Outcome.TimeClosed(long closed, long now) ->
+          out.tag(TIME_CLOSED).number(closed).number(now);
       case Outcome.TokenReplayed(var readUnits, var unfinished) ->
           out.tag(TOKEN_REPLAYED)
               .list(readUnits, units -> out.number(units))
@@ -162,6 +169,13 @@ final class OutcomeFormat {
           out.tag(TRANSACTION_DECIDED).flag(committed).number(time);
       case Outcome.TransactionFinished _ -> out.tag(TRANSACTION_FINISHED);
       case Outcome.Swept(boolean more) -> out.tag(SWEPT).flag(more);
+    }
+  }
+
+  private static void each(MessageWriter out, List<Outcome> items, IntFunction<Images> ofPlace) {
+    out.number(items.size());
+    for (int place = 0; place < items.size(); place++) {
+      write(out, items.get(place), ofPlace.apply(place), _ -> Images.NONE);
     }
   }
 
@@ -256,6 +270,8 @@ final class OutcomeFormat {
       case TOKEN_IN_PROGRESS -> new Outcome.TokenInProgress();
       case TRANSACTION_DECIDED -> new Outcome.TransactionDecided(in.flag(), in.number());
       case TRANSACTION_FINISHED -> new Outcome.TransactionFinished();
+      case ITEMS_APPLIED -> new Outcome.ItemsApplied(in.list(() -> ofItem(in)));
+      case TIME_CLOSED -> new Outcome.TimeClosed(in.number(), in.number());
       case SWEPT -> new Outcome.Swept(in.flag());
       default -> throw MessageReader.unknown(tag);
     };
@@ -268,7 +284,7 @@ final class OutcomeFormat {
   /** No transaction lies within the outcome of an item, whatever the bytes say. */
   private static Outcome ofItem(MessageReader in) {
     int tag = in.tag();
-    if (tag >= TRANSACTION_APPLIED && tag <= SWEPT) {
+    if ((tag >= TRANSACTION_APPLIED && tag <= SWEPT) || tag == ITEMS_APPLIED) {
       throw new IllegalArgumentException("a transaction within a transaction");
     }
     return read(in, tag);

@@ -39,7 +39,9 @@ record InstalledPartitions(Map<PartitionId, PartitionFigures> byId) {
             .allMatch(this::knows);
   }
 
-  /** Whether no stream and no index needs the change log of a retired partition any more. */
+  /**
+   * Whether no stream, index or subscriber needs the change log of a retired partition any more.
+   */
   boolean isDrained(PartitionId retired) {
     PartitionFigures present = byId.get(retired);
     if (present == null) {
@@ -47,6 +49,8 @@ record InstalledPartitions(Map<PartitionId, PartitionFigures> byId) {
     }
     ChangeLogState changeLog = present.changeLog();
     return changeLog.shards().isEmpty()
+        && changeLog.cursors().stream()
+            .allMatch(cursor -> cursor.confirmed() >= present.counters().lastSequence())
         && (!present.descriptor().schema().changes().globalIndexes()
             || present.indexedThrough() >= present.counters().lastSequence());
   }

@@ -137,7 +137,9 @@ final class TableJobs implements Backfill.Listener {
     }
     switch (table.status()) {
       case CREATING -> {
-        if (maySettle) {
+        if (table.derived().load() != null) {
+          bring(turn, table, end);
+        } else if (maySettle) {
           finishCreation(turn, table, end);
         } else {
           end.accept(StepOutcome.DONE);
@@ -171,7 +173,10 @@ final class TableJobs implements Backfill.Listener {
     DerivedData derived =
         table.derived().withPropagated(index -> index.withStatus(IndexStatus.ACTIVE, false));
     TableDescriptor active = table.withDerived(derived).withStatus(TableStatus.ACTIVE);
-    bring(turn, table, StepOutcome.then(() -> store(turn, active, end), end));
+    // The items of a restored table still need their marks of expiry.
+    Consumer<StepOutcome> stored =
+        isAtRest(active) ? end : StepOutcome.then(() -> finishChange(turn, active, true, end), end);
+    bring(turn, table, StepOutcome.then(() -> store(turn, active, stored), end));
   }
 
   private void bring(Turn turn, TableDescriptor table, Consumer<StepOutcome> end) {
@@ -179,6 +184,11 @@ final class TableJobs implements Backfill.Listener {
   }
 
   private void finishDeletion(Turn turn, TableDescriptor table, Consumer<StepOutcome> end) {
+    if (!table.derived().subscriptions().isEmpty()) {
+      // The deletion continues when the last subscriber has drained the table and unsubscribed.
+      bring(turn, table, end);
+      return;
+    }
     Consumer<StepOutcome> removed =
         StepOutcome.then(
             () ->

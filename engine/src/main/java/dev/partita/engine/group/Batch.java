@@ -43,6 +43,9 @@ final class Batch {
   /** Bytes of the stored items that its commands have read. */
   long readBytes;
 
+  /** Whether the batch needs a log entry even without writes, to make its time durable. */
+  boolean needsEntry;
+
   private final KeyValueStore store;
   private final List<Answer> answers = new ArrayList<>();
   private final Map<Bytes, Overlaid> items = new HashMap<>();

@@ -46,6 +46,7 @@ final class BatchEvaluator {
   private final int writeSetBytesMax;
   private final ItemWriteEvaluator itemWrites;
   private final IndexRowEvaluator indexRows;
+  private final LoadEvaluator loads;
   private final AccompanyingRows accompanyingRows;
   private final TransactionEvaluator transactions;
   private final PartitionEvaluator control;
@@ -67,6 +68,7 @@ final class BatchEvaluator {
     this.writeSetBytesMax = writeSetBytesMax;
     ItemEffects effects = new ItemEffects(limits);
     this.itemWrites = new ItemWriteEvaluator(state, clock, limits, effects);
+    this.loads = new LoadEvaluator(store, state, clock, limits, writeSetBytesMax);
     this.indexRows = new IndexRowEvaluator(state, clock);
     this.accompanyingRows =
         new AccompanyingRows(store, changeListener, indexRows, entryBytesMax / 2);
@@ -289,6 +291,7 @@ final class BatchEvaluator {
     return switch (command) {
       case WriteItem write -> itemWrites.write(write, stored.getFirst(), batch);
       case ApplyIndexRows rows -> indexRows.apply(rows, stored, batch);
+      case GroupCommand.ApplyItems items -> loads.apply(items, batch);
       case RefreshItems refresh -> itemWrites.refresh(refresh, stored, batch);
       case TransactionCommand step -> transactions.evaluate(step, stored, batch);
     };

@@ -30,7 +30,7 @@ public sealed interface GroupCommand {
 
   /** A command on items, which shares a batch with others. */
   sealed interface DataCommand extends GroupCommand
-      permits WriteItem, ApplyIndexRows, RefreshItems, TransactionCommand {
+      permits WriteItem, ApplyItems, ApplyIndexRows, RefreshItems, TransactionCommand {
 
     /** The storage keys of the items that its evaluation reads. */
     List<byte[]> keys();
@@ -209,6 +209,41 @@ public sealed interface GroupCommand {
     public int tableId() {
       return TransactionCommand.NO_TABLE;
     }
+  }
+
+  /**
+   * Writes many items of one table without metering. Each write succeeds or fails alone.
+   *
+   * @param items at least one
+   */
+  record ApplyItems(List<TransactionItem> items, int queuedBytes, Consumer<Outcome> callback)
+      implements DataCommand {
+    @Override
+    public int tableId() {
+      return items.getFirst().tableId();
+    }
+
+    /** The old items are read one by one, because together they may not fit into memory. */
+    @Override
+    public List<byte[]> keys() {
+      return List.of();
+    }
+  }
+
+  /**
+   * Asks for a time at or before which the table gets no further change in this group.
+   *
+   * @param observed a group time that all later writes must exceed; 0 for none
+   */
+  record CloseTime(int tableId, long observed, Consumer<Outcome> callback)
+      implements ControlCommand {}
+
+  /** Releases the change records that a subscriber has processed. Idempotent. */
+  record ConfirmChanges(
+      int tableId, String subscription, List<Position> positions, Consumer<Outcome> callback)
+      implements ControlCommand {
+    /** The last processed sequence of a partition. */
+    public record Position(PartitionId partition, long sequence) {}
   }
 
   /** The memory that a control command is taken to hold. */

@@ -169,7 +169,7 @@ final class GroupWriter {
       Batch batch = evaluator.evaluate(pending);
       evaluating.clear();
       // What changes nothing tells the state that was met: only the leader knows that it is so.
-      if (batch.writeSet.isEmpty() && (log.holdsLease() || isSweep(batch))) {
+      if (batch.writeSet.isEmpty() && !batch.needsEntry && (log.holdsLease() || isSweep(batch))) {
         batch.apply();
         answer(batch);
         reportChanges(batch);

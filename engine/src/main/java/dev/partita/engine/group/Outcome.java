@@ -60,7 +60,12 @@ public sealed interface Outcome {
    *
    * @param hint the name of the node that leads; null if it is not known
    */
-  record NotLeader(@Nullable String hint) implements Outcome {}
+  record NotLeader(@Nullable String hint) implements Outcome {
+    @Override
+    public String toString() {
+      return hint == null ? "the group has no known leader" : "leadership moved to node " + hint;
+    }
+  }
 
   /**
    * The group takes no writes, such as on a full disk; nothing changed.
@@ -77,7 +82,23 @@ public sealed interface Outcome {
   record Damaged(RuntimeException damage) implements Outcome {}
 
   /** The write may or may not be applied. */
-  record Unknown() implements Outcome {}
+  record Unknown() implements Outcome {
+    @Override
+    public String toString() {
+      return "the outcome of the write is unknown";
+    }
+  }
+
+  /** The outcome of each write of {@link GroupCommand.ApplyItems}, in order. */
+  record ItemsApplied(List<Outcome> items) implements Outcome {}
+
+  /**
+   * The result of {@link GroupCommand.CloseTime}.
+   *
+   * @param closed every change at or before this time is in the change log
+   * @param now no change so far is later; exceeds {@code closed} while a transaction is prepared
+   */
+  record TimeClosed(long closed, long now) implements Outcome {}
 
   /** The outcome of a step of a transaction, or of a whole one. */
   sealed interface OfTransaction extends Outcome {}

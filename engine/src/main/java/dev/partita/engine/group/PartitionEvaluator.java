@@ -25,9 +25,11 @@ final class PartitionEvaluator {
   private final HybridLogicalClock clock;
   private final TransactionSweep transactionSweep;
   private final SplitEvaluator splits;
+  private final FeedEvaluator feeds;
 
   PartitionEvaluator(KeyValueStore store, GroupState state, Clock time, HybridLogicalClock clock) {
     this.splits = new SplitEvaluator(store, state, time, clock);
+    this.feeds = new FeedEvaluator(state, clock);
     this.store = store;
     this.state = state;
     this.clock = clock;
@@ -40,6 +42,8 @@ final class PartitionEvaluator {
       case RemovePartition remove -> remove(remove.partition(), batch);
       case AdvanceChangeLog advance -> advance(advance, batch);
       case RollShard roll -> roll(roll.partition(), batch);
+      case GroupCommand.CloseTime close -> feeds.close(close, batch);
+      case GroupCommand.ConfirmChanges confirm -> feeds.confirm(confirm, batch);
       case SplitPartition split -> splits.split(split, batch);
       case SweepTransactions sweep -> transactionSweep.evaluate(sweep.countMax(), batch);
     };
@@ -117,7 +121,8 @@ final class PartitionEvaluator {
       // The indexes do not need the changes that are recorded already.
       changeLog = changeLog.advance(0, counters.lastSequence(), 0);
     }
-    return changeLog;
+    return changeLog.withSubscribers(
+        next.schema().changes().subscriptions(), counters.lastSequence(), clock.last());
   }
 
   private static ChangeLogState openShard(
@@ -212,7 +217,7 @@ final class PartitionEvaluator {
     return new Outcome.Applied(null, null);
   }
 
-  private static void changeLog(PartitionState partition, ChangeLogState after, Batch batch) {
+  static void changeLog(PartitionState partition, ChangeLogState after, Batch batch) {
     batch.writeSet.put(
         ColumnFamily.META, GroupKeys.changeLog(partition.descriptor.id()), after.encode());
     batch.whenApplied(() -> partition.changeLog = after);

@@ -34,6 +34,7 @@ public record PartitionSchema(
   private static final int NEW_IMAGES = 6;
   private static final int TIME_TO_LIVE_ATTRIBUTE = 7;
   private static final int GLOBAL_INDEX = 8;
+  private static final int SUBSCRIPTION = 9;
   private static final int GLOBAL_INDEX_NUMBER = 1;
 
   /** The key, for callers that depend on it. */
@@ -47,7 +48,12 @@ public record PartitionSchema(
   PartitionSchema withoutIndexNumbers() {
     ChangeCapture unlisted =
         new ChangeCapture(
-            changes.globalIndexes(), changes.streamId(), changes.oldImages(), changes.newImages());
+            changes.globalIndexes(),
+            changes.streamId(),
+            changes.oldImages(),
+            changes.newImages(),
+            List.of(),
+            changes.subscriptions());
     return new PartitionSchema(key, localIndexes, unlisted, timeToLiveAttribute);
   }
 
@@ -70,6 +76,7 @@ public record PartitionSchema(
     for (int number : changes.indexNumbers()) {
       fields.nested(GLOBAL_INDEX, new FieldWriter().integer(GLOBAL_INDEX_NUMBER, number));
     }
+    changes.subscriptions().forEach(id -> fields.text(SUBSCRIPTION, id));
     return fields;
   }
 
@@ -84,7 +91,8 @@ public record PartitionSchema(
             fields.integer(NEW_IMAGES, 0) == 1,
             fields.nested(GLOBAL_INDEX).stream()
                 .map(index -> (int) index.integer(GLOBAL_INDEX_NUMBER, 0))
-                .toList()),
+                .toList(),
+            fields.texts(SUBSCRIPTION)),
         fields.has(TIME_TO_LIVE_ATTRIBUTE) ? fields.text(TIME_TO_LIVE_ATTRIBUTE) : null);
   }
 }

@@ -8,6 +8,7 @@ import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.replication.StoreChecksum;
+import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WriteSet;
@@ -343,6 +344,19 @@ public final class ReplicationGroup implements Group {
   public @Nullable ChangeLogState changeLog(PartitionId partition) {
     PartitionState found = find(partition);
     return found == null ? null : found.changeLog;
+  }
+
+  /** Estimates the bytes of a partition's change records after a sequence. */
+  public long changeBytesAfter(PartitionId partition, long sequence) {
+    byte[] start = GroupKeys.change(partition, sequence + 1);
+    byte[] end = GroupKeys.afterPartition(partition);
+    return stored.read(
+        present -> present.approximateSize(ColumnFamily.CHANGES, start, end).bytes());
+  }
+
+  /** Whether the disk is so full that the group rejects writes. */
+  public boolean isShortOfSpace() {
+    return parts.log().isShortOfSpace();
   }
 
   /** The last sequence that a partition has assigned; 0 if it is not here. */

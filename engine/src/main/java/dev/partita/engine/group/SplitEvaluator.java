@@ -79,7 +79,11 @@ final class SplitEvaluator {
         PartitionEvaluator.closeShard(parent.changeLog, stream, counted, now);
     long last = counted.lastSequence();
     // The indexes have all its changes: only those of its children follow.
-    changeLog = changeLog.advance(0, last, 0);
+    changeLog =
+        changeLog
+            .advance(0, last, 0)
+            .withSubscribers(
+                split.retired().schema().changes().subscriptions(), last, clock.last());
     PartitionId id = parent.descriptor.id();
     StreamShard.Parent shard = changeLog.newestShard(stream, id.value());
     put(batch, split.retired(), new PartitionCounters(0, 0, last), changeLog);
@@ -99,7 +103,12 @@ final class SplitEvaluator {
     PartitionDescriptor child = asked.withExpiryMarks(parent.descriptor.expiryMarks());
     long last = counters.lastSequence();
     long stream = child.schema().changes().streamId();
-    ChangeLogState empty = ChangeLogState.EMPTY.advance(last, last, 0);
+    ChangeLogState empty =
+        ChangeLogState.EMPTY
+            .advance(last, last, 0)
+            .withCursors(
+                parent.changeLog.cursors().stream().map(each -> each.advance(last)).toList())
+            .withSubscribers(child.schema().changes().subscriptions(), last, clock.last());
     ChangeLogState changeLog = stream == 0 ? empty : empty.openShard(stream, shard, last + 1, now);
     parent.indexMarks.forEach((source, mark) ->
         batch.writeSet.put(

@@ -20,12 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param timeToLive null if it was never set
  * @param backfills the positions of backfills for indexes and time to live; a partition without one
  *     has not begun
+ * @param subscriptions the consumers of the partition feed
+ * @param load null unless a job is filling the new table
  */
 public record DerivedData(
     List<Index> indexes,
     List<StreamDescriptor> streams,
     @Nullable TimeToLive timeToLive,
-    List<BackfillPosition> backfills) {
+    List<BackfillPosition> backfills,
+    List<Subscription> subscriptions,
+    @Nullable TableLoad load) {
   /** Nothing is derived from the items. */
   public static final DerivedData NONE = new DerivedData(List.of(), List.of(), null);
 
@@ -33,6 +37,30 @@ public record DerivedData(
   public DerivedData(
       List<Index> indexes, List<StreamDescriptor> streams, @Nullable TimeToLive timeToLive) {
     this(indexes, streams, timeToLive, List.of());
+  }
+
+  /** Without subscriptions and load. */
+  public DerivedData(
+      List<Index> indexes,
+      List<StreamDescriptor> streams,
+      @Nullable TimeToLive timeToLive,
+      List<BackfillPosition> backfills) {
+    this(indexes, streams, timeToLive, backfills, List.of(), null);
+  }
+
+  /** The subscription with this id; null if there is none. */
+  public @Nullable Subscription subscription(String id) {
+    return subscriptions.stream().filter(each -> each.id().equals(id)).findAny().orElse(null);
+  }
+
+  /** A copy with other subscriptions. */
+  public DerivedData withSubscriptions(List<Subscription> others) {
+    return new DerivedData(indexes, streams, timeToLive, backfills, List.copyOf(others), load);
+  }
+
+  /** A copy with another load, or none. */
+  public DerivedData withLoad(@Nullable TableLoad other) {
+    return new DerivedData(indexes, streams, timeToLive, backfills, subscriptions, other);
   }
 
   /** How the rows of all indexes are made, in the order of the indexes. */
@@ -112,13 +140,20 @@ public record DerivedData(
         key,
         indexes.stream().filter(LocalIndex.class::isInstance).map(Index::definition).toList(),
         new ChangeCapture(
-            indexed, stream == null ? 0 : stream.streamId(), oldImages, newImages, numbers),
+            indexed,
+            stream == null ? 0 : stream.streamId(),
+            oldImages || subscriptions.stream().anyMatch(Subscription::oldImages),
+            newImages || !subscriptions.isEmpty(),
+            numbers,
+            subscriptions.stream().map(Subscription::id).toList()),
         timeToLive != null && timeToLive.marksItems() ? timeToLive.attribute() : null);
   }
 
   /** A copy with other indexes, without the backfill positions of those that were removed. */
   public DerivedData withIndexes(List<Index> newIndexes) {
-    DerivedData changed = new DerivedData(List.copyOf(newIndexes), streams, timeToLive, backfills);
+    DerivedData changed =
+        new DerivedData(
+            List.copyOf(newIndexes), streams, timeToLive, backfills, subscriptions, load);
     return changed.withBackfills(
         backfills.stream()
             .filter(position -> {
@@ -155,12 +190,13 @@ public record DerivedData(
 
   /** A copy with other streams. */
   public DerivedData withStreams(List<StreamDescriptor> newStreams) {
-    return new DerivedData(indexes, List.copyOf(newStreams), timeToLive, backfills);
+    return new DerivedData(
+        indexes, List.copyOf(newStreams), timeToLive, backfills, subscriptions, load);
   }
 
   /** A copy with another time to live, without the positions of the backfill that marked items. */
   public DerivedData withTimeToLive(@Nullable TimeToLive newTimeToLive) {
-    return new DerivedData(indexes, streams, newTimeToLive, backfills)
+    return new DerivedData(indexes, streams, newTimeToLive, backfills, subscriptions, load)
         .withBackfills(
             backfills.stream()
                 .filter(position -> position.purpose() != BackfillPosition.TIME_TO_LIVE)
@@ -169,7 +205,8 @@ public record DerivedData(
 
   /** A copy with other backfill positions. */
   public DerivedData withBackfills(List<BackfillPosition> positions) {
-    return new DerivedData(indexes, streams, timeToLive, List.copyOf(positions));
+    return new DerivedData(
+        indexes, streams, timeToLive, List.copyOf(positions), subscriptions, load);
   }
 
   /** A copy with new positions of one backfill. */

@@ -17,6 +17,8 @@ final class DerivedDataFormat {
   private static final int GLOBAL_INDEX = 12;
   private static final int STREAM = 13;
   private static final int TIME_TO_LIVE = 14;
+  private static final int SUBSCRIPTION = 20;
+  private static final int LOAD = 21;
 
   private DerivedDataFormat() {}
 
@@ -37,6 +39,10 @@ final class DerivedDataFormat {
               .text(3, stream.viewType().name())
               .integer(4, stream.created())
               .integer(5, stream.disabled()));
+    }
+    derived.subscriptions().forEach(each -> fields.nested(SUBSCRIPTION, each.encode()));
+    if (derived.load() != null) {
+      fields.nested(LOAD, derived.load().encode());
     }
     TimeToLive timeToLive = derived.timeToLive();
     if (timeToLive != null) {
@@ -103,7 +109,9 @@ final class DerivedDataFormat {
                     timeToLive.integer(3, 0)))
             .findFirst()
             .orElse(null),
-        others.backfills(tableId));
+        others.backfills(tableId),
+        fields.nested(SUBSCRIPTION).stream().map(Subscription::decode).toList(),
+        fields.nested(LOAD).stream().map(TableLoad::decode).findFirst().orElse(null));
   }
 
   private static GlobalIndex globalIndex(FieldReader fields, TableRecords others) {

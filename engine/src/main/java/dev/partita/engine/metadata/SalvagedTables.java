@@ -121,7 +121,7 @@ public final class SalvagedTables implements WriteSetVisitor {
     for (StreamDescriptor stream : table.derived().streams()) {
       ids.useUp(0, 0, stream.streamId());
     }
-    if (table.status() == TableStatus.DELETING) {
+    if (table.status() == TableStatus.DELETING || table.derived().load() != null) {
       withoutItems.add(table.tableId());
     } else {
       tables.put(table.tableId(), table);
@@ -259,6 +259,7 @@ public final class SalvagedTables implements WriteSetVisitor {
                   .derived()
                   .withPropagated(_ -> null)
                   .withStreams(List.of())
+                  .withSubscriptions(List.of())
                   .withTimeToLive(null));
       for (int place = 0; place < plain.partitions().size(); place++) {
         install(

@@ -169,6 +169,22 @@ public record TableDescriptor(
     return with(status, settings, tags, newMap, derived, version);
   }
 
+  /** A copy whose load has ended. Its next schema version rejects late writes of the loader. */
+  public TableDescriptor loaded() {
+    return new TableDescriptor(
+        name,
+        uuid,
+        status,
+        schemaVersion + 1,
+        created,
+        keySchema,
+        settings,
+        tags,
+        partitionMap,
+        derived.withLoad(null),
+        version);
+  }
+
   TableDescriptor withVersion(long newVersion) {
     return with(status, settings, tags, partitionMap, derived, newVersion);
   }

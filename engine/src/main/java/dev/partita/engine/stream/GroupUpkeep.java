@@ -146,7 +146,8 @@ final class GroupUpkeep {
       commands.add(callback -> new GroupCommand.RollShard(id, tableId, callback));
     }
     PartitionUpkeep upkeep =
-        partitions.computeIfAbsent(id, _ -> new PartitionUpkeep(retention, now));
+        partitions.computeIfAbsent(
+            id, _ -> new PartitionUpkeep(retention, settings.feedBytesMax(), now));
     PartitionUpkeep.@Nullable Advance advance =
         upkeep.decide(group, partition, table.derived().streams(), now);
     if (advance != null) {

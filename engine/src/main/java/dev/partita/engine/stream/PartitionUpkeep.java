@@ -1,6 +1,7 @@
 package dev.partita.engine.stream;
 
 import dev.partita.engine.change.ChangeLogState;
+import dev.partita.engine.change.FeedCursor;
 import dev.partita.engine.change.StreamShard;
 import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.group.PartitionDescriptor;
@@ -25,7 +26,11 @@ final class PartitionUpkeep {
   /** A stream whose records come of age one by one is trimmed once in this time. */
   private static final long RELEASE_INTERVAL_MILLIS = 60_000;
 
+  /** On a full disk, a subscriber's backlog of this size is dropped so that clients can write. */
+  private static final long FULL_DISK_FEED_BYTES_MAX = 16L << 20;
+
   private final StreamRetention retention;
+  private final long feedBytesMax;
 
   private List<StreamShard> shards = List.of();
   private List<StreamDescriptor> streams = List.of();
@@ -35,7 +40,8 @@ final class PartitionUpkeep {
   private long dueAt;
 
   /** Knows nothing of the partition yet. */
-  PartitionUpkeep(StreamRetention retention, long now) {
+  PartitionUpkeep(StreamRetention retention, long feedBytesMax, long now) {
+    this.feedBytesMax = feedBytesMax;
     this.retention = retention;
     this.advancedAt = now;
   }
@@ -60,8 +66,9 @@ final class PartitionUpkeep {
       List<StreamDescriptor> tableStreams,
       long now) {
     PartitionId id = partition.id();
-    ChangeLogState log = group.changeLog(id);
+    // In this order, a subscriber that the state lacks starts after the last sequence.
     PartitionCounters counters = group.counters(id);
+    ChangeLogState log = group.changeLog(id);
     boolean recorded = partition.schema().changes().isOn();
     dueAt = StreamRetention.NEVER;
     if (log == null || counters == null) {
@@ -71,7 +78,8 @@ final class PartitionUpkeep {
     boolean indexed = partition.schema().changes().globalIndexes();
     long indexedThrough = indexed ? group.indexedThrough(id) : last;
     Released free = released(group, id, log, tableStreams, last, now);
-    long trim = Math.max(log.trimmedThrough(), Math.min(free.through(), indexedThrough));
+    long consumed = Math.min(indexedThrough, confirmedThrough(group, id, log, last));
+    long trim = Math.max(log.trimmedThrough(), Math.min(free.through(), consumed));
     long forgottenBefore = retention.forgottenBefore(log, tableStreams, trim);
     if (!recorded && log.shards().isEmpty() && isEmpty(group, id, log)) {
       return null;
@@ -84,7 +92,7 @@ final class PartitionUpkeep {
             || (moved > 0 && (!indexed || now - advancedAt >= WAIT_MILLIS));
     if (!worth) {
       long gatheredAt = moved > 0 ? advancedAt + WAIT_MILLIS : StreamRetention.NEVER;
-      dueAt = indexedThrough < last ? now : Math.min(free.dueAt(), gatheredAt);
+      dueAt = consumed < last ? now : Math.min(free.dueAt(), gatheredAt);
       return null;
     }
     dueAt = now;
@@ -98,6 +106,22 @@ final class PartitionUpkeep {
    */
   long dueAt() {
     return dueAt;
+  }
+
+  /** The least position of the subscribers within their limit. Trimming breaks the others. */
+  private long confirmedThrough(
+      ReplicationGroup group, PartitionId id, ChangeLogState log, long last) {
+    long through = last;
+    for (FeedCursor cursor : log.cursors()) {
+      if (cursor.confirmed() < through && !log.isBroken(cursor)) {
+        long bytes = group.changeBytesAfter(id, cursor.confirmed());
+        if (bytes <= feedBytesMax
+            && (bytes <= FULL_DISK_FEED_BYTES_MAX || !group.isShortOfSpace())) {
+          through = cursor.confirmed();
+        }
+      }
+    }
+    return through;
   }
 
   private Released released(

@@ -14,6 +14,7 @@ import dev.partita.engine.group.ExpiryCursor;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.GroupCommand.AdvanceChangeLog;
 import dev.partita.engine.group.GroupCommand.ApplyIndexRows;
+import dev.partita.engine.group.GroupCommand.ConfirmChanges.Position;
 import dev.partita.engine.group.GroupCommand.InstallPartition;
 import dev.partita.engine.group.GroupCommand.RefreshItems;
 import dev.partita.engine.group.GroupCommand.RemovePartition;
@@ -237,7 +238,7 @@ final class Generated {
   }
 
   GroupCommand command() {
-    return switch (random.nextInt(15)) {
+    return switch (random.nextInt(18)) {
       case 14 ->
           new GroupCommand.SplitPartition(
               descriptor(), descriptor(), descriptor(), random.nextBoolean(), _ -> {});
@@ -277,6 +278,11 @@ final class Generated {
               id(), several(this::group), number(), several(this::count), _ -> {});
       case 11 -> new ResolveTransaction(id(), _ -> {});
       case 12 -> new FinishTransaction(id(), number(), _ -> {});
+      case 17 -> new GroupCommand.ApplyItems(List.of(transactionItem()), count(), _ -> {});
+      case 15 -> new GroupCommand.CloseTime(count(), number(), _ -> {});
+      case 16 ->
+          new GroupCommand.ConfirmChanges(
+              count(), "s", several(() -> new Position(partition(), number())), _ -> {});
       default -> new ForgetTransactions(several(this::id), _ -> {});
     };
   }
@@ -332,7 +338,7 @@ final class Generated {
   }
 
   Outcome outcome() {
-    int kind = random.nextInt(KINDS_OF_ITEMS + 9);
+    int kind = random.nextInt(KINDS_OF_ITEMS + 11);
     return switch (kind - KINDS_OF_ITEMS) {
       case 0 -> new Outcome.TransactionApplied(number(), several(this::applied));
       case 1 -> new Outcome.TransactionPrepared(number(), several(this::applied));
@@ -347,6 +353,8 @@ final class Generated {
       case 6 -> new Outcome.TransactionDecided(random.nextBoolean(), number());
       case 7 -> new Outcome.TransactionFinished();
       case 8 -> new Outcome.Swept(random.nextBoolean());
+      case 9 -> new Outcome.TimeClosed(number(), number());
+      case 10 -> new Outcome.ItemsApplied(several(() -> ofItem(random.nextInt(KINDS_OF_ITEMS))));
       default -> ofItem(kind);
     };
   }
@@ -478,7 +486,7 @@ final class Generated {
 
   /** A command of any outcome, which asks for all that there is. */
   static GroupCommand askingForAll(Outcome outcome) {
-    if (!(outcome instanceof Outcome.OfTransaction)) {
+    if (!(outcome instanceof Outcome.OfTransaction || outcome instanceof Outcome.ItemsApplied)) {
       return new WriteItem(
           new PartitionId(1), 1, 1, new byte[0], new ItemWrite.Expire(1), ALL_IMAGES, 1, _ -> {});
     }

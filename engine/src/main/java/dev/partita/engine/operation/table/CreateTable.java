@@ -97,29 +97,18 @@ public final class CreateTable implements Operation<CreateTableRequest> {
 
   @Override
   public void execute(CreateTableRequest request, ApiCallback callback) {
-    long now = clock.wallMillis();
-    TableSettings settings = settingsRules.create(request, now);
-    TableSchemas schemas = TableSchemas.of(request, settings.billingMode());
-    TableDraft draft =
-        new TableDraft(
-            request.tableName(),
-            schemas.key(),
-            settings,
-            TagRules.merge(Map.of(), request.tags() == null ? List.of() : request.tags()),
-            Capacities.Settings.OBSERVED.partitionsFor(
-                settings.billingMode(),
-                settings.readCapacityUnits(),
-                settings.writeCapacityUnits()),
-            schemas.indexes(),
-            StreamRules.create(request.streamSpecification()),
-            now);
+    TableDraft draft = draft(request, settingsRules, clock.wallMillis());
     controlPlane.submit(
         request.tableName(),
         maker -> {
-          if (catalog.find(request.tableName()) != null) {
+          TableDescriptor present = catalog.find(request.tableName());
+          if (present != null) {
+            String reason =
+                present.derived().load() == null
+                    ? "Table already exists: "
+                    : "Table is being used: ";
             throw new ApiException(
-                new ApiError(
-                    ErrorType.RESOURCE_IN_USE, "Table already exists: " + request.tableName()));
+                new ApiError(ErrorType.RESOURCE_IN_USE, reason + request.tableName()));
           }
           TableDescriptor table = maker.table(draft);
           quotas.check(null, table);
@@ -129,5 +118,22 @@ public final class CreateTable implements Operation<CreateTableRequest> {
                   .add("TableDescription", descriptions.of(table, TableCounts.NONE)));
         },
         callback);
+  }
+
+  /** Validates a request and returns the table that it describes. */
+  public static TableDraft draft(
+      CreateTableRequest request, TableSettingsRules settingsRules, long now) {
+    TableSettings settings = settingsRules.create(request, now);
+    TableSchemas schemas = TableSchemas.of(request, settings.billingMode());
+    return new TableDraft(
+        request.tableName(),
+        schemas.key(),
+        settings,
+        TagRules.merge(Map.of(), request.tags() == null ? List.of() : request.tags()),
+        Capacities.Settings.OBSERVED.partitionsFor(
+            settings.billingMode(), settings.readCapacityUnits(), settings.writeCapacityUnits()),
+        schemas.indexes(),
+        StreamRules.create(request.streamSpecification()),
+        now);
   }
 }

@@ -13,7 +13,7 @@ import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
 
-/** DescribeContinuousBackups. There is no recovery to a point in time yet. */
+/** DescribeContinuousBackups for a table without point-in-time recovery. */
 public final class DescribeContinuousBackups implements Operation<String> {
   /** On AWS a new table takes this long until ContinuousBackupsStatus is ENABLED, for good. */
   private static final long ENABLED_AFTER_MILLIS = 3_000;

@@ -33,7 +33,7 @@ public final class DescribeTimeToLive implements Operation<String> {
 
   @Override
   public void execute(String tableName, ApiCallback callback) {
-    TableDescriptor table = ExistingTables.find(router, tableName);
+    TableDescriptor table = ExistingTables.findLoaded(router, tableName);
     switch (table.status()) {
       case CREATING, DELETING ->
           throw ApiException.validation(

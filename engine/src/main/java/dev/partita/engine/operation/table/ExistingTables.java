@@ -25,6 +25,15 @@ final class ExistingTables {
     return table;
   }
 
+  /** Like {@link #find}, but as on AWS a table that is being restored or imported is not found. */
+  static TableDescriptor findLoaded(RequestRouter router, String tableName) {
+    TableDescriptor table = find(router, tableName);
+    if (table.derived().load() != null) {
+      throw OperationErrors.tableNotFound(tableName);
+    }
+    return table;
+  }
+
   /** Refuses to change a table that is being made, changed or deleted. */
   static void checkChangeable(TableDescriptor table) {
     if (table.status() != TableStatus.ACTIVE) {

@@ -15,10 +15,10 @@ import dev.partita.model.member.StructureBinding;
 import java.util.List;
 
 /** Indexes in requests of CreateTable and UpdateTable. */
-final class IndexMembers {
+public final class IndexMembers {
   private IndexMembers() {}
 
-  static StructureBinding<LocalSecondaryIndex> local(Slots slots) {
+  public static StructureBinding<LocalSecondaryIndex> local(Slots slots) {
     Slot<String> name = slots.string("IndexName");
     Slot<List<KeySchemaElement>> keySchema = slots.list("KeySchema", TableMembers::keyElement);
     Slot<IndexProjection> projection = slots.structure("Projection", IndexMembers::projection);
@@ -27,7 +27,7 @@ final class IndexMembers {
             name.require(input), keySchema.require(input), projection.require(input));
   }
 
-  static StructureBinding<GlobalSecondaryIndex> global(Slots slots) {
+  public static StructureBinding<GlobalSecondaryIndex> global(Slots slots) {
     Slot<String> name = slots.string("IndexName");
     Slot<List<KeySchemaElement>> keySchema = slots.list("KeySchema", TableMembers::keyElement);
     Slot<IndexProjection> projection = slots.structure("Projection", IndexMembers::projection);

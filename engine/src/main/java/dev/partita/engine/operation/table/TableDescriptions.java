@@ -5,6 +5,7 @@ import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.TableLoad;
 import dev.partita.engine.metadata.TableSettings;
 import dev.partita.engine.metadata.ThroughputChanges;
 import dev.partita.engine.operation.ReadRunner;
@@ -63,7 +64,7 @@ public final class TableDescriptions {
     }
   }
 
-  AnswerMembers of(TableDescriptor table, TableCounts counts) {
+  public AnswerMembers of(TableDescriptor table, TableCounts counts) {
     PartitionCounters counters = counts.of(table.partitionMap());
     boolean going = table.status() == TableStatus.DELETING;
     TableSettings settings = table.settings();
@@ -90,6 +91,7 @@ public final class TableDescriptions {
         .add(
             "LatestStreamArn",
             latest == null ? null : identity.streamArn(table.name(), latest.label()))
+        .add("RestoreSummary", restore(table.derived().load()))
         .add("SSEDescription", encryption(settings))
         .add("TableClassSummary", tableClass(settings))
         .add("DeletionProtectionEnabled", settings.deletionProtectionEnabled())
@@ -118,7 +120,7 @@ public final class TableDescriptions {
     }
   }
 
-  static List<AnswerMembers> keySchema(KeySchema key) {
+  public static List<AnswerMembers> keySchema(KeySchema key) {
     return key.attributes().stream()
         .map(attribute ->
             new AnswerMembers()
@@ -154,6 +156,16 @@ public final class TableDescriptions {
             .add("LastUpdateToPayPerRequestDateTime", seconds(settings.payPerRequestSince()));
   }
 
+  private static @Nullable AnswerMembers restore(@Nullable TableLoad load) {
+    return load == null || load.sourceTableArn() == null
+        ? null
+        : new AnswerMembers()
+            .add("SourceBackupArn", load.sourceBackupArn())
+            .add("SourceTableArn", load.sourceTableArn())
+            .add("RestoreDateTime", seconds(load.restoreMillis()))
+            .add("RestoreInProgress", true);
+  }
+
   private static AnswerMembers stream(StreamDescriptor enabled) {
     return new AnswerMembers().add("StreamEnabled", true).add("StreamViewType", enabled.viewType());
   }
@@ -175,7 +187,7 @@ public final class TableDescriptions {
             .add("LastUpdateDateTime", seconds(settings.tableClassUpdated()));
   }
 
-  static @Nullable AnswerMembers onDemand(@Nullable OnDemandThroughput throughput) {
+  public static @Nullable AnswerMembers onDemand(@Nullable OnDemandThroughput throughput) {
     return throughput == null
         ? null
         : new AnswerMembers()

@@ -20,7 +20,7 @@ import dev.partita.model.member.StructureBinding;
 import java.util.List;
 
 /** The members that CreateTable and UpdateTable share, and structures within requests. */
-final class TableMembers {
+public final class TableMembers {
   final Slot<String> tableName;
   final Slot<List<AttributeDefinition>> definitions;
   final Slot<BillingMode> billingMode;
@@ -46,25 +46,25 @@ final class TableMembers {
     slots.refuse("GlobalTableSettingsReplicationMode");
   }
 
-  private static StructureBinding<AttributeDefinition> definition(Slots slots) {
+  public static StructureBinding<AttributeDefinition> definition(Slots slots) {
     Slot<String> name = slots.string("AttributeName");
     Slot<AttributeType> type = slots.enumeration("AttributeType", AttributeType.values());
     return input -> new AttributeDefinition(name.require(input), type.require(input));
   }
 
-  static StructureBinding<KeySchemaElement> keyElement(Slots slots) {
+  public static StructureBinding<KeySchemaElement> keyElement(Slots slots) {
     Slot<String> name = slots.string("AttributeName");
     Slot<KeyType> type = slots.enumeration("KeyType", KeyType.values());
     return input -> new KeySchemaElement(name.require(input), type.require(input));
   }
 
-  static StructureBinding<ProvisionedThroughput> provisioned(Slots slots) {
+  public static StructureBinding<ProvisionedThroughput> provisioned(Slots slots) {
     Slot<Long> read = slots.longInteger("ReadCapacityUnits");
     Slot<Long> write = slots.longInteger("WriteCapacityUnits");
     return input -> new ProvisionedThroughput(read.require(input), write.require(input));
   }
 
-  private static StructureBinding<SseSpecification> encryption(Slots slots) {
+  public static StructureBinding<SseSpecification> encryption(Slots slots) {
     Slot<Boolean> enabled = slots.bool("Enabled");
     Slot<SseType> type = slots.enumeration("SSEType", SseType.values());
     Slot<String> key = slots.string("KMSMasterKeyId");
@@ -77,7 +77,7 @@ final class TableMembers {
     return input -> new WarmThroughput(read.get(input), write.get(input));
   }
 
-  static StructureBinding<OnDemandThroughput> onDemand(Slots slots) {
+  public static StructureBinding<OnDemandThroughput> onDemand(Slots slots) {
     Slot<Long> read = slots.longInteger("MaxReadRequestUnits");
     Slot<Long> write = slots.longInteger("MaxWriteRequestUnits");
     return input -> new OnDemandThroughput(read.get(input), write.get(input));

@@ -40,7 +40,7 @@ public final class TaggedTables {
               "User is not authorized to perform: dynamodb:" + operation + " on resource: " + arn));
     }
     TableDescriptor table = router.findByArn(arn);
-    if (table == null) {
+    if (table == null || table.derived().load() != null) {
       throw new ApiException(
           new ApiError(
               ErrorType.RESOURCE_NOT_FOUND,

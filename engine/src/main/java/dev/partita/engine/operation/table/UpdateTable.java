@@ -95,7 +95,7 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
     controlPlane.submit(
         request.tableName(),
         maker -> {
-          TableDescriptor table = ExistingTables.find(router, request.tableName());
+          TableDescriptor table = ExistingTables.findLoaded(router, request.tableName());
           GlobalIndexUpdates indexUpdates = new GlobalIndexUpdates(table, request);
           indexUpdates.checkOneAtATime();
           ExistingTables.checkChangeable(table);

@@ -70,7 +70,7 @@ public final class UpdateTimeToLive implements Operation<UpdateTimeToLive.Reques
     controlPlane.submit(
         request.tableName(),
         _ -> {
-          TableDescriptor table = ExistingTables.find(router, request.tableName());
+          TableDescriptor table = ExistingTables.findLoaded(router, request.tableName());
           checkStatus(table);
           long now = clock.wallMillis();
           check(table.derived().timeToLive(), asked, now);

@@ -169,6 +169,8 @@ final class TransactionAnswers {
           Outcome.NotLeader _,
           Outcome.Damaged _,
           Outcome.Unknown _,
+          Outcome.ItemsApplied _,
+          Outcome.TimeClosed _,
           Outcome.OfTransaction _ ->
           CancellationReason.none();
     };

@@ -37,7 +37,11 @@ final class WriteErrors {
       case Outcome.NotLeader _ -> OperationErrors.noLeader();
       case Outcome.WrongPartition _, Outcome.StaleSchema _, Outcome.NotReady _ ->
           OperationErrors.tableIsChanging();
-      case Outcome.Applied _, Outcome.Unknown _, Outcome.OfTransaction _ ->
+      case Outcome.Applied _,
+          Outcome.Unknown _,
+          Outcome.ItemsApplied _,
+          Outcome.TimeClosed _,
+          Outcome.OfTransaction _ ->
           OperationErrors.internal();
     };
   }

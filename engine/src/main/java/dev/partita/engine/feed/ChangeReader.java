@@ -1,0 +1,156 @@
+package dev.partita.engine.feed;
+
+import dev.partita.engine.change.ChangeRecord;
+import dev.partita.engine.change.FeedCursor;
+import dev.partita.engine.group.Group;
+import dev.partita.engine.group.GroupCommand.ConfirmChanges;
+import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.LoggedChange;
+import dev.partita.engine.group.Outcome;
+import dev.partita.engine.group.PartitionFigures;
+import dev.partita.engine.group.PartitionId;
+import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.metadata.PartitionMap;
+import dev.partita.engine.metadata.PartitionPlacement;
+import dev.partita.engine.metadata.RetiredPartition;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the changes that were unconfirmed when it was opened. The changes of an item come in order;
+ * those of different items are not sorted by time. After an exception, open a new reader.
+ */
+public final class ChangeReader {
+  private static final int PAGE_RECORDS_MAX = 4_096;
+  private static final int PAGE_BYTES_MAX = 512 << 10;
+
+  private final TableFeed feed;
+  private final Groups groups;
+  private final String subscription;
+  private final int tableId;
+  private final Deque<Unread> unread = new ArrayDeque<>();
+  private final Map<PartitionPlacement, Long> unconfirmed = new HashMap<>();
+  private long since;
+  private long itemCount;
+  private long itemBytes;
+
+  private record Unread(PartitionPlacement placement, long after, long last) {}
+
+  ChangeReader(TableFeed feed, Groups groups, String subscription) throws IOException {
+    this.feed = feed;
+    this.groups = groups;
+    this.subscription = subscription;
+    PartitionMap map = feed.table().partitionMap();
+    this.tableId = map.tableId();
+    Map<PartitionId, PartitionFigures> all =
+        Blocking.await(() -> groups.figures(PartitionPlacement.byGroup(map.withShards()), true));
+    // Ancestors first. A retired partition is removed only after all its changes are confirmed.
+    for (RetiredPartition retired : map.retired()) {
+      PartitionFigures figures = all.get(retired.placement().partition());
+      if (figures != null) {
+        add(retired.placement(), figures);
+      }
+    }
+    for (PartitionPlacement placement : map.partitions()) {
+      PartitionFigures figures = all.get(placement.partition());
+      if (figures == null || figures.descriptor().range().isEmpty()) {
+        throw new IOException("a partition is being split");
+      }
+      add(placement, figures);
+    }
+  }
+
+  private void add(PartitionPlacement placement, PartitionFigures figures) throws IOException {
+    FeedCursor cursor = cursor(figures);
+    since = Math.max(since, cursor.since());
+    itemCount += figures.counters().itemCount();
+    itemBytes += figures.counters().itemBytes();
+    if (cursor.confirmed() < figures.counters().lastSequence()) {
+      unread.add(new Unread(placement, cursor.confirmed(), figures.counters().lastSequence()));
+    }
+  }
+
+  private FeedCursor cursor(PartitionFigures figures) throws IOException {
+    FeedCursor cursor = figures.changeLog().cursor(subscription);
+    if (cursor == null) {
+      throw new IOException("a partition has not installed the subscription");
+    }
+    if (figures.changeLog().isBroken(cursor)) {
+      throw new FeedBrokenException("the backlog of changes exceeded its limit");
+    }
+    return cursor;
+  }
+
+  /** The group time from which every partition has recorded for the subscriber. */
+  public long since() {
+    return since;
+  }
+
+  /** The number of items that the table had when the reader was opened. */
+  public long itemCount() {
+    return itemCount;
+  }
+
+  /** The size of these items. */
+  public long itemBytes() {
+    return itemBytes;
+  }
+
+  /** The next page of changes, which may be empty; null at the end. */
+  public @Nullable List<ChangeRecord> next() throws IOException {
+    Unread next = unread.poll();
+    if (next == null) {
+      return null;
+    }
+    Group group = groups.find(next.placement.group());
+    PartitionId id = next.placement.partition();
+    int count = (int) Math.min(PAGE_RECORDS_MAX, next.last - next.after);
+    List<LoggedChange> page =
+        Blocking.await(() -> group.readChanges(id, next.after + 1, count, PAGE_BYTES_MAX))
+            .changes();
+    if (page.isEmpty() || page.getFirst().sequence() != next.after + 1) {
+      checkNotTrimmed(group, id, next.after);
+    }
+    long through = page.isEmpty() ? next.last : page.getLast().sequence();
+    unconfirmed.put(next.placement, through);
+    if (through < next.last) {
+      unread.addFirst(new Unread(next.placement, through, next.last));
+    }
+    return page.stream()
+        .map(LoggedChange::record)
+        .filter(change -> change.kind() != ChangeRecord.Kind.REFRESH)
+        .toList();
+  }
+
+  /** Distinguishes an unused sequence from a trimmed record. */
+  private void checkNotTrimmed(Group group, PartitionId id, long after) throws IOException {
+    // The figures show a trim slightly later than the store; a command waits for both.
+    feed.close(0);
+    PartitionFigures figures = Blocking.await(() -> group.figures(List.of(id), true)).getFirst();
+    if (figures == null || cursor(figures).confirmed() > after) {
+      throw new IOException("another node has consumed these changes");
+    }
+  }
+
+  /** Releases all changes returned so far. They must be durable at their destination. */
+  public void confirm() throws IOException {
+    Map<ReplicationGroupId, List<ConfirmChanges.Position>> byGroup = new HashMap<>();
+    unconfirmed.forEach((placement, sequence) ->
+        byGroup
+            .computeIfAbsent(placement.group(), _ -> new ArrayList<>())
+            .add(new ConfirmChanges.Position(placement.partition(), sequence)));
+    for (var group : byGroup.entrySet()) {
+      Blocking.submit(
+          groups.find(group.getKey()),
+          Outcome.Applied.class,
+          callback -> new ConfirmChanges(tableId, subscription, group.getValue(), callback));
+    }
+    unconfirmed.clear();
+  }
+}

@@ -1,0 +1,190 @@
+package dev.partita.engine.feed;
+
+import dev.partita.engine.controlplane.ControlPlane;
+import dev.partita.engine.group.GroupCommand;
+import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.Outcome;
+import dev.partita.engine.group.PagePart;
+import dev.partita.engine.group.PageRequest;
+import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.item.ItemKeys;
+import dev.partita.engine.metadata.PartitionPlacement;
+import dev.partita.engine.metadata.Subscription;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.model.Item;
+import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.ErrorType;
+import dev.partita.model.expression.Projection;
+import dev.partita.storage.Direction;
+import dev.partita.storage.format.ItemKeyFormat;
+import dev.partita.storage.format.KeyRange;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The items and changes of one table, over all its partitions. Thread-safe. */
+public final class TableFeed {
+  /** The first format with subscriptions and loads. */
+  public static final int FORMAT = 4;
+
+  private static final int SUBSCRIPTIONS_MAX = 100;
+  private static final PageRequest.Bounds PAGE =
+      new PageRequest.Bounds(4_096, 512 << 10, Long.MAX_VALUE, Long.MAX_VALUE);
+
+  private final TableCatalog catalog;
+  private final Groups groups;
+  private final ControlPlane controlPlane;
+  private final int tableId;
+  private final String name;
+
+  public TableFeed(
+      TableCatalog catalog, Groups groups, ControlPlane controlPlane, TableDescriptor table) {
+    this.catalog = catalog;
+    this.groups = groups;
+    this.controlPlane = controlPlane;
+    this.tableId = table.tableId();
+    this.name = table.name();
+  }
+
+  /** Rejects the request while the cluster may still contain nodes without the feed. */
+  public static void checkFormat(TableCatalog catalog) {
+    if (catalog.format() < FORMAT) {
+      throw ApiException.validation(
+          "This operation needs data format "
+              + FORMAT
+              + ". Upgrade all nodes, then run 'partita cluster finalize'");
+    }
+  }
+
+  /** The table as it is now; throws TableNotFoundException once it is deleted. */
+  public TableDescriptor table() {
+    TableDescriptor table = catalog.find(tableId);
+    if (table == null) {
+      throw notFound();
+    }
+    return table;
+  }
+
+  private ApiException notFound() {
+    return new ApiException(new ApiError(ErrorType.TABLE_NOT_FOUND, "Table not found: " + name));
+  }
+
+  /** Edits the subscriptions atomically. Works only on the metadata leader. */
+  public void edit(Consumer<List<Subscription>> edit) throws IOException {
+    checkFormat(catalog);
+    Blocking.change(
+        controlPlane,
+        name,
+        _ -> {
+          TableDescriptor table = table();
+          List<Subscription> subscriptions = new ArrayList<>(table.derived().subscriptions());
+          // Without a subscriber, a table that is being deleted may have lost partitions already.
+          boolean intact = table.servesItems() || !subscriptions.isEmpty();
+          edit.accept(subscriptions);
+          if (!intact && !subscriptions.isEmpty()) {
+            throw notFound();
+          }
+          if (subscriptions.size() > SUBSCRIPTIONS_MAX) {
+            throw new ApiException(
+                new ApiError(
+                    ErrorType.LIMIT_EXCEEDED,
+                    "Subscriber limit exceeded: Too many backups are in progress for table "
+                        + name));
+          }
+          return table.withDerived(table.derived().withSubscriptions(subscriptions));
+        });
+  }
+
+  /** Adds a subscription, or replaces the one with the same id. */
+  public void subscribe(Subscription subscription) throws IOException {
+    edit(all -> {
+      all.removeIf(each -> each.id().equals(subscription.id()));
+      all.add(subscription);
+    });
+  }
+
+  /** Removes a subscription and releases its change records. */
+  public void unsubscribe(String id) throws IOException {
+    edit(all -> all.removeIf(each -> each.id().equals(id)));
+  }
+
+  /**
+   * Closes time in all groups of the table. A reader opened afterwards reaches every change at or
+   * before the closed time.
+   *
+   * @param observed a group time that all later writes must exceed; never a future time
+   */
+  public Outcome.TimeClosed close(long observed) throws IOException {
+    long closed = Long.MAX_VALUE;
+    long now = 0;
+    for (ReplicationGroupId id : PartitionPlacement.byGroup(table().partitions()).keySet()) {
+      Outcome.TimeClosed group =
+          Blocking.submit(
+              groups.find(id),
+              Outcome.TimeClosed.class,
+              callback -> new GroupCommand.CloseTime(tableId, observed, callback));
+      closed = Math.min(closed, group.closed());
+      now = Math.max(now, group.now());
+    }
+    return new Outcome.TimeClosed(closed, now);
+  }
+
+  /** A time that separates the writes that ended before this call from those that start after. */
+  public long cut() throws IOException {
+    long time = close(0).now();
+    close(time);
+    return time;
+  }
+
+  /** Opens the changes that a subscriber has not confirmed, up to the present. */
+  public ChangeReader changes(String subscription) throws IOException {
+    return new ChangeReader(this, groups, subscription);
+  }
+
+  /**
+   * Items in the order of their storage keys.
+   *
+   * @param next where the scan continues; null at the end of the table
+   */
+  public record Page(List<Item> items, byte @Nullable [] next) {}
+
+  /**
+   * Reads the present items from a key on, without metering. A scan holds no snapshot, so it
+   * survives restarts and splits.
+   *
+   * @param from a storage key; null for the start of the table
+   */
+  public Page scan(byte @Nullable [] from) throws IOException {
+    TableDescriptor table = table();
+    KeyRange rest =
+        KeyRange.of(
+            from == null ? ItemKeyFormat.hashBoundary(tableId, 0) : from,
+            ItemKeyFormat.tableEnd(tableId));
+    int place = table.partitionMap().firstIndexOf(rest);
+    PartitionPlacement placement = table.partitions().get(place);
+    KeyRange range = table.range(place).intersection(rest);
+    PageRequest request =
+        new PageRequest(
+            placement.partition(),
+            range,
+            Direction.FORWARD,
+            PageRequest.ITEMS,
+            /* fetchesItems= */ false,
+            null,
+            Projection.all(),
+            List.of(),
+            PAGE,
+            /* consistent= */ true,
+            PageRequest.Charge.FREE);
+    PagePart part = Blocking.await(() -> groups.find(placement.group()).read(request));
+    if (part.lastKey() != null) {
+      return new Page(part.items(), KeyRange.after(ItemKeys.ofItem(table, part.items().getLast())));
+    }
+    return new Page(
+        part.items(), place + 1 == table.partitions().size() ? null : range.end().array());
+  }
+}
