@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.backup.BackupHost;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.base.TurnThreads;
@@ -95,7 +96,7 @@ public final class Node implements AutoCloseable {
     SideFlows flows =
         SideFlows.start(basics, groups, controlPlane, readThreads::tryExecute, network);
     open(flows.recovery());
-    serve(basics, groups, controlPlane, flows, link);
+    serve(basics, directory, groups, controlPlane, flows, link);
     ClusterReplicas replicas = groups.replicas();
     if (replicas != null) {
       // Runs while requests are still served, so that clients hardly notice that this node stops.
@@ -106,6 +107,7 @@ public final class Node implements AutoCloseable {
   /** Builds the request path and starts to listen. */
   private void serve(
       NodeBasics basics,
+      DataDirectory directory,
       DataGroups groups,
       ControlPlane controlPlane,
       SideFlows flows,
@@ -125,8 +127,11 @@ public final class Node implements AutoCloseable {
     RequestCounter requests = new RequestCounter(news == null ? engine : news, points, clock);
     Monitoring monitoring =
         Monitoring.start(basics, groups.catalog(), engine, controlPlane, flows, points);
+    BackupHost backups =
+        open(BackupWiring.start(basics, directory, groups, controlPlane, flows, engine));
     operations =
-        Stream.concat(engine.operations().stream(), monitoring.operations().stream()).toList();
+        BackupWiring.operations(
+            Stream.concat(engine.operations().stream(), monitoring.operations().stream()), backups);
     JsonProtocol protocol = new JsonProtocol(requests, operations);
 
     AdminGate admin =

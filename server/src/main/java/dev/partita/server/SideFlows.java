@@ -61,7 +61,9 @@ record SideFlows(
             groups.groups(),
             basics.serviceClock(),
             scheduler,
-            UpkeepSettings.DEFAULT.withShardLifetime(configuration.shardLifetime()),
+            UpkeepSettings.DEFAULT
+                .withShardLifetime(configuration.shardLifetime())
+                .withFeedBytesMax(configuration.backup().backlogBytesMax()),
             (table, before) -> controlPlane.forgetStreams(table.name(), before));
     changeLogUpkeep.start();
     groups.inCluster(configuration, () -> catalog.secret(SECRETS));

@@ -61,6 +61,11 @@ record Fixture(int format, Scenario scenario) {
     return RESOURCES.resolve("format-" + format);
   }
 
+  /** Whether it contains backups. The cluster has no object store. */
+  boolean hasArchives() {
+    return format >= 4 && scenario != Scenario.KILLED_CLUSTER;
+  }
+
   private Path archive() {
     return directory(format)
         .resolve(scenario.name().toLowerCase(Locale.ROOT).replace('_', '-') + ".zip");

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.partita.conformance.Patience;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** What must hold for a database that was started on a fixture. */
@@ -41,5 +43,29 @@ final class FixtureChecks {
     client.post("test-controls/expire-now", SampleData.ORDERS);
     assertEquals(orders.size() - expiring, dump.items("orders").size());
     dump.assertIndexesConsistent();
+  }
+
+  /** Restores the archives of {@link SampleData#archive}. */
+  static void restore(JsonClient client) {
+    DatabaseDump dump = new DatabaseDump(client);
+    SampleData data = new SampleData(client);
+    JsonNode arn = client.call("ListBackups", "{}").findValue("BackupArn");
+    client.call(
+        "RestoreTableFromBackup", "{'BackupArn':%s,'TargetTableName':'backup'}".formatted(arn));
+    data.awaitActive("backup");
+    assertEquals(
+        Collections.nCopies(SampleData.ACCOUNT_COUNT, Integer.toString(SampleData.DEPOSITS)),
+        dump.items("backup").findValuesAsText("N"));
+    // Deleting the table archives its last changes.
+    JsonNode orders = dump.items("orders");
+    client.call("DeleteTable", SampleData.ORDERS);
+    Supplier<JsonNode> system =
+        () -> client.call("ListBackups", "{'BackupType':'SYSTEM'}").findValue("BackupArn");
+    Patience.await("the system backup exists", () -> system.get() != null);
+    client.call(
+        "RestoreTableFromBackup",
+        "{'BackupArn':%s,'TargetTableName':'latest'}".formatted(system.get()));
+    data.awaitActive("latest");
+    assertEquals(orders, dump.items("latest"));
   }
 }

@@ -53,6 +53,9 @@ class FixtureGenerator {
     try (Deployment nodes = fixture.deployment(root)) {
       nodes.start(program);
       new SampleData(nodes.client(0)).write();
+      if (fixture.hasArchives()) {
+        new SampleData(nodes.client(0)).archive();
+      }
       // After a restart, part of the data is in data files and the rest only in the log.
       nodes.stop();
       nodes.start(program);

@@ -44,6 +44,9 @@ class ReleasedDataTest {
       Fixture.Extracted extracted = fixture.extract(directory);
       nodes.start(extracted.program());
       FixtureChecks.run(extracted, nodes.client(nodes.size() - 1));
+      if (fixture.hasArchives()) {
+        FixtureChecks.restore(nodes.client(0));
+      }
       if (nodes.size() > 1) {
         nodes.awaitEqualReplicas();
         assertEquals(

@@ -40,6 +40,18 @@ record SampleData(JsonClient client) {
     IntStream.range(1, DEPOSITS).forEach(this::deposit);
   }
 
+  /** From format 4 on: a backup, and recovery, which archives the writes that follow. */
+  void archive() {
+    client.call("CreateBackup", "{'TableName':'accounts','BackupName':'nightly'}");
+    Patience.await(
+        "the backup is stored",
+        () -> client.call("ListBackups", "{}").toString().contains("AVAILABLE"));
+    client.call(
+        "UpdateContinuousBackups",
+        "{'TableName':'orders',"
+            + "'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}");
+  }
+
   /** Creates a table with the key {@code p}, a global index on {@code n} and a stream. */
   void createTable(String name) {
     create(

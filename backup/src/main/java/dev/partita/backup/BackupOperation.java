@@ -1,0 +1,85 @@
+package dev.partita.backup;
+
+import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.store.ObjectStoreException;
+import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.ApiResponse;
+import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.Operation;
+import java.io.IOException;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An operation that blocks. By default, a cluster forwards it to the metadata leader. */
+public abstract class BackupOperation<R> implements Operation<R> {
+  private static final Logger LOGGER = LoggerFactory.getLogger(BackupOperation.class);
+
+  private final BackupHost host;
+  private final String name;
+
+  protected BackupOperation(BackupHost host, String name) {
+    this.host = host;
+    this.name = name;
+  }
+
+  /** Computes the response. An {@link IOException} becomes a retryable error. */
+  protected abstract ApiResponse run(R request, BackupService service) throws IOException;
+
+  @Override
+  public final String name() {
+    return name;
+  }
+
+  @Override
+  public boolean changesTables() {
+    return true;
+  }
+
+  @Override
+  public void execute(R request, ApiCallback callback) {
+    BackupService service = host.service();
+    try {
+      service.requests().execute(() -> respond(request, service, callback));
+    } catch (RejectedExecutionException full) {
+      throw error(ErrorType.THROTTLING, "Rate exceeded");
+    }
+  }
+
+  private void respond(R request, BackupService service, ApiCallback callback) {
+    ApiResponse response;
+    try {
+      response = run(request, service);
+    } catch (IOException | RuntimeException failure) {
+      callback.failed(translate(failure));
+      return;
+    }
+    callback.completed(response);
+  }
+
+  private ApiError translate(Exception failure) {
+    return switch (failure) {
+      case ApiException rejected -> rejected.error();
+      case PermanentFailure _, ObjectStoreException _ ->
+          ApiError.validation(name + " failed: " + failure.getMessage());
+      case IOException _ ->
+          new ApiError(ErrorType.SERVICE_UNAVAILABLE, name + " failed: " + failure.getMessage());
+      default -> {
+        LOGGER.error("{} failed", name, failure);
+        yield new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error");
+      }
+    };
+  }
+
+  /** An error for the client. */
+  public static ApiException error(ErrorType type, String message) {
+    return new ApiException(new ApiError(type, message));
+  }
+
+  /** A timestamp as responses contain it. */
+  public static double seconds(long millis) {
+    return millis / 1_000.0;
+  }
+}

@@ -1,0 +1,88 @@
+package dev.partita.backup;
+
+import dev.partita.backup.archiver.Archiver;
+import dev.partita.backup.job.JobType;
+import dev.partita.backup.job.Jobs;
+import dev.partita.backup.job.Workers;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.TableLoad;
+import java.io.IOException;
+
+/** The background work of one leadership of the metadata group. */
+final class LeaderWork {
+  private static final long REVIEW_MILLIS = 60_000;
+
+  /** The heap that justifies one more thread in each pool. */
+  private static final long HEAP_BYTES_PER_THREAD = 96L << 20;
+
+  final long leadership;
+  final Jobs jobs;
+  final Archiver archiver;
+  private final BackupService service;
+  private final BackupHost.Extensions extensions;
+  private final Workers subscribers;
+  private boolean resumed;
+  private long reviewedMillis;
+
+  LeaderWork(BackupService service, BackupHost.Extensions extensions, long leadership) {
+    int threads =
+        Math.clamp(
+            Math.round((double) Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_THREAD), 1, 8);
+    this.service = service;
+    this.extensions = extensions;
+    this.leadership = leadership;
+    this.jobs = new Jobs(service.engine().systemTable(), threads, service.failedJobs()::increment);
+    this.archiver =
+        new Archiver(
+            service.engine(), service.archives(), jobs, threads, service.gaps()::increment);
+    this.subscribers = new Workers("subscriber", threads);
+  }
+
+  /** Jobs start before the archiver, which must not delete the files that they read. */
+  void resumeOnce() throws IOException {
+    if (!resumed) {
+      resumeJobs();
+      resumed = true;
+    }
+  }
+
+  private void resumeJobs() throws IOException {
+    for (JobType<?> type : extensions.jobTypes(service)) {
+      jobs.resume(type);
+    }
+  }
+
+  /** Starts whatever the catalog and the stored records ask for. */
+  void reconcile() throws IOException {
+    for (TableDescriptor table : service.engine().catalog().tables().values()) {
+      if (!table.derived().subscriptions().isEmpty()) {
+        archiver.follow(table);
+        extensions.follow(service, table, subscribers);
+      }
+      TableLoad load = table.derived().load();
+      if (load != null
+          && !jobs.isRunning(load.jobId())
+          && service.exclusive(() -> isOrphan(load))) {
+        service.engine().loads().abort(table);
+      }
+    }
+    long now = service.engine().serviceClock().wallMillis();
+    if (Math.abs(now - reviewedMillis) >= REVIEW_MILLIS) {
+      // Also finds jobs whose start was stored although the request timed out.
+      resumeJobs();
+      archiver.review();
+      reviewedMillis = now;
+    }
+  }
+
+  private boolean isOrphan(TableLoad load) throws IOException {
+    resumeJobs();
+    return !jobs.isRunning(load.jobId());
+  }
+
+  void close() {
+    archiver.close();
+    jobs.close();
+    subscribers.close();
+  }
+}

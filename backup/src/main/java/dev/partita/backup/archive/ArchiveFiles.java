@@ -1,0 +1,162 @@
+package dev.partita.backup.archive;
+
+import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.job.RecordJson;
+import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
+import dev.partita.base.RandomSource;
+import dev.partita.engine.feed.Blocking;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/** The objects of one archive: {@code manifests/ID/VERSION} and {@code data/ID/RUN/NUMBER}. */
+public record ArchiveFiles(ObjectStore store, String id) {
+  private static final String MANIFESTS = "manifests/";
+  private static final String MAGIC = "partita-archive 1 ";
+  private static final int HEADER_BYTES = MAGIC.length() + 9;
+  private static final int MANIFEST_BYTES_MAX = 1 << 20;
+  private static final int READ_ATTEMPTS = 3;
+
+  /** The ids of all archives in a store, oldest first. */
+  public static List<String> ids(ObjectStore store) throws IOException {
+    return list(store, MANIFESTS).stream()
+        .map(key -> key.split("/", -1)[1])
+        .filter(JobIds::isValid)
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> list(ObjectStore store, String prefix) throws IOException {
+    List<String> keys = new ArrayList<>();
+    for (List<ObjectStore.Entry> page = store.list(prefix, null);
+        !page.isEmpty();
+        page = store.list(prefix, keys.getLast())) {
+      page.forEach(entry -> keys.add(entry.key()));
+    }
+    return keys;
+  }
+
+  /** The keys of the stored manifests, oldest first. */
+  public List<String> listManifests() throws IOException {
+    return list(store, MANIFESTS + id + "/").stream()
+        .filter(key -> key.matches(".*/[0-9]{12}-[0-9a-f]{16}"))
+        .toList();
+  }
+
+  /** The keys of the stored data files. */
+  public List<String> listData() throws IOException {
+    return list(store, "data/" + id + "/");
+  }
+
+  String key(String run, int file) {
+    return "data/" + id + "/" + run + "/" + file;
+  }
+
+  /** The keys of the files of runs, in order. */
+  public List<String> keys(List<Run> runs) {
+    return runs.stream()
+        .flatMap(run -> IntStream.range(0, run.files()).mapToObj(file -> key(run.id(), file)))
+        .toList();
+  }
+
+  /** Fails with the name of the first missing file. */
+  public void checkPresent(List<Run> runs) throws IOException {
+    Set<String> present = new HashSet<>(listData());
+    for (String key : keys(runs)) {
+      if (!present.contains(key)) {
+        throw missing(key);
+      }
+    }
+  }
+
+  /**
+   * Reads a whole data file and returns its number of rows; fails with its name if it is corrupt.
+   */
+  public long verify(String key) throws IOException {
+    Rows reader = new RunReader(this, List.of(key));
+    long rows = 0;
+    while (reader.next() != null) {
+      rows++;
+    }
+    return rows;
+  }
+
+  /** Stores a manifest under a new key, which is returned. */
+  public String writeManifest(Manifest manifest, long version) throws IOException {
+    byte[] json = RecordJson.write(manifest);
+    byte[] content =
+        ByteBuffer.allocate(HEADER_BYTES + json.length).put(header(json)).put(json).array();
+    String key = String.format(Locale.ROOT, "%s%s/%012d-%s", MANIFESTS, id, version, randomName());
+    store.put(key, content, content.length);
+    return key;
+  }
+
+  /** The newest stored manifest; null if there is none. */
+  public @Nullable Manifest readManifest() throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      List<String> keys = listManifests();
+      try {
+        return keys.isEmpty() ? null : readManifest(keys.getLast());
+      } catch (PermanentFailure unreadable) {
+        // A running server may have replaced it since the listing.
+        if (attempt == READ_ATTEMPTS) {
+          throw unreadable;
+        }
+      }
+    }
+  }
+
+  private Manifest readManifest(String key) throws IOException {
+    byte[] content = read(key, 0, MANIFEST_BYTES_MAX);
+    byte[] json =
+        Arrays.copyOfRange(content, Math.min(HEADER_BYTES, content.length), content.length);
+    if (!Arrays.equals(header(json), Arrays.copyOf(content, HEADER_BYTES))) {
+      throw corrupt(key, "checksum mismatch, or the format of a later version");
+    }
+    Manifest manifest = RecordJson.read(json, Manifest.class);
+    if (!manifest.id().equals(id)) {
+      throw corrupt(key, "it belongs to another archive");
+    }
+    return manifest;
+  }
+
+  private static byte[] header(byte[] json) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(json);
+    return (MAGIC + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n")
+        .getBytes(StandardCharsets.US_ASCII);
+  }
+
+  byte[] read(String key, long offset, int length) throws IOException {
+    Blocking.checkInterrupt();
+    try {
+      return store.read(key, offset, length);
+    } catch (ObjectStoreException failed) {
+      throw failed.reason() == ObjectStoreException.Reason.NO_SUCH_KEY ? missing(key) : failed;
+    }
+  }
+
+  static String randomName() {
+    return HexFormat.of().toHexDigits(RandomSource.SYSTEM.nextLong());
+  }
+
+  private static PermanentFailure missing(String key) {
+    return new PermanentFailure("archive file " + key + " is missing");
+  }
+
+  static PermanentFailure corrupt(String key, String reason) {
+    return new PermanentFailure("archive file " + key + " is corrupt: " + reason);
+  }
+}

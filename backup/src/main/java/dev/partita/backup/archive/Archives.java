@@ -1,0 +1,158 @@
+package dev.partita.backup.archive;
+
+import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.job.Records;
+import dev.partita.backup.store.ObjectStores;
+import dev.partita.base.ShiftableClock;
+import dev.partita.engine.feed.Blocking;
+import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.system.SystemTable;
+import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.ErrorType;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and reads archives. Usable on any node; every method blocks. */
+public final class Archives {
+  private static final long POLL_MILLIS = 20;
+  private static final int POLLS_PER_WAKE = 25;
+
+  /** How long a request waits for the archiver before it responds with what is stored. */
+  private static final Duration REQUEST_WAIT = Duration.ofSeconds(2);
+
+  private final Records<ArchiveRecord> records;
+  private final ObjectStores stores;
+  private final ShiftableClock clock;
+  private final Consumer<String> wake;
+
+  /**
+   * The archives listed in {@code table}.
+   *
+   * @param wake asks the archiver to upload an archive's changes now
+   */
+  public Archives(
+      SystemTable table, ObjectStores stores, ShiftableClock clock, Consumer<String> wake) {
+    this.records = new Records<>(table, "archive", ArchiveRecord.class, _ -> 0);
+    this.stores = stores;
+    this.clock = clock;
+    this.wake = wake;
+  }
+
+  public Records<ArchiveRecord> records() {
+    return records;
+  }
+
+  public ArchiveFiles files(String id) {
+    return new ArchiveFiles(stores.archive(), id);
+  }
+
+  /** An archive of this database; null if there is none. */
+  public @Nullable Manifest own(String id) throws IOException {
+    ArchiveRecord record = records.find(id);
+    return record == null ? null : record.manifest();
+  }
+
+  /** The matching archives of this database, oldest first. */
+  public List<Manifest> list(Predicate<Manifest> filter) throws IOException {
+    return records.list(record -> filter.test(record.manifest())).stream()
+        .map(ArchiveRecord::manifest)
+        .toList();
+  }
+
+  /** An archive of this database, or of another that used the same store; null if there is none. */
+  public @Nullable Manifest find(String id) throws IOException {
+    Manifest own = own(id);
+    return own != null ? own : files(id).readManifest();
+  }
+
+  /**
+   * The recovery window of a table; throws PointInTimeRecoveryUnavailableException if it is off.
+   */
+  public RecoveryWindow window(TableDescriptor table) throws IOException {
+    Recovery recovery = Recovery.of(table);
+    if (recovery == null) {
+      throw new ApiException(
+          new ApiError(
+              ErrorType.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
+              "Point in time recovery is not enabled for table '" + table.name() + "'"));
+    }
+    Manifest current = await(recovery.archiveId(), _ -> true);
+    List<Manifest> all =
+        recovery.archiveId().equals(recovery.windowId())
+            ? Stream.ofNullable(current).toList()
+            : list(each ->
+                each.kind() == Manifest.Kind.RECOVERY
+                    && each.state() != Manifest.State.DELETED
+                    && each.name().equals(recovery.windowId()));
+    if (all.isEmpty()) {
+      throw new IOException("point-in-time recovery of table " + table.name() + " is starting");
+    }
+    return new RecoveryWindow(all, recovery.days(), clock);
+  }
+
+  /**
+   * The present moment of a table with recovery: after every write that has been acknowledged.
+   * Waits briefly until it is archived.
+   */
+  public RecoveryWindow.Moment now(TableFeed feed) throws IOException {
+    String id = window(feed.table()).archives().getLast().id();
+    long time = feed.cut();
+    awaitBriefly(id, time);
+    return new RecoveryWindow.Moment(id, time);
+  }
+
+  /** Waits briefly until a time is archived, so that requests on small tables appear immediate. */
+  public void awaitBriefly(String id, long time) throws IOException {
+    await(id, each -> each.timeline().covers(time));
+  }
+
+  private @Nullable Manifest await(String id, Predicate<Manifest> condition) throws IOException {
+    long deadline = clock.monotonicNanos() + REQUEST_WAIT.toNanos();
+    for (int polls = 0; ; polls++) {
+      Manifest manifest = own(id);
+      if ((manifest != null
+              && (manifest.state() != Manifest.State.OPEN || condition.test(manifest)))
+          || clock.monotonicNanos() - deadline > 0) {
+        return manifest;
+      }
+      if (polls % POLLS_PER_WAKE == 0) {
+        wake.accept(id);
+      }
+      Blocking.pause(POLL_MILLIS);
+    }
+  }
+
+  /**
+   * The items as of a group time, as new images in key order. Waits until that time is archived.
+   */
+  public Rows items(String id, long time) throws IOException {
+    return TableHistory.at(files(id), covering(id, time, time), time);
+  }
+
+  /** The net changes between two group times; see {@link TableHistory#between}. */
+  public Rows changes(String id, long from, long to) throws IOException {
+    return TableHistory.between(files(id), covering(id, from, to), from, to);
+  }
+
+  private Timeline covering(String id, long from, long to) throws IOException {
+    Manifest manifest = own(id);
+    while (manifest != null
+        && manifest.state() == Manifest.State.OPEN
+        && to >= manifest.timeline().earliest()
+        && !manifest.timeline().covers(to)) {
+      manifest = await(id, each -> each.timeline().covers(to));
+    }
+    manifest = manifest != null ? manifest : files(id).readManifest();
+    if (manifest == null || !manifest.timeline().covers(from) || !manifest.timeline().covers(to)) {
+      throw new PermanentFailure("archive " + id + " does not contain the requested time");
+    }
+    return manifest.timeline();
+  }
+}

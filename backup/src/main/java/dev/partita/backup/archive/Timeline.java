@@ -1,0 +1,105 @@
+package dev.partita.backup.archive;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data of an archive. All times are group times.
+ *
+ * @param earliest the first restorable time
+ * @param closed every change at or before this time is stored
+ * @param bases oldest first
+ * @param scan the base that is being written; null for none
+ */
+public record Timeline(
+    long earliest, long closed, List<Base> bases, List<Run> changes, @Nullable Scan scan) {
+  /**
+   * A scan of the table while it changed.
+   *
+   * @param start it reflects every change at or before this time
+   * @param end it reflects no later change
+   * @param parts consecutive key ranges
+   */
+  public record Base(long start, long end, List<Run> parts) {}
+
+  /** An unfinished base, which continues at the storage key {@code next}. */
+  public record Scan(long start, List<Run> parts, byte @Nullable [] next) {}
+
+  /** The timeline of a new archive. */
+  public static Timeline from(long start) {
+    return new Timeline(start, 0, List.of(), List.of(), null);
+  }
+
+  /** Whether the table can be read as of a time. */
+  public boolean covers(long time) {
+    return !bases.isEmpty() && time >= earliest && closed >= Math.max(time, bases.getFirst().end);
+  }
+
+  /** Whether the first base, and the changes made during its scan, are stored. */
+  public boolean isRestorable() {
+    return covers(earliest);
+  }
+
+  /** The last base that ended by a time; else the first, whose later changes can be undone. */
+  public Base baseFor(long time) {
+    return bases.reversed().stream()
+        .filter(base -> base.end <= time)
+        .findFirst()
+        .orElse(bases.getFirst());
+  }
+
+  /** The runs that may have changes after {@code from} and at or before {@code to}. */
+  public List<Run> changesBetween(long from, long to) {
+    return changes.stream().filter(run -> run.maxTime() > from && run.minTime() <= to).toList();
+  }
+
+  /** Every run whose files must exist. */
+  public List<Run> runs() {
+    List<Run> all = new ArrayList<>(changes);
+    bases.forEach(base -> all.addAll(base.parts));
+    if (scan != null) {
+      all.addAll(scan.parts);
+    }
+    return all;
+  }
+
+  public Timeline closeAt(long time) {
+    return new Timeline(earliest, Math.max(closed, time), bases, changes, scan);
+  }
+
+  /** A copy in which a run of changes replaces some others, or none. */
+  public Timeline with(Run run, List<Run> replaced) {
+    List<Run> next = new ArrayList<>(changes);
+    next.removeAll(replaced);
+    if (run.rows() > 0) {
+      next.add(run);
+    }
+    return new Timeline(earliest, closed, bases, next, scan);
+  }
+
+  public Timeline with(Scan progress) {
+    return new Timeline(earliest, closed, bases, changes, progress);
+  }
+
+  public Timeline with(Base base) {
+    return new Timeline(
+        earliest, closed, Stream.concat(bases.stream(), Stream.of(base)).toList(), changes, null);
+  }
+
+  /** A copy without the data that only times before {@code time} need. */
+  public Timeline retainFrom(long time) {
+    int first = bases.isEmpty() ? 0 : bases.indexOf(baseFor(Math.min(time, closed)));
+    if (first == 0) {
+      return this;
+    }
+    Base base = bases.get(first);
+    return new Timeline(
+        base.end,
+        closed,
+        bases.subList(first, bases.size()),
+        changesBetween(base.start, Long.MAX_VALUE),
+        scan);
+  }
+}

@@ -1,0 +1,140 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.archive.ArchiveFiles;
+import dev.partita.backup.archive.ArchiveRecord;
+import dev.partita.backup.archive.Archives;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Row;
+import dev.partita.backup.archive.Run;
+import dev.partita.backup.archive.RunWriter;
+import dev.partita.backup.archive.Timeline;
+import dev.partita.base.RandomSource;
+import dev.partita.engine.feed.Blocking;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * The right to change one archive. Files are uploaded first, then the copy of the manifest, then
+ * the record is updated, which fails if another leader has claimed the archive since.
+ */
+final class ArchiveWriter {
+  private final Archives archives;
+  private final String id;
+  private final long token = (RandomSource.SYSTEM.nextLong() >>> 1) | 1;
+  private volatile boolean deposed;
+
+  /** Claims an archive. */
+  ArchiveWriter(Archives archives, String id) throws IOException {
+    this.archives = archives;
+    this.id = id;
+    archives
+        .records()
+        .update(
+            id,
+            record -> new ArchiveRecord(record.manifest(), token, record.version(), record.copy()));
+  }
+
+  boolean isDeposed() {
+    return deposed;
+  }
+
+  ArchiveFiles files() {
+    return archives.files(id);
+  }
+
+  /** Uploads sorted changes and commits them together with another change of the manifest. */
+  synchronized Manifest append(List<Row> rows, UnaryOperator<Manifest> change) throws IOException {
+    if (deposed) {
+      throw new IOException("archive " + id + " has another writer or is deleted");
+    }
+    RunWriter writer = new RunWriter(files());
+    for (Row row : rows) {
+      writer.add(row);
+    }
+    Run run = writer.flush();
+    return commit(manifest -> change.apply(manifest.with(manifest.timeline().with(run, List.of()))))
+        .manifest();
+  }
+
+  void change(UnaryOperator<Timeline> change) throws IOException {
+    commit(manifest -> manifest.with(change.apply(manifest.timeline())));
+  }
+
+  private synchronized ArchiveRecord commit(UnaryOperator<Manifest> change) throws IOException {
+    Set<String> replaced = new HashSet<>();
+    ArchiveRecord committed =
+        archives
+            .records()
+            .update(
+                id,
+                record -> {
+                  checkOwner(record);
+                  if (record.copy() != null) {
+                    replaced.add(record.copy());
+                  }
+                  Manifest next = change.apply(record.manifest());
+                  long version = record.version() + 1;
+                  return new ArchiveRecord(
+                      next, token, version, files().writeManifest(next, version));
+                });
+    for (String key : replaced) {
+      files().store().delete(key);
+    }
+    return committed;
+  }
+
+  /**
+   * Deletes the files that the manifest does not name. No base or compaction may be in progress on
+   * another thread.
+   */
+  void sweep() throws IOException {
+    // Manifests go first, so that none remains without its data.
+    Set<String> garbage = new LinkedHashSet<>(files().listManifests());
+    garbage.addAll(files().listData());
+    // After this update, no listed file can enter the manifest any more.
+    ArchiveRecord record = fence();
+    garbage.remove(record.copy());
+    files().keys(record.manifest().timeline().runs()).forEach(garbage::remove);
+    delete(garbage);
+  }
+
+  /** Invalidates commits in flight. It uploads nothing, so a full store can be swept. */
+  private synchronized ArchiveRecord fence() throws IOException {
+    return archives
+        .records()
+        .update(
+            id,
+            record -> {
+              checkOwner(record);
+              return new ArchiveRecord(
+                  record.manifest(), token, record.version() + 1, record.copy());
+            });
+  }
+
+  private void checkOwner(ArchiveRecord record) throws IOException {
+    if (record.owner() != token) {
+      deposed = true;
+      throw new IOException("another leader has claimed archive " + id);
+    }
+  }
+
+  /** Deletes all files, then the record. It writes nothing, so it works on a full store. */
+  synchronized void purge() throws IOException {
+    deposed = true;
+    delete(files().listManifests());
+    delete(files().listData());
+    archives.records().delete(id);
+  }
+
+  private void delete(Collection<String> keys) throws IOException {
+    for (String key : keys) {
+      Blocking.checkInterrupt();
+      files().store().delete(key);
+    }
+  }
+}

@@ -1,0 +1,294 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.archive.ArchiveRecord;
+import dev.partita.backup.archive.ArchivedTable;
+import dev.partita.backup.archive.Archives;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Recovery;
+import dev.partita.backup.archive.Timeline;
+import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.Jobs;
+import dev.partita.backup.job.Workers;
+import dev.partita.base.ShiftableClock;
+import dev.partita.engine.feed.ChangeReader;
+import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.metadata.Subscription;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.model.api.TableStatus;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps all archives of the database up to date during one leadership of the metadata group. */
+public final class Archiver implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Archiver.class);
+  private static final String BACKUP_KIND = "backup";
+
+  /** The owner of an archive that needs work but has no writer. */
+  private static final long UNCLAIMED = -1;
+
+  private final EngineAccess engine;
+  private final Archives archives;
+  private final Jobs jobs;
+  private final Runnable onGap;
+  private final Workers followers;
+  private final Workers maintenance;
+  private final Map<String, ArchiveWriter> writers = new HashMap<>();
+
+  /** The latest restorable time of each table with recovery, by table id. */
+  private final Map<Integer, Long> restorableMillis = new ConcurrentHashMap<>();
+
+  /** Backups that a request has subscribed for and not yet recorded. */
+  private final Set<String> starting = ConcurrentHashMap.newKeySet();
+
+  public Archiver(EngineAccess engine, Archives archives, Jobs jobs, int threads, Runnable onGap) {
+    this.engine = engine;
+    this.archives = archives;
+    this.jobs = jobs;
+    this.onGap = onGap;
+    this.followers = new Workers("archive", threads);
+    this.maintenance = new Workers("archive-maintenance", threads);
+  }
+
+  /** Starts a backup of the table as it is during this call. */
+  public Manifest backUp(TableDescriptor table, String name) throws IOException {
+    String id = JobIds.next(clock().wallMillis());
+    TableFeed feed = engine.feed(table);
+    starting.add(id);
+    try {
+      feed.subscribe(new Subscription(id, BACKUP_KIND, /* oldImages= */ true, Map.of()));
+      return begin(feed, id, Manifest.Kind.USER, name);
+    } finally {
+      starting.remove(id);
+      follow(feed.table());
+    }
+  }
+
+  private Manifest begin(TableFeed feed, String id, Manifest.Kind kind, String name)
+      throws IOException {
+    // Opening the reader proves that every partition records changes before the cut.
+    ChangeReader reader = feed.changes(id);
+    TableDescriptor table = feed.table();
+    Recovery recovery = Recovery.of(table);
+    Manifest manifest =
+        new Manifest(
+            id,
+            kind,
+            name,
+            Manifest.State.OPEN,
+            describe(table, reader),
+            recovery == null ? 0 : recovery.days(),
+            Timeline.from(feed.cut()));
+    if (!archives.records().insert(id, new ArchiveRecord(manifest, UNCLAIMED, 0, null))) {
+      throw new IOException("another leader has started archive " + id);
+    }
+    return manifest;
+  }
+
+  /** The archive of a subscription; null for a backup that is deleted or whose request failed. */
+  @Nullable Manifest adopt(TableFeed feed, Subscription subscription) throws IOException {
+    Manifest manifest = archives.own(subscription.id());
+    return manifest == null && subscription.kind().equals(Recovery.KIND)
+        ? begin(
+            feed, subscription.id(), Manifest.Kind.RECOVERY, Recovery.of(subscription).windowId())
+        : manifest;
+  }
+
+  /** Follows the subscriptions of a table that are not followed yet. Does not block. */
+  public void follow(TableDescriptor table) {
+    for (Subscription subscription : table.derived().subscriptions()) {
+      String id = subscription.id();
+      if (subscription.kind().equals(Recovery.KIND)
+          || (subscription.kind().equals(BACKUP_KIND) && !starting.contains(id))) {
+        followers.ensure(id, () -> new Follower(this, engine.feed(table), table.tableId(), id));
+        if (table.status() == TableStatus.DELETING) {
+          wake(id);
+        }
+      }
+    }
+  }
+
+  /** Finds the archives that have expired or were left unfinished. */
+  public void review() throws IOException {
+    restorableMillis.keySet().removeIf(tableId -> catalog().find(tableId) == null);
+    List<String> orphans = new ArrayList<>();
+    archives
+        .records()
+        .forEach(record -> {
+          Manifest manifest = record.manifest();
+          if (manifest.state() == Manifest.State.OPEN && feed(manifest) == null) {
+            orphans.add(manifest.id());
+          } else if (record.owner() != 0 || Maintenance.isExpired(manifest, clock())) {
+            maintain(manifest.id());
+          }
+        });
+    // A deposed leader does not know the newest subscriptions.
+    if (catalog().isUpToDate()) {
+      for (String id : orphans) {
+        seal(id);
+      }
+    }
+  }
+
+  /** The age of the latest restorable time, by table name. Does not block. */
+  public Map<String, Long> recoveryLagMillis() {
+    Map<String, Long> lags = new TreeMap<>();
+    restorableMillis.forEach((tableId, millis) -> {
+      TableDescriptor table = catalog().find(tableId);
+      if (table == null || Recovery.of(table) == null) {
+        restorableMillis.remove(tableId);
+      } else {
+        lags.put(table.name(), Math.max(0, engine.clock().wallMillis() - millis));
+      }
+    });
+    return lags;
+  }
+
+  /** Updates the lag. After a gap it keeps growing until the new archive is restorable. */
+  void observe(int tableId, Manifest manifest) {
+    if (manifest.kind() == Manifest.Kind.RECOVERY) {
+      restorableMillis.merge(
+          tableId,
+          manifest.millis(),
+          (before, now) -> manifest.timeline().isRestorable() ? now : before);
+    }
+  }
+
+  /** Uploads the changes of an archive now. */
+  public void wake(String id) {
+    followers.wake(id);
+  }
+
+  /** Deletes an archive; its files go when no job reads them. */
+  public void delete(String id) throws IOException {
+    archives
+        .records()
+        .update(
+            id,
+            record ->
+                new ArchiveRecord(
+                    record.manifest().with(Manifest.State.DELETED),
+                    UNCLAIMED,
+                    record.version(),
+                    record.copy()));
+    wake(id);
+    maintain(id);
+  }
+
+  /** Ends an archive that cannot continue, and reports the gap. Needs no object store. */
+  void interrupt(String id, String reason) throws IOException {
+    Manifest manifest = archives.own(id);
+    if (manifest == null || manifest.state() != Manifest.State.OPEN) {
+      return;
+    }
+    if (manifest.kind() == Manifest.Kind.USER) {
+      LOGGER.error("Backup {} failed and is deleted: {}", manifest.backupArn(), reason);
+    } else {
+      LOGGER.error(
+          "Point-in-time recovery of table {} has a gap after {}: {}",
+          manifest.table().name(),
+          Instant.ofEpochMilli(manifest.millis()),
+          reason);
+    }
+    onGap.run();
+    seal(id);
+  }
+
+  private void seal(String id) throws IOException {
+    archives
+        .records()
+        .update(
+            id,
+            record -> {
+              Manifest manifest = record.manifest();
+              return manifest.state() != Manifest.State.OPEN
+                  ? record
+                  : record.with(
+                      manifest.with(
+                          manifest.timeline().isRestorable()
+                              ? Manifest.State.SEALED
+                              : Manifest.State.DELETED));
+            });
+    wake(id);
+    maintain(id);
+  }
+
+  void maintain(String id) {
+    maintenance.ensure(id, () -> new Maintenance(this, id));
+    maintenance.wake(id);
+  }
+
+  /** Records that a sealed archive needs no further work. */
+  void settle(String id) throws IOException {
+    release(id);
+    archives
+        .records()
+        .update(
+            id,
+            record ->
+                record.manifest().state() == Manifest.State.SEALED
+                    ? new ArchiveRecord(record.manifest(), 0, record.version(), record.copy())
+                    : record);
+  }
+
+  synchronized ArchiveWriter writer(String id) throws IOException {
+    ArchiveWriter writer = writers.get(id);
+    if (writer == null || writer.isDeposed()) {
+      if (!catalog().isUpToDate()) {
+        throw new IOException("this node does not lead the metadata group");
+      }
+      writer = new ArchiveWriter(archives, id);
+      writers.put(id, writer);
+    }
+    return writer;
+  }
+
+  synchronized void release(String id) {
+    writers.remove(id);
+  }
+
+  /** The feed that an archive subscribes to; null if the subscription has ended. */
+  @Nullable TableFeed feed(Manifest manifest) {
+    TableDescriptor table = catalog().find(manifest.table().name());
+    return table == null || table.derived().subscription(manifest.id()) == null
+        ? null
+        : engine.feed(table);
+  }
+
+  ArchivedTable describe(TableDescriptor table, ChangeReader reader) {
+    return ArchivedTable.of(table, engine.identity(), reader.itemCount(), reader.itemBytes());
+  }
+
+  boolean isPinned(String id) {
+    return jobs.reads(id);
+  }
+
+  Archives archives() {
+    return archives;
+  }
+
+  TableCatalog catalog() {
+    return engine.catalog();
+  }
+
+  ShiftableClock clock() {
+    return engine.serviceClock();
+  }
+
+  @Override
+  public void close() {
+    followers.close();
+    maintenance.close();
+  }
+}

@@ -1,0 +1,188 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Recovery;
+import dev.partita.backup.archive.Row;
+import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.Workers;
+import dev.partita.engine.change.ChangeRecord;
+import dev.partita.engine.feed.ChangeReader;
+import dev.partita.engine.feed.FeedBrokenException;
+import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.metadata.Subscription;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.model.Item;
+import dev.partita.model.api.TableStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Uploads the changes of one subscription, and ends the subscription with its archive. */
+final class Follower implements Workers.Step {
+  private static final long INTERVAL_MILLIS = 5_000;
+  private static final long SEALING_MILLIS = 200;
+  private static final long RUN_HEAP_BYTES = 12 << 20;
+  private static final int ROW_HEAP_BYTES = 200;
+
+  /** Keeps the manifest and a reader's memory small if compaction falls behind. */
+  private static final int RUNS_MAX = 200;
+
+  private final Archiver archiver;
+  private final TableFeed feed;
+  private final int tableId;
+  private final String id;
+
+  /** The last moment of a table that is being deleted; 0 before. */
+  private long finalTime;
+
+  Follower(Archiver archiver, TableFeed feed, int tableId, String id) {
+    this.archiver = archiver;
+    this.feed = feed;
+    this.tableId = tableId;
+    this.id = id;
+  }
+
+  @Override
+  public long run() throws IOException {
+    TableDescriptor table = archiver.catalog().find(tableId);
+    Subscription subscription = table == null ? null : table.derived().subscription(id);
+    if (table == null || subscription == null) {
+      return Workers.DONE;
+    }
+    try {
+      Manifest manifest = archiver.adopt(feed, subscription);
+      if (manifest != null && manifest.state() == Manifest.State.OPEN) {
+        return follow(table, subscription, manifest);
+      }
+    } catch (FeedBrokenException broken) {
+      archiver.interrupt(id, String.valueOf(broken.getMessage()));
+    }
+    unsubscribe();
+    return Workers.DONE;
+  }
+
+  /** Recovery continues in a new archive, unless this one is the backup of the deleted table. */
+  private void unsubscribe() throws IOException {
+    Manifest manifest = archiver.archives().own(id);
+    boolean finished = manifest != null && manifest.kind() == Manifest.Kind.SYSTEM;
+    feed.edit(all -> {
+      Recovery recovery = Recovery.of(feed.table());
+      all.removeIf(each -> each.id().equals(id));
+      if (!finished && recovery != null && recovery.archiveId().equals(id)) {
+        all.add(
+            new Recovery(
+                    JobIds.next(archiver.clock().wallMillis()),
+                    recovery.windowId(),
+                    recovery.days())
+                .subscription());
+      }
+    });
+    archiver.maintain(id);
+  }
+
+  private long follow(TableDescriptor table, Subscription subscription, Manifest manifest)
+      throws IOException {
+    archiver.maintain(id);
+    if (table.status() == TableStatus.DELETING && finalTime == 0) {
+      finalTime = feed.cut();
+    }
+    archiver.observe(tableId, manifest);
+    Manifest next = upload(manifest);
+    archiver.observe(tableId, next);
+    if (next.state() != Manifest.State.OPEN) {
+      return 0;
+    }
+    if (subscription.oldImages() && next.timeline().isRestorable()) {
+      feed.edit(all ->
+          all.replaceAll(each ->
+              each.id().equals(id)
+                  ? new Subscription(id, each.kind(), /* oldImages= */ false, each.settings())
+                  : each));
+    }
+    boolean sealing =
+        !next.timeline().bases().isEmpty() && (finalTime != 0 || !next.timeline().isRestorable());
+    return sealing ? SEALING_MILLIS : INTERVAL_MILLIS;
+  }
+
+  private Manifest upload(Manifest manifest) throws IOException {
+    long closed = feed.close(0).closed();
+    ChangeReader reader = feed.changes(id);
+    if (reader.since() > manifest.timeline().earliest()) {
+      throw new FeedBrokenException("a partition was recreated and has lost its change log");
+    }
+    ArchiveWriter writer = archiver.writer(id);
+    boolean oldImages = !manifest.timeline().isRestorable();
+    checkRuns(manifest);
+    List<Row> rows = new ArrayList<>();
+    long heapBytes = 0;
+    for (List<ChangeRecord> page = reader.next(); page != null; page = reader.next()) {
+      for (ChangeRecord change : page) {
+        rows.add(
+            new Row(
+                change.itemKey(),
+                change.writeTime(),
+                change.hadItem(),
+                oldImages ? change.oldImage() : null,
+                change.newImage()));
+        heapBytes +=
+            ROW_HEAP_BYTES
+                + 2L * change.itemKey().length
+                + bytes(change.oldImage())
+                + bytes(change.newImage());
+      }
+      if (heapBytes >= RUN_HEAP_BYTES) {
+        checkRuns(store(writer, reader, rows, UnaryOperator.identity()));
+        heapBytes = 0;
+      }
+    }
+    TableDescriptor table = feed.table();
+    return store(
+        writer,
+        reader,
+        rows,
+        present -> close(present.with(present.timeline().closeAt(closed)), table, reader));
+  }
+
+  private static int bytes(@Nullable Item image) {
+    return image == null ? 0 : image.retainedBytes();
+  }
+
+  private void checkRuns(Manifest manifest) throws IOException {
+    if (manifest.timeline().changes().size() >= RUNS_MAX) {
+      throw new IOException("compaction of archive " + id + " is behind");
+    }
+  }
+
+  private Manifest store(
+      ArchiveWriter writer, ChangeReader reader, List<Row> rows, UnaryOperator<Manifest> change)
+      throws IOException {
+    rows.sort(Row.ORDER);
+    Manifest manifest = writer.append(rows, change);
+    reader.confirm();
+    rows.clear();
+    if (!Compaction.pick(manifest.timeline()).isEmpty()) {
+      archiver.maintain(id);
+    }
+    return manifest;
+  }
+
+  /** Seals a complete backup; keeps the settings in a recovery archive current. */
+  private Manifest close(Manifest manifest, TableDescriptor table, ChangeReader reader) {
+    if (manifest.state() != Manifest.State.OPEN) {
+      return manifest;
+    }
+    if (manifest.kind() == Manifest.Kind.USER) {
+      return manifest.timeline().isRestorable() ? manifest.with(Manifest.State.SEALED) : manifest;
+    }
+    Recovery recovery = Recovery.of(table);
+    Manifest current =
+        manifest.with(
+            archiver.describe(table, reader),
+            recovery == null ? manifest.recoveryDays() : recovery.days());
+    return recovery != null && finalTime != 0 && current.timeline().covers(finalTime)
+        ? current.asSystemBackup()
+        : current;
+  }
+}

@@ -1,0 +1,49 @@
+package dev.partita.backup.features;
+
+import dev.partita.backup.BackupHost;
+import dev.partita.backup.BackupService;
+import dev.partita.backup.job.JobType;
+import dev.partita.backup.job.Workers;
+import dev.partita.backup.operation.CreateBackup;
+import dev.partita.backup.operation.DeleteBackup;
+import dev.partita.backup.operation.DescribeBackup;
+import dev.partita.backup.operation.DescribeRecovery;
+import dev.partita.backup.operation.ListBackups;
+import dev.partita.backup.operation.RestoreTableFromBackup;
+import dev.partita.backup.operation.RestoreTableToPointInTime;
+import dev.partita.backup.operation.UpdateContinuousBackups;
+import dev.partita.backup.restore.Restores;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.model.api.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Lists the operations, job types and subscribers of all backup features. */
+public final class Features implements BackupHost.Extensions {
+  /** The operations. They replace those of the engine with the same name. */
+  public static List<Operation<?>> operations(BackupHost host) {
+    List<Operation<?>> all = new ArrayList<>();
+    Collections.addAll(
+        all,
+        new CreateBackup(host),
+        new DescribeBackup(host),
+        new ListBackups(host),
+        new DeleteBackup(host),
+        new RestoreTableFromBackup(host),
+        new UpdateContinuousBackups(host),
+        new DescribeRecovery(host),
+        new RestoreTableToPointInTime(host));
+    return all;
+  }
+
+  @Override
+  public List<JobType<?>> jobTypes(BackupService service) {
+    List<JobType<?>> all = new ArrayList<>();
+    all.add(new Restores(service));
+    return all;
+  }
+
+  @Override
+  public void follow(BackupService service, TableDescriptor table, Workers workers) {}
+}

@@ -1,0 +1,58 @@
+package dev.partita.backup.operation;
+
+import dev.partita.backup.BackupOperation;
+import dev.partita.backup.BackupService;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.job.JobIds;
+import dev.partita.backup.restore.BackupAdmin;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.ErrorType;
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The ARN of a backup. Its region is ignored, as on AWS. */
+record BackupArn(String text, String account, String table, String id) {
+  private static final Pattern ARN =
+      Pattern.compile("arn:[a-z-]+:dynamodb:[^:]+:([0-9]{12}):table/([^/]+)/backup/([^/]+)");
+
+  static BackupArn parse(String text) {
+    Matcher matcher = ARN.matcher(text);
+    if (!matcher.matches() || !JobIds.isValid(matcher.group(3))) {
+      throw ApiException.validation("Invalid Backup ARN");
+    }
+    return new BackupArn(text, matcher.group(1), matcher.group(2), matcher.group(3));
+  }
+
+  /**
+   * Finds the backup.
+   *
+   * @param inStore whether to look for backups of other databases in the object store too
+   */
+  Manifest find(BackupService service, boolean inStore) throws IOException {
+    if (!account.equals(service.engine().identity().accountId())) {
+      throw BackupOperation.error(ErrorType.ACCESS_DENIED, "Access is denied");
+    }
+    Manifest found = inStore ? service.archives().find(id) : service.archives().own(id);
+    List<Manifest> candidates = Stream.ofNullable(found).toList();
+    if (found == null && id.endsWith("-00000000")) {
+      candidates = service.archives().list(this::names);
+      if (candidates.isEmpty() && inStore) {
+        candidates = new BackupAdmin(service).stored().archives();
+      }
+    }
+    return candidates.stream().filter(this::names).findAny().orElseThrow(() -> notFound(text));
+  }
+
+  private boolean names(Manifest archive) {
+    return archive.isBackup()
+        && archive.backupId().equals(id)
+        && archive.table().name().equals(table);
+  }
+
+  static ApiException notFound(String arn) {
+    return BackupOperation.error(ErrorType.BACKUP_NOT_FOUND, "Backup not found: " + arn);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.partita.backup.operation;
+
+import dev.partita.backup.BackupHost;
+import dev.partita.backup.BackupOperation;
+import dev.partita.backup.BackupService;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.restore.Restores;
+import dev.partita.model.api.AnswerMembers;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.ApiResponse;
+import dev.partita.model.api.ErrorType;
+import dev.partita.model.member.Slots;
+import dev.partita.model.member.StructureBinding;
+import java.io.IOException;
+import java.time.Instant;
+
+/** DeleteBackup. */
+public final class DeleteBackup extends BackupOperation<String> {
+
+  public DeleteBackup(BackupHost host) {
+    super(host, "DeleteBackup");
+  }
+
+  @Override
+  public StructureBinding<String> bind(Slots slots) {
+    return slots.string("BackupArn")::require;
+  }
+
+  @Override
+  protected ApiResponse run(String arn, BackupService service) throws IOException {
+    return service.exclusive(() -> delete(arn, service));
+  }
+
+  private static AnswerMembers delete(String arn, BackupService service) throws IOException {
+    Manifest backup = BackupArn.parse(arn).find(service, /* inStore= */ false);
+    BackupDescriptions deleted =
+        new BackupDescriptions(
+            backup.with(Manifest.State.DELETED), arn, service.engine().serviceClock());
+    if (backup.kind() == Manifest.Kind.SYSTEM) {
+      throw ApiException.validation(
+          "User is not allowed to delete the system backup with arn "
+              + arn
+              + ". It will automatically expire on "
+              + Instant.ofEpochMilli(deleted.expiryMillis()));
+    }
+    if (new Restores(service).isReading(backup.backupArn())) {
+      throw error(ErrorType.BACKUP_IN_USE, "Backup is being used to restore table: " + arn);
+    }
+    service.archiver().delete(backup.id());
+    return deleted.response();
+  }
+}

@@ -1,0 +1,75 @@
+package dev.partita.backup.operation;
+
+import dev.partita.backup.BackupHost;
+import dev.partita.backup.BackupOperation;
+import dev.partita.backup.BackupService;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.restore.ArchiveArn;
+import dev.partita.backup.restore.RestoreJob;
+import dev.partita.backup.restore.RestoreOverrides;
+import dev.partita.backup.restore.Restores;
+import dev.partita.engine.operation.table.schema.CreateTableRequest;
+import dev.partita.model.api.AnswerMembers;
+import dev.partita.model.api.ApiResponse;
+import dev.partita.model.api.StreamSpecification;
+import dev.partita.model.member.Slot;
+import dev.partita.model.member.Slots;
+import dev.partita.model.member.StructureBinding;
+import java.io.IOException;
+
+/** RestoreTableFromBackup. */
+public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFromBackup.Request> {
+  record Request(String arn, RestoreOverrides overrides) {}
+
+  public RestoreTableFromBackup(BackupHost host) {
+    super(host, "RestoreTableFromBackup");
+  }
+
+  @Override
+  public StructureBinding<Request> bind(Slots slots) {
+    Slot<String> arn = slots.string("BackupArn");
+    StructureBinding<RestoreOverrides> overrides = RestoreOverrides.bind(slots);
+    return input -> new Request(arn.require(input), overrides.bind(input));
+  }
+
+  @Override
+  protected ApiResponse run(Request request, BackupService service) throws IOException {
+    service.stores().require();
+    ArchiveArn archive = ArchiveArn.parse(request.arn);
+    return service.exclusive(
+        () -> archive == null ? restore(request, service) : recover(archive, request, service));
+  }
+
+  private static AnswerMembers restore(Request request, BackupService service) throws IOException {
+    Manifest backup = BackupArn.parse(request.arn).find(service, /* inStore= */ true);
+    return new Restores(service)
+        .start(
+            backup,
+            backup.time(),
+            backup.backupArn(),
+            request.overrides.apply(backup.table().definition(), /* allSettings= */ false),
+            RestoreJob.Extras.NONE);
+  }
+
+  private static AnswerMembers recover(ArchiveArn arn, Request request, BackupService service)
+      throws IOException {
+    Manifest archive = service.archives().find(arn.archiveId());
+    if (archive == null
+        || archive.state() == Manifest.State.DELETED
+        || !archive.timeline().covers(arn.time())) {
+      throw BackupArn.notFound(request.arn);
+    }
+    CreateTableRequest definition = archive.table().definition();
+    StreamSpecification stream = definition.streamSpecification();
+    return new Restores(service)
+        .start(
+            archive,
+            arn.time(),
+            request.arn,
+            request.overrides.apply(definition, /* allSettings= */ true),
+            new RestoreJob.Extras(
+                stream == null ? null : stream.streamViewType(),
+                archive.table().timeToLive(),
+                archive.recoveryDays()));
+  }
+}

@@ -1,0 +1,97 @@
+package dev.partita.backup.restore;
+
+import dev.partita.backup.BackupService;
+import dev.partita.backup.archive.ArchiveFiles;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.job.PermanentFailure;
+import dev.partita.base.HybridLogicalClock;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What operators need beyond the API. Usable on any node; every method blocks. */
+public final class BackupAdmin {
+  /** Archives that stopped within this time of the last one are restored to a common moment. */
+  private static final long COMMON_MILLIS = 60_000;
+
+  private final BackupService service;
+
+  public BackupAdmin(BackupService service) {
+    this.service = service;
+  }
+
+  /**
+   * The content of the object store.
+   *
+   * @param problems one message for each archive whose manifest is unreadable
+   */
+  public record Stored(List<Manifest> archives, List<String> problems) {}
+
+  /** One restore of a disaster recovery; pass {@code arn} to RestoreTableFromBackup. */
+  public record Step(Manifest archive, String arn, long millis) {}
+
+  /** Reads all manifests from the store alone, also those of other databases. */
+  public Stored stored() throws IOException {
+    service.stores().require();
+    List<Manifest> archives = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
+    for (String id : ArchiveFiles.ids(service.stores().archive())) {
+      try {
+        Manifest manifest = service.archives().files(id).readManifest();
+        if (manifest != null && manifest.state() != Manifest.State.DELETED) {
+          archives.add(manifest);
+        }
+      } catch (PermanentFailure unreadable) {
+        problems.add(String.valueOf(unreadable.getMessage()));
+      }
+    }
+    return new Stored(archives, problems);
+  }
+
+  /**
+   * Plans a disaster recovery: for each table name, the latest state in the archives of other
+   * databases. Tables known to be deleted are left out. Tables with point-in-time recovery get a
+   * common time, so that transactions across them stay whole.
+   */
+  public List<Step> plan(Stored stored) throws IOException {
+    Map<String, Manifest> latest = new TreeMap<>();
+    for (Manifest archive : stored.archives) {
+      if (archive.timeline().isRestorable() && service.archives().own(archive.id()) == null) {
+        latest.merge(
+            archive.table().name(),
+            archive,
+            (left, right) -> left.time() >= right.time() ? left : right);
+      }
+    }
+    List<Manifest> live = latest.values().stream().filter(BackupAdmin::isLive).toList();
+    long newest = live.stream().mapToLong(Manifest::millis).max().orElse(0);
+    long common =
+        live.stream()
+            .filter(each -> each.millis() >= newest - COMMON_MILLIS)
+            .mapToLong(Manifest::time)
+            .min()
+            .orElse(0);
+    return latest.values().stream()
+        .filter(archive -> archive.kind() != Manifest.Kind.SYSTEM)
+        .map(archive -> {
+          long time =
+              isLive(archive)
+                  ? Math.clamp(common, archive.timeline().earliest(), archive.time())
+                  : archive.time();
+          return new Step(
+              archive, ArchiveArn.of(archive, time), HybridLogicalClock.wallMillis(time));
+        })
+        .toList();
+  }
+
+  private static boolean isLive(Manifest archive) {
+    return archive.kind() == Manifest.Kind.RECOVERY && archive.state() == Manifest.State.OPEN;
+  }
+
+  /** The restores of the last 90 days, oldest first, with their progress or failure. */
+  public List<RestoreJob> restores() throws IOException {
+    return service.records(new Restores(service)).list(_ -> true);
+  }
+}

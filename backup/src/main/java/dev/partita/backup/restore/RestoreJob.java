@@ -1,0 +1,51 @@
+package dev.partita.backup.restore;
+
+import dev.partita.backup.job.Job;
+import dev.partita.model.api.StreamViewType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored state of a restore.
+ *
+ * @param time the restored group time
+ * @param loadedItems the items, in key order, that are durable in the target
+ * @param expectedItems an estimate, for progress
+ * @param failure null unless it failed
+ */
+public record RestoreJob(
+    String id,
+    String archiveId,
+    long time,
+    String tableName,
+    int tableId,
+    Extras extras,
+    long startedMillis,
+    long expectedItems,
+    long loadedItems,
+    long endedMillis,
+    @Nullable String failure)
+    implements Job {
+  /** The features that a disaster recovery enables after the load. */
+  public record Extras(
+      @Nullable StreamViewType stream, @Nullable String timeToLive, int recoveryDays) {
+    /** As on AWS, an ordinary restore enables none. */
+    public static final Extras NONE = new Extras(null, null, 0);
+  }
+
+  RestoreJob with(long loaded, long ended, @Nullable String cause) {
+    return endedMillis != 0
+        ? this
+        : new RestoreJob(
+            id,
+            archiveId,
+            time,
+            tableName,
+            tableId,
+            extras,
+            startedMillis,
+            expectedItems,
+            loaded,
+            ended,
+            cause);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.partita.backup.restore;
+
+import dev.partita.engine.operation.table.IndexMembers;
+import dev.partita.engine.operation.table.TableMembers;
+import dev.partita.engine.operation.table.schema.CreateTableRequest;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.BillingMode;
+import dev.partita.model.api.GlobalSecondaryIndex;
+import dev.partita.model.api.IndexProjection;
+import dev.partita.model.api.KeySchemaElement;
+import dev.partita.model.api.LocalSecondaryIndex;
+import dev.partita.model.api.OnDemandThroughput;
+import dev.partita.model.api.ProvisionedThroughput;
+import dev.partita.model.api.SseSpecification;
+import dev.partita.model.member.Slot;
+import dev.partita.model.member.Slots;
+import dev.partita.model.member.StructureBinding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The members that both restore operations share. */
+public record RestoreOverrides(
+    String target,
+    @Nullable BillingMode billingMode,
+    @Nullable ProvisionedThroughput provisioned,
+    @Nullable OnDemandThroughput onDemand,
+    @Nullable SseSpecification encryption,
+    @Nullable List<GlobalSecondaryIndex> globals,
+    @Nullable List<LocalSecondaryIndex> locals) {
+  /** Claims these members. */
+  public static StructureBinding<RestoreOverrides> bind(Slots slots) {
+    Slot<String> target = slots.string("TargetTableName");
+    Slot<BillingMode> mode = slots.enumeration("BillingModeOverride", BillingMode.values());
+    Slot<ProvisionedThroughput> provisioned =
+        slots.structure("ProvisionedThroughputOverride", TableMembers::provisioned);
+    Slot<OnDemandThroughput> onDemand =
+        slots.structure("OnDemandThroughputOverride", TableMembers::onDemand);
+    Slot<SseSpecification> encryption =
+        slots.structure("SSESpecificationOverride", TableMembers::encryption);
+    Slot<List<GlobalSecondaryIndex>> globals =
+        slots.list("GlobalSecondaryIndexOverride", IndexMembers::global);
+    Slot<List<LocalSecondaryIndex>> locals =
+        slots.list("LocalSecondaryIndexOverride", IndexMembers::local);
+    slots.refuse("VectorIndexOverride");
+    return input ->
+        new RestoreOverrides(
+            target.require(input),
+            mode.get(input),
+            provisioned.get(input),
+            onDemand.get(input),
+            encryption.get(input),
+            globals.get(input),
+            locals.get(input));
+  }
+
+  /**
+   * The definition of the target.
+   *
+   * @param allSettings whether to keep tags, table class and deletion protection, which AWS drops
+   */
+  public CreateTableRequest apply(CreateTableRequest source, boolean allSettings) {
+    BillingMode mode = billingMode != null ? billingMode : source.billingMode();
+    boolean isProvisioned = mode == BillingMode.PROVISIONED;
+    if (provisioned != null && !isProvisioned) {
+      throw invalid("Cannot override ProvisionedThroughput unless BillingMode is PROVISIONED");
+    }
+    if (billingMode == BillingMode.PROVISIONED && provisioned == null) {
+      throw invalid(
+          "Must override ProvisionedThroughput if BillingMode is overridden to PROVISIONED");
+    }
+    ProvisionedThroughput throughput =
+        provisioned == null && isProvisioned ? source.provisionedThroughput() : provisioned;
+    List<GlobalSecondaryIndex> newGlobals =
+        globalIndexes(orEmpty(source.globalSecondaryIndexes()), throughput);
+    List<LocalSecondaryIndex> newLocals = localIndexes(orEmpty(source.localSecondaryIndexes()));
+    List<KeySchemaElement> keys = new ArrayList<>(orEmpty(source.keySchema()));
+    newGlobals.forEach(index -> keys.addAll(index.keySchema()));
+    newLocals.forEach(index -> keys.addAll(index.keySchema()));
+    return new CreateTableRequest(
+        target,
+        orEmpty(source.attributeDefinitions()).stream()
+            .filter(each ->
+                keys.stream().anyMatch(key -> key.attributeName().equals(each.attributeName())))
+            .toList(),
+        source.keySchema(),
+        newLocals.isEmpty() ? null : newLocals,
+        newGlobals.isEmpty() ? null : newGlobals,
+        mode,
+        throughput,
+        null,
+        encryption != null ? encryption : source.sseSpecification(),
+        allSettings ? source.tags() : null,
+        allSettings ? source.tableClass() : null,
+        allSettings ? source.deletionProtectionEnabled() : null,
+        null,
+        onDemand == null && !isProvisioned ? source.onDemandThroughput() : onDemand);
+  }
+
+  private List<LocalSecondaryIndex> localIndexes(List<LocalSecondaryIndex> source) {
+    for (LocalSecondaryIndex index : orEmpty(locals)) {
+      if (source.stream()
+          .noneMatch(each ->
+              each.keySchema().equals(index.keySchema())
+                  && same(each.projection(), index.projection()))) {
+        throw unknownIndex(index.indexName());
+      }
+    }
+    return locals != null ? locals : source;
+  }
+
+  /** An index without throughput of its own takes that of the table; null means on demand. */
+  private List<GlobalSecondaryIndex> globalIndexes(
+      List<GlobalSecondaryIndex> source, @Nullable ProvisionedThroughput table) {
+    List<GlobalSecondaryIndex> indexes = new ArrayList<>();
+    for (GlobalSecondaryIndex index : globals != null ? globals : source) {
+      if (index.warmThroughput() != null) {
+        throw invalid("WarmThroughput is not supported in GlobalSecondaryIndexOverride");
+      }
+      GlobalSecondaryIndex original =
+          globals == null
+              ? index
+              : source.stream()
+                  .filter(each ->
+                      each.keySchema().equals(index.keySchema())
+                          && same(each.projection(), index.projection()))
+                  .findFirst()
+                  .orElseThrow(() -> unknownIndex(index.indexName()));
+      ProvisionedThroughput units = globals == null ? null : index.provisionedThroughput();
+      OnDemandThroughput bounds = globals == null ? null : index.onDemandThroughput();
+      indexes.add(
+          new GlobalSecondaryIndex(
+              index.indexName(),
+              index.keySchema(),
+              index.projection(),
+              units == null && table != null
+                  ? Objects.requireNonNullElse(original.provisionedThroughput(), table)
+                  : units,
+              bounds == null && table == null ? original.onDemandThroughput() : bounds,
+              null));
+    }
+    return indexes;
+  }
+
+  private static boolean same(IndexProjection left, IndexProjection right) {
+    return left.projectionType() == right.projectionType()
+        && Set.copyOf(orEmpty(left.nonKeyAttributes()))
+            .equals(Set.copyOf(orEmpty(right.nonKeyAttributes())));
+  }
+
+  private static <T> List<T> orEmpty(@Nullable List<T> list) {
+    return list == null ? List.of() : list;
+  }
+
+  private static ApiException unknownIndex(String name) {
+    return invalid(
+        "Index "
+            + name
+            + " does not match a secondary index that existed in the source table and cannot be"
+            + " created during the restore operation");
+  }
+
+  private static ApiException invalid(String problem) {
+    return ApiException.validation("Invalid Request: " + problem);
+  }
+}

@@ -1,0 +1,5 @@
+/** Restores tables from archives. */
+@NullMarked
+package dev.partita.backup.restore;
+
+import org.jspecify.annotations.NullMarked;
