@@ -156,7 +156,7 @@ class BackupFaultsTest {
     Patience.await(
         "the gap is reported",
         () -> {
-          backups.put(table, "k", Backups.noise(random, 100_000));
+          backups.put(table, "k", Backups.noise(random, 20_000));
           return logged("has a gap");
         });
     backups.put(table, "k", "after");
@@ -206,6 +206,37 @@ class BackupFaultsTest {
                     .listBackups(r -> r.backupType(BackupTypeFilter.ALL))
                     .backupSummaries()
                     .isEmpty());
+  }
+
+  @Test
+  void aDatabaseThatLostWritesKeepsTheArchivedOnes() throws IOException {
+    backups.enableRecovery(table, 1);
+    backups.put(table, "k", "kept");
+    backups.items(backups.startRestore(table, null));
+    server.kill();
+    Path data = directory.resolve("data");
+    Path old = directory.resolve("old");
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, old.resolve(data.relativize(file)));
+      }
+    }
+    server.close();
+    launch();
+    backups.put(table, "k", "lost");
+    var lost = backups.items(table);
+    Instant time = Backups.moment();
+    backups.items(backups.startRestore(table, null));
+    backups.awaitArchived(table, time);
+    server.kill();
+    server.close();
+    Files.move(data, directory.resolve("new"));
+    Files.move(old, data);
+    launch();
+    Patience.await("the gap is reported", () -> logged("has a gap"));
+    backups.awaitArchived(table, Backups.moment());
+    assertEquals(lost, backups.items(backups.startRestore(table, time)));
+    assertEquals(backups.items(table), backups.items(backups.startRestore(table, null)));
   }
 
   /** Adds 1 to each of 12 items, which lie in several groups. */

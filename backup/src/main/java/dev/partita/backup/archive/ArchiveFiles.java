@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -103,6 +104,11 @@ public record ArchiveFiles(ObjectStore store, String id) {
     return key;
   }
 
+  /** The version in the key of a manifest. */
+  public static long version(String key) {
+    return Long.parseLong(key.substring(key.lastIndexOf('/') + 1, key.lastIndexOf('-')));
+  }
+
   /** The newest stored manifest; null if there is none. */
   public @Nullable Manifest readManifest() throws IOException {
     for (int attempt = 1; ; attempt++) {
@@ -158,5 +164,13 @@ public record ArchiveFiles(ObjectStore store, String id) {
 
   static PermanentFailure corrupt(String key, String reason) {
     return new PermanentFailure("archive file " + key + " is corrupt: " + reason);
+  }
+
+  /** Deletes objects in order. */
+  public void delete(Collection<String> keys) throws IOException {
+    for (String key : keys) {
+      Blocking.checkInterrupt();
+      store.delete(key);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.partita.backup.archive;
 
+import dev.partita.backup.job.NotReadyException;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.store.ObjectStores;
@@ -130,7 +131,8 @@ public final class Archives {
   }
 
   /**
-   * The items as of a group time, as new images in key order. Waits until that time is archived.
+   * The items as of a group time, as new images in key order. A job that asks before that time is
+   * archived gets a {@link NotReadyException}.
    */
   public Rows items(String id, long time) throws IOException {
     return TableHistory.at(files(id), covering(id, time, time), time);
@@ -143,11 +145,14 @@ public final class Archives {
 
   private Timeline covering(String id, long from, long to) throws IOException {
     Manifest manifest = own(id);
-    while (manifest != null
+    if (manifest != null) {
+      manifest = await(id, each -> each.timeline().covers(to));
+    }
+    if (manifest != null
         && manifest.state() == Manifest.State.OPEN
         && to >= manifest.timeline().earliest()
         && !manifest.timeline().covers(to)) {
-      manifest = await(id, each -> each.timeline().covers(to));
+      throw new NotReadyException("archive " + id + " has not reached the requested time");
     }
     manifest = manifest != null ? manifest : files(id).readManifest();
     if (manifest == null || !manifest.timeline().covers(from) || !manifest.timeline().covers(to)) {

@@ -40,6 +40,11 @@ public final class RunWriter {
     }
   }
 
+  /** The uncompressed size of the files stored so far. */
+  public long storedBytes() {
+    return bytes;
+  }
+
   /** Stores all rows so far and frees the buffers. More rows may follow. */
   public Run flush() throws IOException {
     if (block.position() > 0) {

@@ -9,9 +9,7 @@ import dev.partita.backup.archive.Run;
 import dev.partita.backup.archive.RunWriter;
 import dev.partita.backup.archive.Timeline;
 import dev.partita.base.RandomSource;
-import dev.partita.engine.feed.Blocking;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +25,7 @@ final class ArchiveWriter {
   private final String id;
   private final long token = (RandomSource.SYSTEM.nextLong() >>> 1) | 1;
   private volatile boolean deposed;
+  private boolean verified;
 
   /** Claims an archive. */
   ArchiveWriter(Archives archives, String id) throws IOException {
@@ -43,6 +42,48 @@ final class ArchiveWriter {
     return deposed;
   }
 
+  /** Waits for an upload in progress and prevents further ones. */
+  synchronized void depose() {
+    deposed = true;
+  }
+
+  /** Seals an archive and reports the gap. */
+  interface Interruption {
+    void report(String reason) throws IOException;
+  }
+
+  /**
+   * Checks once that the record and the store agree. They do not if the database has lost writes or
+   * the store was replaced; a sweep would then delete the only valid files.
+   */
+  synchronized void verify(Interruption interruption) throws IOException {
+    ArchiveRecord record = verified ? null : archives.records().find(id);
+    if (record != null) {
+      List<String> copies = files().listManifests();
+      long newest = copies.isEmpty() ? 0 : ArchiveFiles.version(copies.getLast());
+      if (newest > record.version() + 1
+          || (record.copy() != null && !copies.contains(record.copy()))) {
+        Manifest stored = files().readManifest();
+        record(timeline -> stored == null ? timeline : stored.timeline());
+        interruption.report("the object store does not match the database's record of the archive");
+        archives
+            .records()
+            .update(
+                id,
+                present -> {
+                  checkOwner(present);
+                  return new ArchiveRecord(
+                      present.manifest(),
+                      token,
+                      Math.max(newest, present.version()),
+                      present.copy());
+                });
+        commit(UnaryOperator.identity());
+      }
+    }
+    verified = true;
+  }
+
   ArchiveFiles files() {
     return archives.files(id);
   }
@@ -57,7 +98,10 @@ final class ArchiveWriter {
       writer.add(row);
     }
     Run run = writer.flush();
-    return commit(manifest -> change.apply(manifest.with(manifest.timeline().with(run, List.of()))))
+    return commit(manifest ->
+            manifest.state() != Manifest.State.OPEN
+                ? manifest
+                : change.apply(manifest.with(manifest.timeline().with(run, List.of()))))
         .manifest();
   }
 
@@ -97,22 +141,26 @@ final class ArchiveWriter {
     Set<String> garbage = new LinkedHashSet<>(files().listManifests());
     garbage.addAll(files().listData());
     // After this update, no listed file can enter the manifest any more.
-    ArchiveRecord record = fence();
+    ArchiveRecord record = record(UnaryOperator.identity());
     garbage.remove(record.copy());
     files().keys(record.manifest().timeline().runs()).forEach(garbage::remove);
-    delete(garbage);
+    files().delete(garbage);
   }
 
-  /** Invalidates commits in flight. It uploads nothing, so a full store can be swept. */
-  private synchronized ArchiveRecord fence() throws IOException {
+  /** Changes only the record, so it works on a full store. Invalidates commits in flight. */
+  synchronized ArchiveRecord record(UnaryOperator<Timeline> change) throws IOException {
     return archives
         .records()
         .update(
             id,
             record -> {
               checkOwner(record);
+              Manifest manifest = record.manifest();
               return new ArchiveRecord(
-                  record.manifest(), token, record.version() + 1, record.copy());
+                  manifest.with(change.apply(manifest.timeline())),
+                  token,
+                  record.version() + 1,
+                  record.copy());
             });
   }
 
@@ -120,21 +168,6 @@ final class ArchiveWriter {
     if (record.owner() != token) {
       deposed = true;
       throw new IOException("another leader has claimed archive " + id);
-    }
-  }
-
-  /** Deletes all files, then the record. It writes nothing, so it works on a full store. */
-  synchronized void purge() throws IOException {
-    deposed = true;
-    delete(files().listManifests());
-    delete(files().listData());
-    archives.records().delete(id);
-  }
-
-  private void delete(Collection<String> keys) throws IOException {
-    for (String key : keys) {
-      Blocking.checkInterrupt();
-      files().store().delete(key);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.partita.backup.archiver;
 
+import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.ArchiveRecord;
 import dev.partita.backup.archive.ArchivedTable;
 import dev.partita.backup.archive.Archives;
@@ -129,7 +130,7 @@ public final class Archiver implements AutoCloseable {
           Manifest manifest = record.manifest();
           if (manifest.state() == Manifest.State.OPEN && feed(manifest) == null) {
             orphans.add(manifest.id());
-          } else if (record.owner() != 0 || Maintenance.isExpired(manifest, clock())) {
+          } else if (record.owner() != 0 || retention().isExpired(manifest)) {
             maintain(manifest.id());
           }
         });
@@ -172,16 +173,24 @@ public final class Archiver implements AutoCloseable {
 
   /** Deletes an archive; its files go when no job reads them. */
   public void delete(String id) throws IOException {
-    archives
-        .records()
-        .update(
-            id,
-            record ->
-                new ArchiveRecord(
-                    record.manifest().with(Manifest.State.DELETED),
-                    UNCLAIMED,
-                    record.version(),
-                    record.copy()));
+    try {
+      archives
+          .records()
+          .update(
+              id,
+              record ->
+                  new ArchiveRecord(
+                      record.manifest().with(Manifest.State.DELETED),
+                      UNCLAIMED,
+                      record.version(),
+                      record.copy()));
+    } catch (IOException unwritable) {
+      // A database with a full disk accepts only deletions.
+      if (isPinned(id)) {
+        throw unwritable;
+      }
+      purge(id);
+    }
     wake(id);
     maintain(id);
   }
@@ -242,7 +251,25 @@ public final class Archiver implements AutoCloseable {
                     : record);
   }
 
-  synchronized ArchiveWriter writer(String id) throws IOException {
+  /** Deletes all files, then the record. It writes nothing, so it works on full disks. */
+  void purge(String id) throws IOException {
+    ArchiveWriter writer = release(id);
+    if (writer != null) {
+      writer.depose();
+    }
+    ArchiveFiles files = archives.files(id);
+    files.delete(files.listManifests());
+    files.delete(files.listData());
+    archives.records().delete(id);
+  }
+
+  ArchiveWriter writer(String id) throws IOException {
+    ArchiveWriter writer = claim(id);
+    writer.verify(reason -> interrupt(id, reason));
+    return writer;
+  }
+
+  private synchronized ArchiveWriter claim(String id) throws IOException {
     ArchiveWriter writer = writers.get(id);
     if (writer == null || writer.isDeposed()) {
       if (!catalog().isUpToDate()) {
@@ -254,8 +281,8 @@ public final class Archiver implements AutoCloseable {
     return writer;
   }
 
-  synchronized void release(String id) {
-    writers.remove(id);
+  synchronized @Nullable ArchiveWriter release(String id) {
+    return writers.remove(id);
   }
 
   /** The feed that an archive subscribes to; null if the subscription has ended. */
@@ -272,6 +299,14 @@ public final class Archiver implements AutoCloseable {
 
   boolean isPinned(String id) {
     return jobs.reads(id);
+  }
+
+  boolean isBeingRead(String id) {
+    return jobs.readsNow(id);
+  }
+
+  Retention retention() {
+    return new Retention(catalog(), clock());
   }
 
   Archives archives() {

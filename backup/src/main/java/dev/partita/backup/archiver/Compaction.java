@@ -1,16 +1,10 @@
 package dev.partita.backup.archiver;
 
-import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Manifest;
-import dev.partita.backup.archive.MergedRows;
-import dev.partita.backup.archive.Row;
-import dev.partita.backup.archive.Rows;
 import dev.partita.backup.archive.Run;
-import dev.partita.backup.archive.RunWriter;
 import dev.partita.backup.archive.Timeline;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.base.ShiftableClock;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,10 +25,13 @@ final class Compaction {
    * The runs to merge next; empty if there are none. Runs that follow different bases are never
    * merged, because they expire at different times.
    */
-  static List<Run> pick(Timeline timeline) {
+  static List<Run> pick(Timeline timeline, List<Run> busy) {
     Map<List<Long>, List<Run>> tiers = new LinkedHashMap<>();
     for (Run run :
-        timeline.changes().stream().sorted(Comparator.comparingLong(Run::bytes)).toList()) {
+        timeline.changes().stream()
+            .filter(each -> !busy.contains(each))
+            .sorted(Comparator.comparingLong(Run::bytes))
+            .toList()) {
       long laterBases =
           timeline.bases().stream().filter(base -> base.start() >= run.maxTime()).count();
       tiers
@@ -73,14 +70,5 @@ final class Compaction {
         && changed > 0
         && (changed > Run.totalBytes(last.parts())
             || age >= TimeUnit.DAYS.toMillis(manifest.recoveryDays()));
-  }
-
-  static Run merge(ArchiveFiles files, List<Run> runs) throws IOException {
-    Rows rows = new MergedRows(files, List.of(), runs);
-    RunWriter writer = new RunWriter(files);
-    for (Row row = rows.next(); row != null; row = rows.next()) {
-      writer.add(row);
-    }
-    return writer.flush();
   }
 }

@@ -162,7 +162,7 @@ final class Follower implements Workers.Step {
     Manifest manifest = writer.append(rows, change);
     reader.confirm();
     rows.clear();
-    if (!Compaction.pick(manifest.timeline()).isEmpty()) {
+    if (!Compaction.pick(manifest.timeline(), List.of()).isEmpty()) {
       archiver.maintain(id);
     }
     return manifest;

@@ -1,34 +1,40 @@
 package dev.partita.backup.archiver;
 
+import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.Run;
 import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.Workers;
-import dev.partita.base.HybridLogicalClock;
-import dev.partita.base.ShiftableClock;
 import dev.partita.engine.feed.TableFeed;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The slow work on one archive: bases, compaction, retention and deletion. */
+/** The slow work on one archive: retention, compaction, bases and deletion. */
 final class Maintenance implements Workers.Step {
   private static final Logger LOGGER = LoggerFactory.getLogger(Maintenance.class);
   private static final long IDLE_MILLIS = 60_000;
   private static final long PINNED_MILLIS = 1_000;
 
-  /** Keeps the edge of the window readable for a job that is just being accepted. */
-  private static final long GRACE_MILLIS = TimeUnit.MINUTES.toMillis(10);
+  /** A merge overtakes one that is this many times larger. */
+  private static final int OVERTAKING_RATIO = 4;
 
   private final Archiver archiver;
   private final String id;
+
+  /** The merges in progress; a later, smaller one runs first. */
+  private final Deque<Merge> merges = new ArrayDeque<>();
+
   private @Nullable BaseScan scan;
+
+  /** Whether the store may hold files that the manifest does not name. */
   private boolean hasGarbage = true;
 
   Maintenance(Archiver archiver, String id) {
@@ -43,34 +49,52 @@ final class Maintenance implements Workers.Step {
       archiver.release(id);
       return Workers.DONE;
     }
-    ArchiveWriter writer = archiver.writer(id);
-    if (manifest.state() == Manifest.State.DELETED || isExpired(manifest, archiver.clock())) {
+    if (manifest.state() == Manifest.State.DELETED || archiver.retention().isExpired(manifest)) {
       if (archiver.isPinned(id)) {
         return PINNED_MILLIS;
       }
-      writer.purge();
+      archiver.purge(id);
       return 0;
     }
-    return maintain(writer, Objects.requireNonNullElse(archiver.archives().own(id), manifest));
+    ArchiveWriter writer = archiver.writer(id);
+    boolean failed = true;
+    try {
+      long delay =
+          maintain(writer, Objects.requireNonNullElse(archiver.archives().own(id), manifest));
+      failed = false;
+      return delay;
+    } finally {
+      if (failed) {
+        abandonUploads();
+      }
+    }
   }
 
-  /** Does one piece of work. The manifest must have been read after the claim. */
+  private void abandonUploads() {
+    merges.clear();
+    scan = null;
+    hasGarbage = true;
+  }
+
+  /** Does one slice of work. Freeing space comes first, because the store may be full. */
   private long maintain(ArchiveWriter writer, Manifest manifest) throws IOException {
     boolean open = manifest.state() == Manifest.State.OPEN;
     boolean pinned = archiver.isPinned(id);
-    if (hasGarbage && !pinned) {
+    Timeline timeline = manifest.timeline();
+    long from = archiver.retention().from(manifest);
+    if (merges.isEmpty()
+        && !pinned
+        && timeline.retainFrom(from).earliest() != timeline.earliest()) {
+      hasGarbage = true;
+      writer.record(present -> present.retainFrom(from));
+      return 0;
+    }
+    if (merges.isEmpty() && hasGarbage && !archiver.isBeingRead(id)) {
       writer.sweep();
       hasGarbage = false;
     }
-    boolean compacted = compact(writer, manifest.timeline());
+    boolean compacted = compact(writer, timeline);
     if ((open && scan(writer, manifest)) || compacted) {
-      return 0;
-    }
-    long from = retainedFrom(manifest);
-    if (!archiver.isPinned(id)
-        && manifest.timeline().retainFrom(from).earliest() != manifest.timeline().earliest()) {
-      hasGarbage = true;
-      writer.change(timeline -> timeline.retainFrom(from));
       return 0;
     }
     if (open || pinned) {
@@ -84,19 +108,38 @@ final class Maintenance implements Workers.Step {
   }
 
   private boolean compact(ArchiveWriter writer, Timeline timeline) throws IOException {
-    List<Run> runs = Compaction.pick(timeline);
-    if (runs.isEmpty()) {
-      return false;
-    }
-    hasGarbage = true;
+    List<Run> runs =
+        Compaction.pick(
+            timeline, merges.stream().flatMap(merge -> merge.inputs().stream()).toList());
     try {
-      Run merged = Compaction.merge(writer.files(), runs);
-      writer.change(present -> present.with(merged, runs));
+      if (!runs.isEmpty()
+          && (merges.isEmpty()
+              || Run.totalBytes(runs) * OVERTAKING_RATIO
+                  < Run.totalBytes(merges.element().inputs()))) {
+        merges.push(new Merge(writer, runs));
+      }
+      if (merges.isEmpty()) {
+        return false;
+      }
+      if (merges.element().advance()) {
+        discard(writer.files(), merges.pop().inputs());
+      }
       return true;
     } catch (PermanentFailure corrupt) {
+      // Fails if the file is missing only because another leader has merged it.
+      writer.record(UnaryOperator.identity());
+      abandonUploads();
       LOGGER.error("Failed to compact archive {}: {}", id, corrupt.getMessage());
       archiver.interrupt(id, String.valueOf(corrupt.getMessage()));
       return false;
+    }
+  }
+
+  private void discard(ArchiveFiles files, List<Run> replaced) throws IOException {
+    if (archiver.isBeingRead(id)) {
+      hasGarbage = true;
+    } else {
+      files.delete(files.keys(replaced));
     }
   }
 
@@ -105,39 +148,13 @@ final class Maintenance implements Workers.Step {
     if (feed == null || !Compaction.needsBase(manifest, archiver.clock())) {
       return false;
     }
-    BaseScan current = scan != null ? scan : new BaseScan(writer, feed, manifest.timeline());
-    scan = null;
-    try {
-      if (current.advance()) {
-        archiver.wake(id);
-      } else {
-        scan = current;
-      }
-    } catch (IOException failed) {
-      hasGarbage = true;
-      throw failed;
+    if (scan == null) {
+      scan = new BaseScan(writer, feed, manifest.timeline());
+    }
+    if (scan.advance()) {
+      scan = null;
+      archiver.wake(id);
     }
     return true;
-  }
-
-  private long retainedFrom(Manifest manifest) {
-    ShiftableClock clock = archiver.clock();
-    return manifest.kind() != Manifest.Kind.RECOVERY
-        ? manifest.time()
-        : HybridLogicalClock.endOf(
-            clock.untranslate(
-                clock.wallMillis()
-                    - TimeUnit.DAYS.toMillis(manifest.recoveryDays())
-                    - GRACE_MILLIS));
-  }
-
-  static boolean isExpired(Manifest manifest, ShiftableClock clock) {
-    long age = clock.ageMillis(manifest.millis());
-    return manifest.state() == Manifest.State.SEALED
-        && switch (manifest.kind()) {
-          case USER -> false;
-          case SYSTEM -> age >= Manifest.SYSTEM_RETENTION.toMillis();
-          case RECOVERY -> age >= TimeUnit.DAYS.toMillis(manifest.recoveryDays()) + GRACE_MILLIS;
-        };
   }
 }

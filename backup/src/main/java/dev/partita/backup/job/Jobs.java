@@ -21,9 +21,11 @@ public final class Jobs implements AutoCloseable {
   private static final int ATTEMPTS_MAX = 160;
 
   private static final long YIELD_MILLIS = 50;
+  private static final long WAIT_MILLIS = 1_000;
 
   private final SystemTable table;
   private final Workers workers;
+  private final Map<String, Job> executing = new ConcurrentHashMap<>();
   private final Runnable onFailure;
   private final Map<String, Job> running = new ConcurrentHashMap<>();
 
@@ -75,6 +77,11 @@ public final class Jobs implements AutoCloseable {
     return running.values().stream().anyMatch(job -> archiveId.equals(job.archiveId()));
   }
 
+  /** Whether a job may have the files of an archive open. */
+  public boolean readsNow(String archiveId) {
+    return executing.values().stream().anyMatch(job -> archiveId.equals(job.archiveId()));
+  }
+
   private final class Runner<J extends Job> implements Workers.Step {
     private final JobType<J> type;
     private final String id;
@@ -94,14 +101,20 @@ public final class Jobs implements AutoCloseable {
       }
       attempts = job.equals(previous) ? attempts + 1 : 1;
       previous = job;
+      executing.put(id, job);
       try {
         type.run(job);
         attempts = 0;
+      } catch (NotReadyException waiting) {
+        attempts = 0;
+        return WAIT_MILLIS;
       } catch (IOException | RuntimeException failure) {
         if (workers.isClosed() || (isTransient(failure) && attempts < ATTEMPTS_MAX)) {
           throw failure;
         }
         fail(failure);
+      } finally {
+        executing.remove(id);
       }
       return unfinished() == null ? Workers.DONE : YIELD_MILLIS;
     }

@@ -74,18 +74,18 @@ public final class UpdateContinuousBackups
 
   private static void disable(TableDescriptor table, TableFeed feed, BackupService service)
       throws IOException {
-    Recovery recovery = Recovery.of(table);
-    if (recovery != null) {
+    if (Recovery.of(table) != null) {
       feed.edit(all -> all.removeIf(each -> each.kind().equals(Recovery.KIND)));
-      for (Manifest archive :
-          service
-              .archives()
-              .list(each ->
-                  each.kind() == Manifest.Kind.RECOVERY
-                      && each.state() != Manifest.State.DELETED
-                      && each.name().equals(recovery.windowId()))) {
-        service.archiver().delete(archive.id());
-      }
+    }
+    // A retry also finds the archives that an interrupted request has left.
+    for (Manifest archive :
+        service
+            .archives()
+            .list(each ->
+                each.kind() == Manifest.Kind.RECOVERY
+                    && each.state() != Manifest.State.DELETED
+                    && each.table().uuid().equals(table.uuid()))) {
+      service.archiver().delete(archive.id());
     }
   }
 }

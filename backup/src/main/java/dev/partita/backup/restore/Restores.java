@@ -218,14 +218,15 @@ public final class Restores implements JobType<RestoreJob> {
     if (!engine.catalog().isUpToDate()) {
       throw new IOException("this node does not lead the metadata group");
     }
+    // The target goes first: on a full disk, the record cannot be written before.
+    TableDescriptor table = engine.catalog().find(job.tableId());
+    if (table != null) {
+      engine.loads().abort(table);
+    }
     store(
         job,
         job.loadedItems(),
         engine.serviceClock().wallMillis(),
         String.valueOf(cause.getMessage()));
-    TableDescriptor table = engine.catalog().find(job.tableId());
-    if (table != null) {
-      engine.loads().abort(table);
-    }
   }
 }

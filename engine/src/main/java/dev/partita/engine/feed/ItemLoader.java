@@ -10,6 +10,9 @@ import dev.partita.engine.group.TransactionItem;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.OperationErrors;
+import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.TableStatus;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -160,6 +163,10 @@ public final class ItemLoader<T> {
       }
     }
     if (failedAttempts > FAILED_ATTEMPTS_MAX) {
+      if (whole instanceof Outcome.Unavailable(String reason)) {
+        // A load that has filled the disk must end, so that clients can write again.
+        throw new ApiException(new ApiError(ErrorType.LIMIT_EXCEEDED, reason));
+      }
       throw new IOException("table " + target.name() + " rejects writes: " + outcomes.getFirst());
     }
     if (failedAttempts > 0) {

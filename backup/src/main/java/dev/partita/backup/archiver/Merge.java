@@ -1,0 +1,45 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.archive.MergedRows;
+import dev.partita.backup.archive.Row;
+import dev.partita.backup.archive.Rows;
+import dev.partita.backup.archive.Run;
+import dev.partita.backup.archive.RunWriter;
+import java.io.IOException;
+import java.util.List;
+
+/** Merges runs in slices, so that a large merge delays no other maintenance. */
+final class Merge {
+  private static final long SLICE_BYTES = 8L * RunWriter.FILE_BYTES;
+
+  private final ArchiveWriter writer;
+  private final List<Run> inputs;
+  private final Rows rows;
+  private final RunWriter output;
+
+  Merge(ArchiveWriter writer, List<Run> inputs) throws IOException {
+    this.writer = writer;
+    this.inputs = inputs;
+    this.rows = new MergedRows(writer.files(), List.of(), inputs);
+    this.output = new RunWriter(writer.files());
+  }
+
+  List<Run> inputs() {
+    return inputs;
+  }
+
+  /** Merges one slice; true when the result has replaced the inputs. */
+  boolean advance() throws IOException {
+    long end = output.storedBytes() + SLICE_BYTES;
+    for (Row row = rows.next(); row != null; row = rows.next()) {
+      output.add(row);
+      if (output.storedBytes() >= end) {
+        output.flush();
+        return false;
+      }
+    }
+    Run merged = output.flush();
+    writer.change(timeline -> timeline.with(merged, inputs));
+    return true;
+  }
+}
