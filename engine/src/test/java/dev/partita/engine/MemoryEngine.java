@@ -16,20 +16,13 @@ import dev.partita.replication.FatalErrorHandler;
 /** An engine over a {@link MemoryNode} with one group. */
 public final class MemoryEngine implements AutoCloseable {
   private static final ServerIdentity IDENTITY = new ServerIdentity("us-east-1", "000000000000");
-  private static final FatalErrorHandler FATAL =
-      (message, cause) -> {
-        throw new AssertionError(message, cause);
-      };
 
   public final MemoryNode node = new MemoryNode(1);
   public final ControlPlane controlPlane =
-      new ControlPlane(
+      TestParts.controlPlane(
           node.catalog(),
           node.groups(),
-          node.scheduler,
-          RandomSource.SYSTEM,
-          FATAL,
-          ControlPlaneSettings.DEFAULT);
+          node.scheduler);
 
   /** An engine that knows the tables that the node has now. */
   public Engine engine() {
@@ -50,7 +43,7 @@ public final class MemoryEngine implements AutoCloseable {
         node.scheduler,
         node.clock,
         new Capacities(node.serviceClock, Capacities.Settings.OBSERVED),
-        FATAL,
+        TestParts.FATAL,
         null);
   }
 

@@ -51,12 +51,15 @@ public final class RecentWrites implements Transport {
 
   @Override
   public void send(NodeId to, Transport.Request request, Transport.ReplyCallback callback) {
-    boolean isWrite = request.kind() == MessageKinds.COMMAND;
+    if (request.kind() != MessageKinds.COMMAND) {
+      transport.send(to, request, callback);
+      return;
+    }
     transport.send(
         to,
         request,
         reply -> {
-          if (isWrite && reply instanceof Transport.Reply.Answer) {
+          if (reply instanceof Transport.Reply.Answer) {
             writtenAtNanos = clock.monotonicNanos();
           }
           callback.replied(reply);

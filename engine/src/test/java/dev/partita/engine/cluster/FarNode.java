@@ -1,5 +1,6 @@
 package dev.partita.engine.cluster;
 
+import dev.partita.engine.TestParts;
 import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.Engine;
@@ -43,10 +44,6 @@ final class FarNode extends JsonEndpoint implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 5_000;
   private static final int PATIENCE_MILLIS = 60_000;
   private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(50);
-  private static final FatalErrorHandler FATAL =
-      (message, cause) -> {
-        throw new AssertionError(message, cause);
-      };
   private static final ReadPool AT_ONCE =
       (_, read) -> {
         read.run();
@@ -64,7 +61,7 @@ final class FarNode extends JsonEndpoint implements AutoCloseable {
   FarNode(int groupCount, long seed) {
     leader = new MemoryNode(groupCount);
     network = new FaultyNetwork(leader.scheduler, seed);
-    new PeerRequests(leader.groups(), AT_ONCE, leader.clock, RandomSource.SYSTEM, FATAL)
+    new PeerRequests(leader.groups(), AT_ONCE, leader.clock, RandomSource.SYSTEM, TestParts.FATAL)
         .start(network.port(THERE));
     groups = new FarGroups(leader.groups().all());
     IndexPropagation propagation =
@@ -72,13 +69,10 @@ final class FarNode extends JsonEndpoint implements AutoCloseable {
     leader.changeListener = propagation;
     propagation.start(leader.catalog(), groups, leader.groups());
     controlPlane =
-        new ControlPlane(
+        TestParts.controlPlane(
             leader.catalog(),
             groups,
-            leader.scheduler,
-            RandomSource.SYSTEM,
-            FATAL,
-            ControlPlaneSettings.DEFAULT);
+            leader.scheduler);
     Engine engine =
         new Engine(
             leader.catalog(),
@@ -97,7 +91,7 @@ final class FarNode extends JsonEndpoint implements AutoCloseable {
             leader.scheduler,
             leader.clock,
             new Capacities(leader.serviceClock, Capacities.Settings.OBSERVED),
-            FATAL,
+            TestParts.FATAL,
             null);
     protocol = new JsonProtocol(engine, engine.operations());
   }

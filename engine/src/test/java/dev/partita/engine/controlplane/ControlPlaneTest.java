@@ -1,5 +1,6 @@
 package dev.partita.engine.controlplane;
 
+import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -91,19 +92,7 @@ class ControlPlaneTest {
   private ControlPlane controlPlane = openControlPlane();
 
   private ReplicationGroup open(int index) {
-    return new ReplicationGroup(
-        new ReplicationGroupId(index + 1),
-        stores.get(index),
-        logs.get(index),
-        Clock.SYSTEM,
-        RandomSource.SYSTEM,
-        Runnable::run,
-        (message, cause) -> {
-          throw new AssertionError(message, cause);
-        },
-        GroupLimits.DEFAULT,
-        ChangeListener.NONE,
-        new Capacities(Clock.SYSTEM, Capacities.Settings.OBSERVED));
+    return TestParts.group(index + 1, logs.get(index), Clock.SYSTEM);
   }
 
   private TableCatalog openCatalog() {
@@ -111,15 +100,10 @@ class ControlPlaneTest {
   }
 
   private ControlPlane openControlPlane() {
-    return new ControlPlane(
+    return TestParts.controlPlane(
         catalog,
         groups,
-        scheduler,
-        RandomSource.SYSTEM,
-        (message, cause) -> {
-          throw new AssertionError(message, cause);
-        },
-        ControlPlaneSettings.DEFAULT);
+        scheduler);
   }
 
   @AfterEach

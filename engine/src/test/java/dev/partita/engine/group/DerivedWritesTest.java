@@ -1,5 +1,6 @@
 package dev.partita.engine.group;
 
+import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -70,19 +71,7 @@ class DerivedWritesTest {
   private ReplicationGroup group = open();
 
   private ReplicationGroup open() {
-    return new ReplicationGroup(
-        new ReplicationGroupId(1),
-        store,
-        log,
-        Clock.SYSTEM,
-        RandomSource.SYSTEM,
-        steps::add,
-        (message, cause) -> {
-          throw new AssertionError(message, cause);
-        },
-        new GroupLimits(1 << 20, 5, 1 << 20, COLLECTION_BYTES_MAX),
-        descriptor -> recorded.add(descriptor.id()),
-        new Capacities(Clock.SYSTEM, Capacities.Settings.OBSERVED));
+    return TestParts.group(1, log, Clock.SYSTEM, steps::add, new GroupLimits(1 << 20, 5, 1 << 20, COLLECTION_BYTES_MAX), descriptor -> recorded.add(descriptor.id()));
   }
 
   @Test

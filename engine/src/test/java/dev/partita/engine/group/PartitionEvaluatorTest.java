@@ -1,5 +1,6 @@
 package dev.partita.engine.group;
 
+import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.partita.base.Bytes;
@@ -66,19 +67,7 @@ class PartitionEvaluatorTest {
   void aFollowerReclaimsTheSpaceOfARemovedPartition() {
     MemoryLog log = node.logs.getFirst().follower();
     ReplicationGroup follower =
-        new ReplicationGroup(
-            group.id(),
-            log.store(),
-            log,
-            node.clock,
-            RandomSource.SYSTEM,
-            Runnable::run,
-            (message, cause) -> {
-              throw new AssertionError(message, cause);
-            },
-            GroupLimits.DEFAULT,
-            ChangeListener.NONE,
-            new Capacities(node.clock, Capacities.Settings.OBSERVED));
+        TestParts.group(group.id().value(), log, node.clock);
     TableDescriptor divided = split();
     group.submit(new GroupCommand.RemovePartition(parent.id(), table.tableId(), _ -> {}));
     assertEquals(List.of(), log.store().reclaimedItems, "the children own the items");
@@ -95,15 +84,10 @@ class PartitionEvaluatorTest {
   void aSplitThatTheCatalogLostIsRecoveredFromTheGroup() {
     TableDescriptor divided = split();
     try (ControlPlane controlPlane =
-        new ControlPlane(
+        TestParts.controlPlane(
             node.catalog(),
             node.groups(),
-            node.scheduler,
-            RandomSource.SYSTEM,
-            (message, cause) -> {
-              throw new AssertionError(message, cause);
-            },
-            ControlPlaneSettings.DEFAULT)) {
+            node.scheduler)) {
       controlPlane.start(true);
       node.scheduler.advance(Duration.ofSeconds(5));
       assertEquals(divided.partitions(), node.catalog().find("abc").partitions());

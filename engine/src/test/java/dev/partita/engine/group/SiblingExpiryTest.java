@@ -1,5 +1,6 @@
 package dev.partita.engine.group;
 
+import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,19 +43,7 @@ class SiblingExpiryTest {
   }
 
   private ReplicationGroup open() {
-    return new ReplicationGroup(
-        new ReplicationGroupId(1),
-        store,
-        new MemoryLog(store),
-        new SettableClock(),
-        RandomSource.SYSTEM,
-        Runnable::run,
-        (message, cause) -> {
-          throw new AssertionError(message, cause);
-        },
-        GroupLimits.DEFAULT,
-        ChangeListener.NONE,
-        new Capacities(new SettableClock(), Capacities.Settings.OBSERVED));
+    return TestParts.group(1, new MemoryLog(store), new SettableClock());
   }
 
   private void install(PartitionId id, @Nullable String attribute) {

@@ -1,5 +1,6 @@
 package dev.partita.engine.metadata;
 
+import dev.partita.engine.TestParts;
 import dev.partita.base.RandomSource;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.capacity.Capacities;
@@ -89,19 +90,7 @@ public final class MemoryNode {
   private List<ReplicationGroup> openGroups() {
     return IntStream.range(0, stores.size())
         .mapToObj(index ->
-            new ReplicationGroup(
-                new ReplicationGroupId(index + 1),
-                stores.get(index),
-                logs.get(index),
-                clock,
-                RandomSource.SYSTEM,
-                writer,
-                (message, cause) -> {
-                  throw new AssertionError(message, cause);
-                },
-                GroupLimits.DEFAULT,
-                partition -> changeListener.recorded(partition),
-                new Capacities(clock, Capacities.Settings.OBSERVED)))
+            TestParts.group(index + 1, logs.get(index), clock, writer, GroupLimits.DEFAULT, partition -> changeListener.recorded(partition)))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.partita.engine.scrub;
 
+import dev.partita.engine.TestParts;
 import dev.partita.base.Bytes;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
@@ -107,19 +108,7 @@ final class ScrubbedTable {
   }
 
   private ReplicationGroup open(int index) {
-    return new ReplicationGroup(
-        new ReplicationGroupId(index + 1),
-        stores.get(index),
-        new MemoryLog(stores.get(index)),
-        Clock.SYSTEM,
-        RandomSource.SYSTEM,
-        Runnable::run,
-        (message, cause) -> {
-          throw new AssertionError(message, cause);
-        },
-        GroupLimits.DEFAULT,
-        propagation,
-        new Capacities(Clock.SYSTEM, Capacities.Settings.OBSERVED));
+    return TestParts.group(index + 1, new MemoryLog(stores.get(index)), Clock.SYSTEM, Runnable::run, GroupLimits.DEFAULT, propagation);
   }
 
   /** Puts the table into this state. */

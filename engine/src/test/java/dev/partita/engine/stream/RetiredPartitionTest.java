@@ -1,5 +1,6 @@
 package dev.partita.engine.stream;
 
+import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -62,15 +63,10 @@ class RetiredPartitionTest extends StreamsFixture {
 
   private void startUpkeep() {
     ControlPlane controlPlane =
-        new ControlPlane(
+        TestParts.controlPlane(
             node.catalog(),
             node.groups(),
-            node.scheduler,
-            RandomSource.SYSTEM,
-            (message, cause) -> {
-              throw new AssertionError(message, cause);
-            },
-            ControlPlaneSettings.DEFAULT);
+            node.scheduler);
     controlPlane.start(false);
     new ChangeLogUpkeep(
             node.catalog(),
