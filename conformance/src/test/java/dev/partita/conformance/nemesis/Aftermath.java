@@ -1,5 +1,10 @@
 package dev.partita.conformance.nemesis;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.Collections;
+import java.util.Random;
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.partita.conformance.Patience;
@@ -27,6 +32,12 @@ final class Aftermath {
    */
   private record Replica(String entry, String checksum) {}
 
+  private static final int DELAY_MILLIS_MAX = 1_500;
+
+  /** For each group, the nodes whose replicas are known to equal its first one. */
+  private final Map<String, Set<Integer>> equalNodes = new TreeMap<>();
+
+  private final Random random = new Random(1);
   private final ServerCluster cluster;
   private final String context;
 
@@ -78,22 +89,48 @@ final class Aftermath {
   }
 
   /**
-   * Whether all replicas of each group have applied the same entries. Fails if these have not led
-   * to the same data.
+   * Whether all replicas of each group have been found equal. Fails if the same entries have led to
+   * different data. Expiring tokens add an entry every second for ten minutes, and a checksum may
+   * take longer than that second, so the replicas may be compared in pairs over several calls.
    */
   private boolean areEqual() {
-    Map<String, Set<Replica>> byGroup = new TreeMap<>();
-    for (ServerProcess node : cluster.nodes()) {
-      replicas(node)
-          .forEach((group, replica) ->
-              byGroup.computeIfAbsent(group, _ -> new HashSet<>()).add(replica));
+    List<CompletableFuture<Map<String, Replica>>> responses =
+        cluster.nodes().stream().map(this::askSoon).toList();
+    Map<String, Map<Integer, Replica>> byGroup = new TreeMap<>();
+    for (int node = 0; node < responses.size(); node++) {
+      for (Map.Entry<String, Replica> held : responses.get(node).join().entrySet()) {
+        byGroup.computeIfAbsent(held.getKey(), _ -> new TreeMap<>()).put(node, held.getValue());
+      }
     }
-    byGroup.forEach((group, replicas) ->
-        assertEquals(
-            replicas.stream().map(Replica::entry).distinct().count(),
-            replicas.size(),
-            () -> "group " + group + " differs at an entry: " + replicas + ", " + context));
-    return byGroup.values().stream().allMatch(replicas -> replicas.size() == 1);
+    boolean allEqual = true;
+    for (Map.Entry<String, Map<Integer, Replica>> group : byGroup.entrySet()) {
+      allEqual &= compare(group.getKey(), group.getValue());
+    }
+    return allEqual;
+  }
+
+  /** The delay is random because nodes with different groups reach a group at different times. */
+  private CompletableFuture<Map<String, Replica>> askSoon(ServerProcess node) {
+    return CompletableFuture.supplyAsync(
+        () -> replicas(node),
+        CompletableFuture.delayedExecutor(
+            random.nextInt(DELAY_MILLIS_MAX), TimeUnit.MILLISECONDS, Thread::startVirtualThread));
+  }
+
+  private boolean compare(String group, Map<Integer, Replica> replicas) {
+    Set<Integer> equal =
+        equalNodes.computeIfAbsent(
+            group, _ -> new HashSet<>(Set.of(Collections.min(replicas.keySet()))));
+    replicas.forEach((node, replica) ->
+        replicas.forEach((otherNode, other) -> {
+          if (replica.entry().equals(other.entry())) {
+            assertEquals(replica, other, () -> "group " + group + " differs, " + context);
+            if (equal.contains(node)) {
+              equal.add(otherNode);
+            }
+          }
+        }));
+    return equal.containsAll(replicas.keySet());
   }
 
   /** The replicas of a node by their groups. */

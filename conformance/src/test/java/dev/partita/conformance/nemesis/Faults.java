@@ -1,5 +1,6 @@
 package dev.partita.conformance.nemesis;
 
+import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.ServerCluster;
@@ -51,7 +52,7 @@ final class Faults {
   }
 
   /** All faults of processes and members, and those that the surroundings of the nodes allow. */
-  static Map<String, Fault> of(ServerCluster cluster, Surroundings surroundings) {
+  static Map<String, Fault> of(ServerCluster cluster, Surroundings surroundings, Consumer<ServerProcess> onFullDisk) {
     Faults faults = new Faults(cluster);
     faults.addProcesses();
     faults.addMembers();
@@ -63,7 +64,7 @@ final class Faults {
       faults.addClocks(surroundings.clocks());
     }
     if (!surroundings.disks().isEmpty()) {
-      faults.addDisks(surroundings.disks());
+      faults.addDisks(surroundings.disks(), onFullDisk);
     }
     SlowDisks slow = surroundings.slowDisks();
     if (slow != null) {
@@ -177,10 +178,11 @@ final class Faults {
   }
 
   /** The server may halt, and must go on from its disk once there is space. */
-  private void addDisks(List<SmallDisk> disks) {
+  private void addDisks(List<SmallDisk> disks, Consumer<ServerProcess> onFullDisk) {
     byName.put(
         "full disk",
         (node, _) -> {
+          onFullDisk.accept(cluster.nodes().get(node));
           SmallDisk disk = disks.get(node);
           Path filler = disk.directory().resolve(FILLER);
           try {

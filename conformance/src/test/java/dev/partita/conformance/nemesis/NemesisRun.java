@@ -1,5 +1,7 @@
 package dev.partita.conformance.nemesis;
 
+import java.util.HashSet;
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,6 +27,11 @@ final class NemesisRun {
 
   /** The memory setting of each node, such as 512M or 4G; empty for that of other tests. */
   private static final String MEMORY = System.getProperty("partita.nemesis.memory", "");
+
+  private static final String DISK_FULL = "the disk of the Raft log is full";
+
+  /** The processes whose disk a fault has filled. Only they may report {@link #DISK_FULL}. */
+  private final Set<ServerProcess> filled = new HashSet<>();
 
   private final long seed;
   private final Duration length;
@@ -57,7 +64,7 @@ final class NemesisRun {
                 "--test-controls")) {
       Clients clients = new Clients(cluster);
       Workloads workloads = new Workloads(clients);
-      Map<String, Fault> faults = Faults.of(cluster, surroundings);
+      Map<String, Fault> faults = Faults.of(cluster, surroundings, filled::add);
       Liveness liveness = new Liveness(cluster);
       StorageFaults storage =
           new StorageFaults(cluster, liveness, surroundings.slowDisks(), directory);
@@ -79,7 +86,7 @@ final class NemesisRun {
             List.of(),
             processes(cluster)
                 .filter(process -> !storage.wasDamaged(process))
-                .flatMap(NemesisRun::errors)
+                .flatMap(this::errors)
                 .toList());
       } finally {
         System.out.println("faults: " + nemesis.counts());
@@ -112,8 +119,8 @@ final class NemesisRun {
   }
 
   /** What an operator would be alarmed about. */
-  private static Stream<String> errors(ServerProcess node) {
-    return node.output().stream().filter(line -> line.contains(" ERROR "));
+  private Stream<String> errors(ServerProcess node) {
+    return node.output().stream().filter(line -> line.contains(" ERROR ")).filter(line -> !(filled.contains(node) && line.contains(DISK_FULL)));
   }
 
   private void writeLogs(ServerCluster cluster) throws IOException {

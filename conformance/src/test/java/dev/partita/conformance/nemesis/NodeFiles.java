@@ -1,5 +1,7 @@
 package dev.partita.conformance.nemesis;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import dev.partita.testing.Directories;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -16,6 +18,9 @@ import java.util.stream.Stream;
 record NodeFiles(Path directory) {
   private static final String QUARANTINE = "quarantine";
 
+  /** A replica's paths have its group id, or a UUID that ends with it, as their second name. */
+  private static final Pattern GROUP = Pattern.compile("[a-z]+/(?:[0-9a-f-]{35})?([0-9])(?:/.*)?");
+
   private List<Path> entries() throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
       return tree.skip(1)
@@ -27,8 +32,28 @@ record NodeFiles(Path directory) {
 
   /** The files with content, by their path without numbers and ids, so that new kinds are found. */
   Map<String, List<Path>> byKind() throws IOException {
-    Map<String, List<Path>> kinds = new TreeMap<>();
+    return byKind(entries());
+  }
+
+  /** Like {@link #byKind()}, separately for the node's own files and those of each replica. */
+  List<Map<String, List<Path>>> byOwnerAndKind() throws IOException {
+    Map<Integer, List<Path>> owned = new TreeMap<>();
     for (Path file : entries()) {
+      Matcher group = GROUP.matcher(directory.relativize(file).toString());
+      int owner = group.matches() ? Integer.parseInt(group.group(1)) : -1;
+      owned.computeIfAbsent(owner, _ -> new ArrayList<>()).add(file);
+    }
+    List<Map<String, List<Path>>> owners = new ArrayList<>();
+    for (List<Path> files : owned.values()) {
+      owners.add(byKind(files));
+    }
+    owners.removeIf(Map::isEmpty);
+    return owners;
+  }
+
+  private Map<String, List<Path>> byKind(List<Path> files) throws IOException {
+    Map<String, List<Path>> kinds = new TreeMap<>();
+    for (Path file : files) {
       if (Files.isRegularFile(file) && Files.size(file) > 0) {
         String kind = directory.relativize(file).toString().replaceAll("[0-9a-f-]{36}|[0-9]+", "#");
         kinds.computeIfAbsent(kind, _ -> new ArrayList<>()).add(file);

@@ -1,5 +1,8 @@
 package dev.partita.conformance.nemesis;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,21 +24,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With fsyncs of 300 ms, a cluster gets slower but stays available. */
+/** With fsyncs of 300 ms or starved processors, a cluster gets slower but stays available. */
 @Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SlowDiskTest {
   private static final int NODES = 3;
   private static final String PUT = "{'TableName':'%s','Item':{'p':{'S':'a'},'n':{'N':'%d'}}}";
   private static final String GET =
       "{'TableName':'things','ConsistentRead':true,'Key':{'p':{'S':'a'}}}";
 
-  @TempDir private Path directory;
   private SlowDisks disks;
   private ServerCluster cluster;
   private Control control;
+  private Liveness liveness;
+  private int tables;
 
-  @BeforeEach
-  void start() throws IOException {
+  @BeforeAll
+  void start(@TempDir Path directory) throws IOException {
     disks = SlowDisks.make(directory);
     assumeTrue(disks != null, "needs Linux and a C compiler");
     List<Host> hosts =
@@ -45,10 +50,16 @@ class SlowDiskTest {
     cluster = ServerCluster.start(hosts, directory, "--replication-groups", "1");
     control = new Control(cluster);
     control.createTable("things", "");
-    new Liveness(cluster).awaitHealthy();
+    liveness = new Liveness(cluster);
   }
 
-  @AfterEach
+  @BeforeEach
+  void heal() {
+    IntStream.range(0, NODES).forEach(node -> disks.setSlow(node, false));
+    liveness.awaitHealthy();
+  }
+
+  @AfterAll
   void stop() {
     if (cluster != null) {
       cluster.close();
@@ -66,17 +77,31 @@ class SlowDiskTest {
   @Test
   void requestsSucceedWithoutRetriesWhenAllDisksAreSlow() {
     IntStream.range(0, NODES).forEach(node -> disks.setSlow(node, true));
+    assertRequestsSucceed(Duration.ofMillis(300));
+  }
+
+  @Test
+  void requestsSucceedWithoutRetriesWhenAllProcessorsAreStarved() {
+    List<Throttle> throttles = cluster.nodes().stream().map(Throttle::new).toList();
+    try {
+      assertRequestsSucceed(Duration.ZERO);
+    } finally {
+      throttles.forEach(Throttle::close);
+    }
+  }
+
+  private void assertRequestsSucceed(Duration fsyncMin) {
     for (int value = 0; value < 2 * NODES; value++) {
       long start = System.nanoTime();
       succeed(value % NODES, "PutItem", PUT.formatted("things", value));
       assertTrue(
-          System.nanoTime() - start >= Duration.ofMillis(300).toNanos(),
+          System.nanoTime() - start >= fsyncMin.toNanos(),
           "the write did not wait for a slow fsync");
       String item = succeed((value + 1) % NODES, "GetItem", GET);
       assertTrue(item.contains("{\"N\":\"" + value + "\"}"), item);
     }
     for (int node : List.of(0, 1, 2)) {
-      String table = "table" + node;
+      String table = "table" + tables++;
       succeed(node, "CreateTable", Control.table(table, ""));
       Liveness.await(() ->
           succeed(node, "DescribeTable", "{'TableName':'" + table + "'}")

@@ -77,7 +77,7 @@ final class StorageFaults {
     return new NodeFiles(cluster.dataDirectory(node));
   }
 
-  /** Damages a file of the kind that was damaged least often. */
+  /** Damages one of the node's own files and one of each replica; these are repaired separately. */
   private Fault.Cure damage(int node, boolean truncates, RandomGenerator random)
       throws IOException {
     if (random.nextBoolean()) {
@@ -85,8 +85,16 @@ final class StorageFaults {
     } else {
       cluster.nodes().get(node).terminate();
     }
+    for (Map<String, List<Path>> files : files(node).byOwnerAndKind()) {
+      damageOne(files, truncates, random);
+    }
+    return repair(node);
+  }
+
+  /** Damages a file of the kind that was damaged least often. */
+  private void damageOne(Map<String, List<Path>> files, boolean truncates, RandomGenerator random)
+      throws IOException {
     String how = truncates ? "truncated " : "flipped ";
-    Map<String, List<Path>> files = files(node).byKind();
     List<String> kinds = new ArrayList<>(files.keySet());
     Collections.shuffle(kinds, random);
     String kind =
@@ -96,7 +104,6 @@ final class StorageFaults {
     Path file = files.get(kind).get(random.nextInt(files.get(kind).size()));
     System.out.println(
         how + scratch.relativize(file) + " at " + NodeFiles.damage(file, truncates, random));
-    return repair(node);
   }
 
   private ServerProcess launchDamaged(int node) {
