@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.storage.rocksdb.MissingLog;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterSeat;
 import dev.partita.server.migration.Format1Migration;
@@ -37,6 +38,9 @@ public final class ClusterAdoption {
         throw new DataDirectoryException(
             directory.path() + " is empty: partita start needs no adoption for that", null);
       }
+      // A replica does not make these checks: it has the replicated log and its peers.
+      MissingStores.checkDirectory(directory);
+      directory.replicationGroupIds().forEach(id -> MissingLog.check(directory.groupDirectory(id)));
       new ClusterSeat(cluster.cluster(), cluster.node(), 1, ClusterSeat.Founding.ALONE)
           .write(directory);
     }

@@ -95,6 +95,7 @@ final class DataGroups implements AutoCloseable {
       if (link != null && replicated != null) {
         link.metadataOpened(catalog, replicated.logs());
       } else {
+        MissingStores.checkCatalog(directory, catalog);
         directory.raiseFormat(configuration.formats().newest());
         catalog.useFormat(configuration.formats().newest());
       }

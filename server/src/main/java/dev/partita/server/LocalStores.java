@@ -42,6 +42,7 @@ final class LocalStores implements GroupStores {
               + ")",
           null);
     }
+    MissingStores.checkDirectory(directory);
     this.directory = directory;
     this.durability = durability;
     this.memory = memory;

@@ -1,5 +1,6 @@
 package dev.partita.conformance.durability;
 
+import dev.partita.testing.FreePorts;
 import static dev.partita.conformance.durability.TableClient.succeeded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -311,6 +312,45 @@ class DamageTest {
       Files.write(current, content);
     }
     start().close();
+  }
+
+  @Test
+  void aMissingStoreOrLogStopsTheStartUntilItIsRestored() throws IOException {
+    Path aside = directory.resolve("aside");
+    for (String name : List.of("groups/0", "groups/1", "groups/0/1", "groups/1/1")) {
+      Path lost = data().resolve(name);
+      Files.move(lost, aside);
+      Files.createDirectory(lost);
+      String line = refusal();
+      assertTrue(line.contains(name.substring(0, "groups/0".length()) + ": the store"), line);
+      Files.delete(lost); // Fails if the start created anything in it.
+      Files.move(aside, lost);
+    }
+    Path log = largest(".log");
+    Files.move(log, aside);
+    assertTrue(refusal().contains("write-ahead log is missing"));
+    Files.move(aside, log);
+    try (ServerProcess server = start();
+        TableClient client = new TableClient(server.address())) {
+      assertEquals(ITEMS, client.scan(TABLE).size());
+    }
+  }
+
+  @Test
+  void adoptionAndSalvageReportADeletedLog() throws IOException, InterruptedException {
+    itemsFile();
+    try (var logs = Files.newDirectoryStream(data().resolve("groups/1/1"), "*.log")) {
+      Files.delete(logs.iterator().next());
+    }
+    Path configuration =
+        Files.writeString(
+            directory.resolve("node.conf"),
+            "data: " + data() + "\ncluster: shop\nnode: a\nnodes: a=127.0.0.1:" + FreePorts.first(2));
+    CommandRun adoption = CommandRun.of("cluster", "adopt", "--config=" + configuration);
+    assertEquals(1, adoption.exitCode(), adoption.output());
+    assertTrue(adoption.output().contains("write-ahead log is missing"), adoption.output());
+    String report = salvage(directory.resolve("salvaged")).output();
+    assertTrue(report.contains("\"LostWrites\" : 1"), report);
   }
 
   @Test

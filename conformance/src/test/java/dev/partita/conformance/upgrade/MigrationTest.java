@@ -1,5 +1,7 @@
 package dev.partita.conformance.upgrade;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import dev.partita.testing.powerloss.PreloadedLibrary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -116,6 +118,19 @@ class MigrationTest {
     }
     try (Deployment server = FIXTURE.deployment(root)) {
       server.start(extracted.program());
+      FixtureChecks.run(extracted, server.client(0));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void needsNoHardLinks() throws Exception {
+    assumeTrue(PreloadedLibrary.isAvailable(), "needs Linux and a C compiler");
+    List<String> command =
+        new ArrayList<>(List.of("env", "LD_PRELOAD=" + PreloadedLibrary.compile("nolinks", root)));
+    command.addAll(extracted.program().command());
+    try (Deployment server = FIXTURE.deployment(root)) {
+      server.start(new Program(command));
       FixtureChecks.run(extracted, server.client(0));
     }
   }

@@ -1,5 +1,6 @@
 package dev.partita.storage.rocksdb;
 
+import java.io.IOException;
 import dev.partita.base.Clock;
 import dev.partita.base.Invariant;
 import dev.partita.storage.CachedRead;
@@ -146,6 +147,9 @@ public final class RocksDbStore implements WritableStore {
       int openFilesMax,
       Consumer<DamagedFileException> damageListener) {
     LogFileCheck.checkStore(directory);
+    if (hasWriteAheadLog(durability)) {
+      MissingLog.check(directory);
+    }
     Opening opening = new Opening(directory, durability, memory, clock, damageListener);
     StoreOptions options = new StoreOptions(directory, durability, memory, openFilesMax);
     try {
@@ -335,8 +339,10 @@ public final class RocksDbStore implements WritableStore {
   @Override
   public void checkpoint(Path target) {
     int lease = leases.enter();
-    try (Checkpoint checkpoint = Checkpoint.create(database)) {
-      checkpoint.createCheckpoint(target.toString());
+    try {
+      StoreCheckpoint.create(database, directory, target);
+    } catch (IOException e) {
+      throw new StorageException("failed to create checkpoint " + target + ": " + e, e);
     } catch (RocksDBException e) {
       throw RocksDbErrors.translate(directory, e);
     } finally {
@@ -379,7 +385,7 @@ public final class RocksDbStore implements WritableStore {
       options.guard.checkWrites();
       database.write(options.write, nativeBatch);
       writes.incrementAndGet();
-      logBytes.addAndGet(hasWriteAheadLog() ? batch.length : 0);
+      logBytes.addAndGet(hasWriteAheadLog(durability) ? batch.length : 0);
     } catch (RocksDBException e) {
       options.guard.writeFailed(e);
       throw RocksDbErrors.translate(directory, e);
@@ -400,7 +406,7 @@ public final class RocksDbStore implements WritableStore {
     uncompacted.close();
     try {
       settle();
-    } catch (RocksDBException e) {
+    } catch (RocksDBException | IOException e) {
       // All acknowledged writes are in a log; the next start replays it.
       LOGGER.warn("store {} was not flushed at close: {}", directory, e.getMessage());
     }
@@ -412,11 +418,12 @@ public final class RocksDbStore implements WritableStore {
   }
 
   /** Makes the next start fast, and makes writes without fsync durable. */
-  private void settle() throws RocksDBException {
+  private void settle() throws RocksDBException, IOException {
     if (durability == Durability.NONE) {
       return;
     }
     if (durability == Durability.LOGGED
+        || MissingLog.isMissing(directory)
         || database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables")
             > FLUSH_AT_CLOSE_BYTES_MIN) {
       flushFamilies();
@@ -425,7 +432,7 @@ public final class RocksDbStore implements WritableStore {
     }
   }
 
-  private boolean hasWriteAheadLog() {
+  private static boolean hasWriteAheadLog(Durability durability) {
     return durability == Durability.SYNC || durability == Durability.ASYNC;
   }
 

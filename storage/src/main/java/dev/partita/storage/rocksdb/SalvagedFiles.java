@@ -129,7 +129,7 @@ public final class SalvagedFiles implements SalvagedStore {
           nextSequence = readLog(path, nextSequence, visitor);
         }
       }
-      return lostWrites;
+      return MissingLog.isMissing(directory) ? 1 : lostWrites;
     } catch (IOException e) {
       throw new StorageException("the log of " + directory + " cannot be read: " + e, e);
     }
