@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
@@ -81,12 +82,26 @@ final class MemberChange {
         change.get(ENTRY_MILLIS, TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException e) {
+        abortIfStranded();
         leadership.awaitBarrier();
       } catch (ExecutionException e) {
         throw new CompletionException(e.getCause());
       } catch (InterruptedException e) {
         throw new CompletionException(e);
       }
+    }
+  }
+
+  /**
+   * Only the end of the term aborts a change in Ratis. Completing it instead would let a replica
+   * leave before its replacement has the data.
+   */
+  private void abortIfStranded() {
+    long term = leadership.term();
+    if (term != 0
+        && Stream.concat(wanted.voters().stream(), wanted.learners().stream())
+            .anyMatch(leader::isStranded)) {
+      leadership.end(term, "replication to a new member failed; the next leader retries");
     }
   }
 

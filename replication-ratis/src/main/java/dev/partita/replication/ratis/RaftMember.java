@@ -294,6 +294,11 @@ final class RaftMember {
     MemberCare.tend(division);
   }
 
+  /** As {@link MemberCare#isStranded}. */
+  boolean isStranded(Member member) {
+    return MemberCare.isStranded(division, member.raftId());
+  }
+
   /** Whether a member could lead at once, as far as this node knows, which leads. */
   boolean hasCaughtUp(Member member) {
     return MemberCare.entriesBehind(division, member.raftId(), SILENT_MILLIS_MAX)

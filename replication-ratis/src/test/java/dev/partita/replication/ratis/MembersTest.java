@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.apache.ratis.server.impl.LostSender;
+import org.apache.ratis.server.impl.ReplicationProgress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,6 +165,30 @@ class MembersTest {
       cluster.put("after", "1");
       cluster.awaitEqualPositions();
       assertTrue(learner.log.position().batchNumber() > 1, "the learner still follows");
+    }
+  }
+
+  @Test
+  void aChangeEndsWhenTheSenderToTheNewMemberFails() {
+    try (TestCluster cluster = new TestCluster(4, 3, directory)) {
+      cluster.put("key", "1");
+      int leader = cluster.leaderIndex();
+      RatisLog log = cluster.replica(leader).log;
+      RaftMember member = Objects.requireNonNull(log.leadership().member());
+      CompletableFuture<Void> change =
+          log.changeMembers(cluster.network.seenFrom(leader), List.of());
+      TestCluster.await(() -> {
+        // Ratis does this with a sender that has thrown an exception.
+        ReplicationProgress.appenders(member.division).stream()
+            .filter(sender -> sender.getFollowerId().equals(cluster.members.get(3).raftId()))
+            .forEach(sender -> sender.getLeaderState().restart(sender));
+        return change.isDone();
+      });
+      TestReplica joining = cluster.start(3, List.of());
+      cluster.change(List.of(0, 1, 2, 3), List.of());
+      cluster.put("key", "2");
+      cluster.awaitEqualPositions();
+      assertTrue(joining.log.health().votes());
     }
   }
 

@@ -87,6 +87,22 @@ public final class MemberCare {
         });
   }
 
+  /**
+   * Whether this leader waits for a new member to catch up, but sends it nothing: Ratis replaces a
+   * failed sender only for members of the current configuration.
+   */
+  public static boolean isStranded(RaftServer.Division division, RaftPeerId member) {
+    RaftServerImpl server = (RaftServerImpl) division;
+    synchronized (server) {
+      return server
+          .getRole()
+          .getLeaderState()
+          .filter(leader ->
+              leader.isBootStrappingPeer(member) && leader.getLogAppender(member).isEmpty())
+          .isPresent();
+    }
+  }
+
   private static void takeRole(RaftServerImpl server) {
     if (hasRoleToChange(server)) {
       synchronized (server) {
