@@ -3,7 +3,6 @@ package dev.partita.engine;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.ControlPlane;
-import dev.partita.engine.controlplane.ControlPlaneSettings;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.stream.Streams;
@@ -11,7 +10,6 @@ import dev.partita.engine.transaction.TransactionCoordinator;
 import dev.partita.engine.transaction.TransactionFaults;
 import dev.partita.engine.transaction.TransactionGroups;
 import dev.partita.engine.transaction.TransactionLimits;
-import dev.partita.replication.FatalErrorHandler;
 
 /** An engine over a {@link MemoryNode} with one group. */
 public final class MemoryEngine implements AutoCloseable {
@@ -19,10 +17,7 @@ public final class MemoryEngine implements AutoCloseable {
 
   public final MemoryNode node = new MemoryNode(1);
   public final ControlPlane controlPlane =
-      TestParts.controlPlane(
-          node.catalog(),
-          node.groups(),
-          node.scheduler);
+      TestParts.controlPlane(node.catalog(), node.groups(), node.scheduler);
 
   /** An engine that knows the tables that the node has now. */
   public Engine engine() {

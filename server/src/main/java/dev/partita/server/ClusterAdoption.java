@@ -1,11 +1,11 @@
 package dev.partita.server;
 
-import dev.partita.storage.rocksdb.MissingLog;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterSeat;
 import dev.partita.server.migration.Format1Migration;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
+import dev.partita.storage.rocksdb.MissingLog;
 
 /**
  * Implements {@code partita cluster adopt}: makes the data directory of a server without a cluster

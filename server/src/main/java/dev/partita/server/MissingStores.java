@@ -1,11 +1,11 @@
 package dev.partita.server;
 
-import java.nio.file.FileVisitOption;
+import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.StorageException;
-import dev.partita.engine.metadata.TableCatalog;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -38,15 +38,19 @@ final class MissingStores {
   private static void require(DataDirectory directory, int group, String evidence) {
     Path path = directory.path().resolve("groups/" + group);
     if (!Files.isDirectory(path) || !hasStoreFiles(path)) {
-      throw new DamagedFileException(path.toString(), DamagedFileException.UNKNOWN_POSITION,
-          "the store is missing although " + evidence, null);
+      throw new DamagedFileException(
+          path.toString(),
+          DamagedFileException.UNKNOWN_POSITION,
+          "the store is missing although " + evidence,
+          null);
     }
   }
 
   /** Any of these files makes the store's own checks find the loss of the others. */
   private static boolean hasStoreFiles(Path group) {
     try (Stream<Path> files = Files.walk(group, 2, FileVisitOption.FOLLOW_LINKS)) {
-      return files.anyMatch(file -> group.relativize(file).toString().matches("\\d+.(CURRENT|\\d+\\.(sst|log))"));
+      return files.anyMatch(
+          file -> group.relativize(file).toString().matches("\\d+.(CURRENT|\\d+\\.(sst|log))"));
     } catch (IOException e) {
       throw new StorageException("failed to list " + group + ": " + e, e);
     }

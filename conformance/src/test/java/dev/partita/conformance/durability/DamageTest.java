@@ -1,6 +1,5 @@
 package dev.partita.conformance.durability;
 
-import dev.partita.testing.FreePorts;
 import static dev.partita.conformance.durability.TableClient.succeeded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +9,7 @@ import dev.partita.conformance.CommandRun;
 import dev.partita.conformance.RawClient.Answer;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.testing.FreePorts;
 import dev.partita.testing.reference.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -345,7 +345,10 @@ class DamageTest {
     Path configuration =
         Files.writeString(
             directory.resolve("node.conf"),
-            "data: " + data() + "\ncluster: shop\nnode: a\nnodes: a=127.0.0.1:" + FreePorts.first(2));
+            "data: "
+                + data()
+                + "\ncluster: shop\nnode: a\nnodes: a=127.0.0.1:"
+                + FreePorts.first(2));
     CommandRun adoption = CommandRun.of("cluster", "adopt", "--config=" + configuration);
     assertEquals(1, adoption.exitCode(), adoption.output());
     assertTrue(adoption.output().contains("write-ahead log is missing"), adoption.output());

@@ -1,10 +1,5 @@
 package dev.partita.conformance.nemesis;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.Collections;
-import java.util.Random;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.partita.conformance.Patience;
@@ -15,11 +10,16 @@ import dev.partita.conformance.ServerProcess;
 import dev.partita.conformance.StreamReplay;
 import dev.partita.testing.reference.Json;
 import java.net.URI;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 

@@ -1,6 +1,5 @@
 package dev.partita.conformance.nemesis;
 
-import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.ServerCluster;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The faults that a cluster must survive, by name. */
@@ -52,7 +52,8 @@ final class Faults {
   }
 
   /** All faults of processes and members, and those that the surroundings of the nodes allow. */
-  static Map<String, Fault> of(ServerCluster cluster, Surroundings surroundings, Consumer<ServerProcess> onFullDisk) {
+  static Map<String, Fault> of(
+      ServerCluster cluster, Surroundings surroundings, Consumer<ServerProcess> onFullDisk) {
     Faults faults = new Faults(cluster);
     faults.addProcesses();
     faults.addMembers();

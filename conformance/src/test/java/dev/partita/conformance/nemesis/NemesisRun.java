@@ -1,7 +1,5 @@
 package dev.partita.conformance.nemesis;
 
-import java.util.HashSet;
-import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -72,7 +72,8 @@ final class NemesisRun {
       faults.keySet().removeIf(isWanted.negate());
       assertFalse(faults.isEmpty(), "none of the selected faults is available");
       Nemesis nemesis = new Nemesis(faults, cluster, liveness, new Random(seed));
-      try (LargeWrites large = new LargeWrites(cluster, seed, length)) {
+      try (LargeWrites large = new LargeWrites(cluster, seed, length);
+          RestoredBackups backups = new RestoredBackups(cluster)) {
         clients.expectFaults();
         workloads.start(seed);
         nemesis.run(length);
@@ -80,6 +81,7 @@ final class NemesisRun {
             "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
         workloads.stop();
         System.out.println(large.judge());
+        System.out.println(backups.judge());
         System.out.println(workloads.judge("seed " + seed));
         new Aftermath(cluster, "seed " + seed).check();
         assertEquals(
@@ -120,7 +122,9 @@ final class NemesisRun {
 
   /** What an operator would be alarmed about. */
   private Stream<String> errors(ServerProcess node) {
-    return node.output().stream().filter(line -> line.contains(" ERROR ")).filter(line -> !(filled.contains(node) && line.contains(DISK_FULL)));
+    return node.output().stream()
+        .filter(line -> line.contains(" ERROR "))
+        .filter(line -> !(filled.contains(node) && line.contains(DISK_FULL)));
   }
 
   private void writeLogs(ServerCluster cluster) throws IOException {

@@ -1,7 +1,5 @@
 package dev.partita.conformance.nemesis;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import dev.partita.testing.Directories;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Damages and replaces the files of a node that is not running. Leaves its quarantine alone. */

@@ -1,25 +1,24 @@
 package dev.partita.conformance.nemesis;
 
+import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Collections;
-import java.util.Arrays;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.partita.conformance.Patience;
 
 @Tag("slow")
 class SpaceReclaimTest {
   private static final int NODES = 3;
   private static final long FILLED_BYTES_MIN = 4 << 20;
   private static final long EMPTY_BYTES_MAX = 1 << 20;
-  private static final String PUT = "{'TableName':'large','Item':{'p':{'S':'%d'},'v':{'B':'%s'}}}";
 
   @Test
   void aDeletedTableFreesItsSpaceOnEveryReplica(@TempDir Path directory) {
@@ -33,7 +32,8 @@ class SpaceReclaimTest {
           () -> "every replica has flushed items: " + dataFileBytes(cluster),
           () -> {
             random.nextBytes(value);
-            String put = PUT.formatted(random.nextLong(), Base64.getEncoder().encodeToString(value));
+            String put =
+                "{'TableName':'large','Item':{'p':{'S':'%d'},'v':{'B':'%s'}}}".formatted(random.nextLong(), Base64.getEncoder().encodeToString(value));
             control.call(0, "PutItem", put, Patience.MAX);
             return Collections.min(dataFileBytes(cluster)) > FILLED_BYTES_MIN;
           });

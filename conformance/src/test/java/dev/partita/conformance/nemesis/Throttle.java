@@ -1,9 +1,9 @@
 package dev.partita.conformance.nemesis;
 
 import dev.partita.conformance.ServerProcess;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.CompletableFuture;
 
 /** Starves a process as a container's CPU quota does: it runs for 20 ms in every 100 ms. */
 final class Throttle implements AutoCloseable {

@@ -1,12 +1,11 @@
 package dev.partita.conformance.upgrade;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import dev.partita.testing.powerloss.PreloadedLibrary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.base.Clock;
@@ -26,6 +25,7 @@ import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.rocksdb.RocksDbStore;
 import dev.partita.storage.rocksdb.SharedMemory;
 import dev.partita.testing.FreePorts;
+import dev.partita.testing.powerloss.PreloadedLibrary;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

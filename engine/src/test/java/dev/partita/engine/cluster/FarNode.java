@@ -1,12 +1,11 @@
 package dev.partita.engine.cluster;
 
-import dev.partita.engine.TestParts;
 import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.Engine;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.ControlPlane;
-import dev.partita.engine.controlplane.ControlPlaneSettings;
 import dev.partita.engine.fake.FaultyNetwork;
 import dev.partita.engine.globalindex.IndexPropagation;
 import dev.partita.engine.globalindex.PropagationDelay;
@@ -26,7 +25,6 @@ import dev.partita.engine.transaction.TransactionLimits;
 import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireRequest;
 import dev.partita.protocol.WireResponse;
-import dev.partita.replication.FatalErrorHandler;
 import dev.partita.testing.comparison.JsonEndpoint;
 import dev.partita.testing.reference.Json;
 import dev.partita.testing.reference.Reply;
@@ -68,11 +66,7 @@ final class FarNode extends JsonEndpoint implements AutoCloseable {
         new IndexPropagation(leader.scheduler, leader.clock, PropagationDelay.NONE, false);
     leader.changeListener = propagation;
     propagation.start(leader.catalog(), groups, leader.groups());
-    controlPlane =
-        TestParts.controlPlane(
-            leader.catalog(),
-            groups,
-            leader.scheduler);
+    controlPlane = TestParts.controlPlane(leader.catalog(), groups, leader.scheduler);
     Engine engine =
         new Engine(
             leader.catalog(),

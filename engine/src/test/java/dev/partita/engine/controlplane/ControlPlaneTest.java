@@ -1,6 +1,5 @@
 package dev.partita.engine.controlplane;
 
-import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -11,12 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
-import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.fake.ManualScheduler;
 import dev.partita.engine.fake.SettableClock;
-import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.GroupCommand;
-import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.MemoryLog;
 import dev.partita.engine.group.MemoryStore;
@@ -25,7 +22,6 @@ import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.PartitionSchema;
 import dev.partita.engine.group.ReplicationGroup;
-import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.TestWrites;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.DerivedData;
@@ -100,10 +96,7 @@ class ControlPlaneTest {
   }
 
   private ControlPlane openControlPlane() {
-    return TestParts.controlPlane(
-        catalog,
-        groups,
-        scheduler);
+    return TestParts.controlPlane(catalog, groups, scheduler);
   }
 
   @AfterEach

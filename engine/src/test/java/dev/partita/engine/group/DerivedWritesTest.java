@@ -1,6 +1,5 @@
 package dev.partita.engine.group;
 
-import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,8 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
-import dev.partita.base.RandomSource;
-import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.change.ChangeCapture;
 import dev.partita.engine.change.ChangeLogState;
 import dev.partita.engine.change.ChangeRecord;
@@ -71,7 +69,13 @@ class DerivedWritesTest {
   private ReplicationGroup group = open();
 
   private ReplicationGroup open() {
-    return TestParts.group(1, log, Clock.SYSTEM, steps::add, new GroupLimits(1 << 20, 5, 1 << 20, COLLECTION_BYTES_MAX), descriptor -> recorded.add(descriptor.id()));
+    return TestParts.group(
+        1,
+        log,
+        Clock.SYSTEM,
+        steps::add,
+        new GroupLimits(1 << 20, 5, 1 << 20, COLLECTION_BYTES_MAX),
+        descriptor -> recorded.add(descriptor.id()));
   }
 
   @Test

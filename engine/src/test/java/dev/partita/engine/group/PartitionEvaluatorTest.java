@@ -1,13 +1,10 @@
 package dev.partita.engine.group;
 
-import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.partita.base.Bytes;
-import dev.partita.base.RandomSource;
-import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.controlplane.ControlPlane;
-import dev.partita.engine.controlplane.ControlPlaneSettings;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.metadata.PartitionMap;
@@ -66,8 +63,7 @@ class PartitionEvaluatorTest {
   @Test
   void aFollowerReclaimsTheSpaceOfARemovedPartition() {
     MemoryLog log = node.logs.getFirst().follower();
-    ReplicationGroup follower =
-        TestParts.group(group.id().value(), log, node.clock);
+    ReplicationGroup follower = TestParts.group(group.id().value(), log, node.clock);
     TableDescriptor divided = split();
     group.submit(new GroupCommand.RemovePartition(parent.id(), table.tableId(), _ -> {}));
     assertEquals(List.of(), log.store().reclaimedItems, "the children own the items");
@@ -84,10 +80,7 @@ class PartitionEvaluatorTest {
   void aSplitThatTheCatalogLostIsRecoveredFromTheGroup() {
     TableDescriptor divided = split();
     try (ControlPlane controlPlane =
-        TestParts.controlPlane(
-            node.catalog(),
-            node.groups(),
-            node.scheduler)) {
+        TestParts.controlPlane(node.catalog(), node.groups(), node.scheduler)) {
       controlPlane.start(true);
       node.scheduler.advance(Duration.ofSeconds(5));
       assertEquals(divided.partitions(), node.catalog().find("abc").partitions());

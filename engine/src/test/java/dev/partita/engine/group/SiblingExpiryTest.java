@@ -1,11 +1,9 @@
 package dev.partita.engine.group;
 
-import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.base.RandomSource;
-import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.change.ChangeCapture;
 import dev.partita.engine.fake.SettableClock;
 import dev.partita.model.AttributeType;

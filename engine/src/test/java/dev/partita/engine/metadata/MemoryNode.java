@@ -1,9 +1,8 @@
 package dev.partita.engine.metadata;
 
-import dev.partita.engine.TestParts;
 import dev.partita.base.RandomSource;
 import dev.partita.base.ShiftableClock;
-import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.fake.ManualScheduler;
 import dev.partita.engine.fake.SettableClock;
 import dev.partita.engine.group.ChangeListener;
@@ -17,7 +16,6 @@ import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroup;
-import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.TestWrites;
 import dev.partita.engine.index.IndexDefinition;
 import dev.partita.engine.index.ProjectedAttributes;
@@ -90,7 +88,13 @@ public final class MemoryNode {
   private List<ReplicationGroup> openGroups() {
     return IntStream.range(0, stores.size())
         .mapToObj(index ->
-            TestParts.group(index + 1, logs.get(index), clock, writer, GroupLimits.DEFAULT, partition -> changeListener.recorded(partition)))
+            TestParts.group(
+                index + 1,
+                logs.get(index),
+                clock,
+                writer,
+                GroupLimits.DEFAULT,
+                partition -> changeListener.recorded(partition)))
         .toList();
   }
 

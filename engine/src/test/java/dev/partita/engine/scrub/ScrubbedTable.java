@@ -1,10 +1,9 @@
 package dev.partita.engine.scrub;
 
-import dev.partita.engine.TestParts;
 import dev.partita.base.Bytes;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
-import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.globalindex.IndexPropagation;
 import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.group.GroupCommand;
@@ -108,7 +107,13 @@ final class ScrubbedTable {
   }
 
   private ReplicationGroup open(int index) {
-    return TestParts.group(index + 1, new MemoryLog(stores.get(index)), Clock.SYSTEM, Runnable::run, GroupLimits.DEFAULT, propagation);
+    return TestParts.group(
+        index + 1,
+        new MemoryLog(stores.get(index)),
+        Clock.SYSTEM,
+        Runnable::run,
+        GroupLimits.DEFAULT,
+        propagation);
   }
 
   /** Puts the table into this state. */

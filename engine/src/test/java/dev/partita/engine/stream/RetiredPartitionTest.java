@@ -1,14 +1,12 @@
 package dev.partita.engine.stream;
 
-import dev.partita.engine.TestParts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.base.RandomSource;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.controlplane.ControlPlane;
-import dev.partita.engine.controlplane.ControlPlaneSettings;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.metadata.CatalogWriter;
@@ -63,10 +61,7 @@ class RetiredPartitionTest extends StreamsFixture {
 
   private void startUpkeep() {
     ControlPlane controlPlane =
-        TestParts.controlPlane(
-            node.catalog(),
-            node.groups(),
-            node.scheduler);
+        TestParts.controlPlane(node.catalog(), node.groups(), node.scheduler);
     controlPlane.start(false);
     new ChangeLogUpkeep(
             node.catalog(),

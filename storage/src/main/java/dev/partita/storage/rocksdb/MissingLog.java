@@ -1,9 +1,9 @@
 package dev.partita.storage.rocksdb;
 
-import java.io.File;
 import dev.partita.storage.DamagedFileException;
-import dev.partita.storage.StorageException;
 import dev.partita.storage.Directories;
+import dev.partita.storage.StorageException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

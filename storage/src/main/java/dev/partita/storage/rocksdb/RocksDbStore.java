@@ -1,6 +1,5 @@
 package dev.partita.storage.rocksdb;
 
-import java.io.IOException;
 import dev.partita.base.Clock;
 import dev.partita.base.Invariant;
 import dev.partita.storage.CachedRead;
@@ -15,6 +14,7 @@ import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -25,7 +25,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Range;

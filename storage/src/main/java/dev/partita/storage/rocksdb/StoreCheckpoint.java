@@ -2,26 +2,28 @@ package dev.partita.storage.rocksdb;
 
 import dev.partita.storage.Directories;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.channels.FileChannel;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Checkpoint;
 
 /** Creates checkpoints with hard links, or with copies on a file system that has none. */
 final class StoreCheckpoint {
   private StoreCheckpoint() {}
 
   /** Creates {@code target} atomically, with all writes that were complete before the call. */
-  static void create(RocksDB database, Path directory, Path target) throws RocksDBException, IOException {
+  static void create(RocksDB database, Path directory, Path target)
+      throws RocksDBException, IOException {
     try (Checkpoint checkpoint = Checkpoint.create(database)) {
       checkpoint.createCheckpoint(target.toString());
     } catch (RocksDBException e) {
       // RocksDB does not fall back to copies after EPERM, which is what Linux reports.
-      if (RocksDbErrors.isNoSpace(e) || !String.valueOf(e.getMessage()).contains("while link file")) {
+      if (RocksDbErrors.isNoSpace(e)
+          || !String.valueOf(e.getMessage()).contains("while link file")) {
         throw e;
       }
       Path staging = target.resolveSibling(target.getFileName() + ".tmp");
@@ -34,7 +36,8 @@ final class StoreCheckpoint {
     }
   }
 
-  private static void copyLiveFiles(RocksDB database, Path directory, Path staging) throws RocksDBException, IOException {
+  private static void copyLiveFiles(RocksDB database, Path directory, Path staging)
+      throws RocksDBException, IOException {
     database.disableFileDeletions();
     try {
       RocksDB.LiveFiles live = database.getLiveFiles(/* flushMemtable= */ true);

@@ -3,9 +3,10 @@ package dev.partita.storage.rocksdb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.partita.storage.DamagedFileException;
-import dev.partita.storage.Durability;
 import dev.partita.storage.Directories;
+import dev.partita.storage.Durability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,8 @@ class MissingLogTest {
     List<String> files = Directories.names(directory);
     for (Durability durability : List.of(Durability.SYNC, Durability.ASYNC)) {
       Exception refusal =
-          assertThrows(DamagedFileException.class, () -> new OpenedStore(directory, durability).close());
+          assertThrows(
+              DamagedFileException.class, () -> new OpenedStore(directory, durability).close());
       assertTrue(refusal.toString().contains("write-ahead log is missing"), refusal::toString);
     }
     assertEquals(files, Directories.names(directory));
