@@ -33,7 +33,8 @@ class SpaceReclaimTest {
           () -> {
             random.nextBytes(value);
             String put =
-                "{'TableName':'large','Item':{'p':{'S':'%d'},'v':{'B':'%s'}}}".formatted(random.nextLong(), Base64.getEncoder().encodeToString(value));
+                "{'TableName':'large','Item':{'p':{'S':'%d'},'v':{'B':'%s'}}}"
+                    .formatted(random.nextLong(), Base64.getEncoder().encodeToString(value));
             control.call(0, "PutItem", put, Patience.MAX);
             return Collections.min(dataFileBytes(cluster)) > FILLED_BYTES_MIN;
           });
