@@ -158,6 +158,31 @@ class TransferCommandsTest {
   }
 
   @Test
+  void everyFormatIsReadWithAByteOrderMarkAndCarriageReturns() throws Exception {
+    Map<String, String> files =
+        Map.of(
+            "lines",
+            "{'p':{'S':'a'}}\r{'p':{'S':'b'}}",
+            "json",
+            "{'Item':\r{'p':{'S':'a'}}}{'Item':{'p':{'S':'b'}}}",
+            "ion",
+            "{Item:{p:'a'}}\r{Item:{p:'b'}}",
+            "csv",
+            "p\r\na\r'b'");
+    for (Map.Entry<String, String> format : files.entrySet()) {
+      String table = Tables.withPartitionKey(server.sdk());
+      Path file =
+          Files.writeString(
+              directory.resolve("items"), "\uFEFF" + format.getValue().replace('\'', '"'));
+      CommandRun run = run("import", table, file.toString(), "--format", format.getKey());
+      assertEquals(0, run.exitCode(), run.output());
+      assertEquals(
+          Set.of(Map.of("p", AttributeValue.fromS("a")), Map.of("p", AttributeValue.fromS("b"))),
+          items(table));
+    }
+  }
+
+  @Test
   void aMissingFileIsNamed() throws Exception {
     CommandRun run = run("import", Tables.withPartitionKey(server.sdk()), "missing.jsonl");
     assertEquals(1, run.exitCode());

@@ -5,6 +5,7 @@ import dev.partita.base.RandomSource;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.client.ApiClient;
+import dev.partita.itemfile.Compression;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -33,10 +34,11 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "A line is {\"pk\": {\"S\": \"a\"}, ...} or {\"Item\": {...}}, as partita export and",
-      "AWS's own export write it; files may be compressed with gzip. Items replace those with",
-      "their key. Of several lines with one key any may win.",
+      "AWS's own export write it; files may be compressed with gzip or zstd. Items replace",
+      "those with their key. Of several lines with one key any may win.",
       "",
       "Examples:  partita import shop shop.jsonl",
+      "           partita import shop shop.csv --format csv",
       "           aws dynamodb describe-table --table-name shop >shop.json",
       "           partita import --schema shop.json",
       "",
@@ -70,6 +72,8 @@ public final class ImportCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "Continues a file where an earlier import ended.")
   private long fromLine = 1;
+
+  @Mixin private final FormatOptions format = new FormatOptions();
 
   @Mixin private final ParallelOption parallel = new ParallelOption();
 
@@ -118,6 +122,7 @@ public final class ImportCommand implements Callable<Integer> {
       throw new IllegalArgumentException("give a FILE, or lines on standard input");
     }
     parallel.read();
+    format.check();
     if (fromLine < 1 || (fromLine > 1 && files.size() > 1)) {
       throw new IllegalArgumentException("--from-line is a line of a single file, from 1");
     }
@@ -129,11 +134,15 @@ public final class ImportCommand implements Callable<Integer> {
     TransferProgress progress = new TransferProgress(err, surroundings, Clock.SYSTEM);
     TableImport items = new TableImport(client, target, parallel.read(), progress);
     if (files.isEmpty()) {
-      items.run(new LineReader(in), "standard input", fromLine);
+      items.run(
+          format.open(Compression.detectAndDecompress(in), client, target),
+          "standard input",
+          fromLine);
     }
     for (Path file : files) {
-      try (LineReader lines = new LineReader(Files.newInputStream(file))) {
-        items.run(lines, file.toString(), fromLine);
+      try (InputStream raw = Files.newInputStream(file);
+          InputStream content = Compression.detectAndDecompress(raw)) {
+        items.run(format.open(content, client, target), file.toString(), fromLine);
       }
     }
     long failed = items.failedLines();

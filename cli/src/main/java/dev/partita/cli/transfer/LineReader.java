@@ -4,60 +4,79 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.zip.GZIPInputStream;
-import org.jspecify.annotations.Nullable;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
-/** Reads lines as bytes, also from files compressed with gzip, like those of AWS's exports. */
-final class LineReader implements AutoCloseable {
+/** Reads one JSON item per line. A line with broken syntax does not affect the next one. */
+final class LineReader implements ItemSource {
   /** An item of 400 KB takes less than this, in any spelling. */
   static final int LINE_BYTES_MAX = 8 << 20;
 
-  private static final int GZIP_FIRST = 0x1f;
-  private static final int GZIP_SECOND = 0x8b;
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final InputStream in;
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream(256);
   private long number;
+  private boolean afterReturn;
 
   LineReader(InputStream source) throws IOException {
-    InputStream buffered = new BufferedInputStream(source, BUFFER_BYTES);
-    buffered.mark(2);
-    boolean compressed = buffered.read() == GZIP_FIRST && buffered.read() == GZIP_SECOND;
-    buffered.reset();
-    this.in =
-        compressed
-            ? new BufferedInputStream(new GZIPInputStream(buffered, BUFFER_BYTES), BUFFER_BYTES)
-            : buffered;
+    in = new BufferedInputStream(source, BUFFER_BYTES);
+    in.mark(3);
+    String start = HexFormat.of().formatHex(in.readNBytes(3));
+    if (start.startsWith("fffe") || start.startsWith("feff")) {
+      throw new IOException("the file is UTF-16; convert it to UTF-8, or use --format json");
+    }
+    if (!start.equals("efbbbf")) {
+      in.reset();
+    }
   }
 
-  /**
-   * The next line without its line break; null after the last.
-   *
-   * @throws IOException also if a line is longer than {@link #LINE_BYTES_MAX}
-   */
-  byte @Nullable [] next() throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream(256);
-    int read = in.read();
-    if (read < 0) {
-      return null;
-    }
-    number++;
-    for (; read >= 0 && read != '\n'; read = in.read()) {
-      if (line.size() == LINE_BYTES_MAX) {
-        throw new IOException("line " + number + " has more than 8 MiB; are there line breaks?");
+  @Override
+  public boolean advance() throws IOException {
+    boolean blank = true;
+    while (blank) {
+      line.reset();
+      int read = in.read();
+      if (afterReturn && read == '\n') {
+        read = in.read();
       }
-      line.write(read);
+      if (read < 0) {
+        return false;
+      }
+      number++;
+      for (; read >= 0 && read != '\n' && read != '\r'; read = in.read()) {
+        if (line.size() == LINE_BYTES_MAX) {
+          throw new IOException("line " + number + " has more than 8 MiB; are there line breaks?");
+        }
+        blank &= read <= ' ';
+        line.write(read);
+      }
+      afterReturn = read == '\r';
     }
-    return line.toByteArray();
+    return true;
   }
 
-  /** The number of the last line read, from 1. */
-  long number() {
+  @Override
+  public String unit() {
+    return "line";
+  }
+
+  @Override
+  public long number() {
     return number;
   }
 
   @Override
-  public void close() throws IOException {
-    in.close();
+  public ItemLine item() throws IOException {
+    byte[] text = line.toByteArray();
+    try {
+      // The JSON parser accepts overlong sequences.
+      var _ = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text));
+    } catch (CharacterCodingException invalid) {
+      throw new IOException("Invalid UTF-8", invalid);
+    }
+    return ItemLine.parse(number, text);
   }
 }

@@ -37,22 +37,20 @@ final class TableImport {
   /**
    * Imports one file.
    *
-   * @param name for messages
+   * @param file for messages
    * @param fromLine the first line to import, from 1
    * @throws IOException if the import cannot continue; the message contains the line at which to
    *     resume
    */
-  void run(LineReader lines, String name, long fromLine) throws IOException, InterruptedException {
+  void run(ItemSource lines, String file, long fromLine) throws IOException, InterruptedException {
+    String name = file + ", " + lines.unit();
     LinesDone done = new LinesDone(fromLine - 1);
     // A batch waits here until another has finished, which limits the batches in memory.
     Semaphore free = new Semaphore(parallel);
     try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
       ItemBatch batch = new ItemBatch();
-      for (byte[] text = lines.next(); text != null; text = lines.next()) {
-        Optional<ItemLine> line =
-            lines.number() < fromLine || isBlank(text)
-                ? Optional.empty()
-                : parse(name, lines.number(), text);
+      while (lines.advance()) {
+        Optional<ItemLine> line = lines.number() < fromLine ? Optional.empty() : parse(name, lines);
         if (line.isPresent()) {
           if (batch.isFullFor(line.get())) {
             send(batch, name, done, free, threads);
@@ -73,33 +71,24 @@ final class TableImport {
     Exception failed = failure.get();
     if (failed != null) {
       throw new IOException(
-          "%s; %s is imported up to line %d; continue with --from-line %d"
-              .formatted(failed.getMessage(), name, done.upTo(), done.upTo() + 1),
+          "%s; %s is imported up to %s %d; continue with --from-line %d"
+              .formatted(failed.getMessage(), file, lines.unit(), done.upTo(), done.upTo() + 1),
           failed);
     }
   }
 
-  private static boolean isBlank(byte[] line) {
-    for (byte character : line) {
-      if (character > ' ' || character < 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private Optional<ItemLine> parse(String name, long number, byte[] text) {
+  private Optional<ItemLine> parse(String name, ItemSource source) {
     try {
-      return Optional.of(ItemLine.parse(number, text));
+      return Optional.of(source.item());
     } catch (IOException isNone) {
       String reason = String.valueOf(isNone.getMessage()).lines().findFirst().orElse("");
-      fail(name, number, "no item: " + reason);
+      fail(name, source.number(), "no item: " + reason);
       return Optional.empty();
     }
   }
 
   private void fail(String name, long number, String reason) {
-    progress.say(name + ", line " + number + ": " + reason);
+    progress.say(name + " " + number + ": " + reason);
     if (failedLines.incrementAndGet() == FAILED_LINES_MAX) {
       failure.compareAndSet(
           null, new IOException("gave up after " + FAILED_LINES_MAX + " failed lines"));

@@ -1,5 +1,7 @@
 package dev.partita.protocol.encoding;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -50,6 +52,13 @@ final class JsonWriter {
   /** A copy of the text so far. */
   byte[] toBytes() {
     return Arrays.copyOf(bytes, size);
+  }
+
+  /** Writes the text so far to {@code out} and starts again. */
+  void drainTo(OutputStream out) throws IOException {
+    int length = size;
+    size = 0;
+    out.write(bytes, 0, length);
   }
 
   JsonWriter startObject() {

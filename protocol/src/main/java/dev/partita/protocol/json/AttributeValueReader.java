@@ -42,14 +42,6 @@ final class AttributeValueReader {
   private static final int JSON_LEVELS = 2;
 
   private static final String INVALID = ErrorTexts.INVALID_VALUES;
-  private static final String EMPTY =
-      "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes";
-  private static final String SEVERAL =
-      "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the"
-          + " supported datatypes";
-  private static final String TOO_DEEP =
-      "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels"
-          + " beyond supported limit";
 
   private final JsonParser parser;
   private final Scalars scalars;
@@ -84,14 +76,15 @@ final class AttributeValueReader {
   AttributeValue read(int level, boolean inCollection) throws IOException {
     JsonToken token = parser.currentToken();
     if (token == JsonToken.VALUE_NULL) {
-      return problem(EMPTY, Kind.TYPE);
+      return problem(ValueRules.EMPTY, Kind.TYPE);
     }
     if (token != JsonToken.START_OBJECT) {
       throw JsonTypeErrors.structure(token, "AttributeValue", inCollection);
     }
     if (level > levelsMax) {
       int levels = level - 1 + skipLevels();
-      return problem(TOO_DEEP, levels > LEVELS_COUNTED_MAX ? Kind.BEYOND_DEPTH : Kind.DEPTH);
+      return problem(
+          ValueRules.TOO_DEEP, levels > LEVELS_COUNTED_MAX ? Kind.BEYOND_DEPTH : Kind.DEPTH);
     }
     AttributeValue result = null;
     String type = null;
@@ -106,9 +99,9 @@ final class AttributeValueReader {
       }
     }
     if (result == null) {
-      return problem(EMPTY, Kind.TYPE);
+      return problem(ValueRules.EMPTY, Kind.TYPE);
     }
-    return several ? problem(SEVERAL, Kind.TYPE) : result;
+    return several ? problem(ValueRules.SEVERAL, Kind.TYPE) : result;
   }
 
   /**
@@ -146,8 +139,7 @@ final class AttributeValueReader {
       case "NULL" ->
           scalars.bool()
               ? AttributeValue.NullValue.NULL
-              : problem(
-                  INVALID + "Null attribute value types must have the value of true", Kind.CONTENT);
+              : problem(ValueRules.FALSE_NULL, Kind.CONTENT);
       case "M" -> {
         Map<String, AttributeValue> entries = readAttributes(level + 1, false);
         yield entries.isEmpty()
@@ -270,7 +262,7 @@ final class AttributeValueReader {
       elements.add(element);
     }
     if (elements.isEmpty()) {
-      return problem(INVALID + "An string set  may not be empty", Kind.CONTENT);
+      return problem(ValueRules.EMPTY_STRING_SET, Kind.CONTENT);
     }
     memory.add(HeapSizes.ofSet(elements.size()));
     Set<String> set = SetMembers.ofStrings(elements);
@@ -304,7 +296,7 @@ final class AttributeValueReader {
       return numberProblem(broken);
     }
     if (elements.isEmpty()) {
-      return problem(INVALID + "An number set  may not be empty", Kind.CONTENT);
+      return problem(ValueRules.EMPTY_NUMBER_SET, Kind.CONTENT);
     }
     memory.add(HeapSizes.ofSet(elements.size()));
     Set<DecimalNumber> set = SetMembers.ofNumbers(elements);
@@ -325,7 +317,7 @@ final class AttributeValueReader {
       elements.add(element);
     }
     if (elements.isEmpty()) {
-      return problem(INVALID + "Binary sets should not be empty", Kind.CONTENT);
+      return problem(ValueRules.EMPTY_BINARY_SET, Kind.CONTENT);
     }
     memory.add(HeapSizes.ofSet(elements.size()));
     Set<Bytes> set = SetMembers.ofBinaries(elements);
