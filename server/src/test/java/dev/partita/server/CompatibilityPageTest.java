@@ -160,11 +160,11 @@ class CompatibilityPageTest {
       RequestBindings.Bound operation = operation(name);
       for (List<StructureShape.Member> path : MemberRequests.paths(operation.input())) {
         StructureShape nested = MemberRequests.nested(path.getLast().shape());
-        if (nested != null && !refuses(operation, path.subList(0, 1))) {
+        if (nested != null && !refuses(operation, path)) {
           structures.put(nested.name(), nested);
         }
         StructureShape parent = parent(path);
-        if (parent != null && !refuses(operation, path.subList(0, 1))) {
+        if (parent != null && !refuses(operation, path.subList(0, path.size() - 1))) {
           assertRefused(
               "Structures within requests/" + parent.name(),
               path.getLast().name(),

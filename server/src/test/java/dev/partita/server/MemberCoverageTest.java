@@ -35,7 +35,9 @@ class MemberCoverageTest {
         if (first.refused() || second.refused()) {
           Object message = first.refused() ? first.requestOrMessage() : second.requestOrMessage();
           assertTrue(
-              message.toString().contains("Partita does not support " + path.getFirst().name()),
+              path.stream()
+                  .anyMatch(member ->
+                      message.toString().contains("Partita does not support " + member.name())),
               place + ": " + message);
         } else if (MemberRequests.hasOneValue(path.getLast().shape())) {
           assertTrue(

@@ -116,9 +116,11 @@ final class MemberRequests {
    */
   private static String value(Shape shape, List<StructureShape.Member> path, int own, int below) {
     return switch (shape) {
+      case Shape.Text text when text.name().equals("S3BucketOwner") -> "\"00000000000" + own + "\"";
+      case Shape.Text text when text.name().equals("CsvDelimiter") -> own == 1 ? "\",\"" : "\";\"";
       case Shape.Text text -> {
         int missing = (int) Math.max(0, Math.max(0, text.length().min()) - 4);
-        yield "\"abc" + own + "x".repeat(missing) + "\"";
+        yield "\"abc" + own + "f".repeat(missing) + "\"";
       }
       case Shape.Enumeration values ->
           "\"" + values.printed().get(Math.clamp(own - 1, 0, values.printed().size() - 1)) + "\"";

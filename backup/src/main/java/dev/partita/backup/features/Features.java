@@ -13,6 +13,9 @@ import dev.partita.backup.operation.RestoreTableFromBackup;
 import dev.partita.backup.operation.RestoreTableToPointInTime;
 import dev.partita.backup.operation.UpdateContinuousBackups;
 import dev.partita.backup.restore.Restores;
+import dev.partita.backup.transfer.bulk.BulkOperations;
+import dev.partita.backup.transfer.exports.Exports;
+import dev.partita.backup.transfer.imports.Imports;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.Operation;
 import java.util.ArrayList;
@@ -34,6 +37,9 @@ public final class Features implements BackupHost.Extensions {
         new UpdateContinuousBackups(host),
         new DescribeRecovery(host),
         new RestoreTableToPointInTime(host));
+    all.addAll(Exports.operations(host));
+    all.addAll(Imports.operations(host));
+    all.addAll(BulkOperations.operations(host));
     return all;
   }
 
@@ -41,6 +47,9 @@ public final class Features implements BackupHost.Extensions {
   public List<JobType<?>> jobTypes(BackupService service) {
     List<JobType<?>> all = new ArrayList<>();
     all.add(new Restores(service));
+    all.add(new Exports(service));
+    all.add(new Imports(service));
+    all.add(new BulkOperations(service));
     return all;
   }
 

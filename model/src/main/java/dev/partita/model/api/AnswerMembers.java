@@ -1,5 +1,6 @@
 package dev.partita.model.api;
 
+import dev.partita.model.Item;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class AnswerMembers implements ApiResponse {
     record Structure(AnswerMembers members) implements Value {}
 
     record Listing(List<Value> elements) implements Value {}
+
+    /** A map of attribute values. */
+    record Attributes(Item item) implements Value {}
   }
 
   /** The members, in order. */
@@ -59,6 +63,11 @@ public final class AnswerMembers implements ApiResponse {
 
   public AnswerMembers add(String name, @Nullable AnswerMembers structure) {
     return put(name, structure == null ? null : new Value.Structure(structure));
+  }
+
+  /** Adds a map of attribute values. */
+  public AnswerMembers addItem(String name, @Nullable Item item) {
+    return put(name, item == null ? null : new Value.Attributes(item));
   }
 
   /** Adds a list of strings. */

@@ -28,6 +28,7 @@ final class AnswerEncoder {
       case Value.Fraction(double number) -> json.value(number);
       case Value.Flag(boolean flag) -> json.value(flag);
       case Value.Structure(AnswerMembers members) -> write(json, members);
+      case Value.Attributes(var item) -> new ItemWriter(json).write(item);
       case Value.Listing(var elements) -> {
         json.startArray();
         elements.forEach(element -> write(json, element));

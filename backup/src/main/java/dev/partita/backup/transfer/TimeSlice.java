@@ -1,0 +1,37 @@
+package dev.partita.backup.transfer;
+
+import dev.partita.backup.BackupService;
+import dev.partita.backup.job.Job;
+import dev.partita.backup.job.Jobs;
+import dev.partita.base.Clock;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when a long job yields its thread to others. A job that resumes must skip what it has
+ * processed, so the slice grows with the time that this took.
+ */
+public final class TimeSlice {
+  private static final long NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
+  private static final int WORK_PER_SKIP = 20;
+
+  private final Jobs jobs;
+  private final Clock clock;
+  private final long startNanos;
+  private long nanos = NANOS_MIN;
+
+  public TimeSlice(BackupService service) throws IOException {
+    jobs = service.jobs();
+    clock = service.engine().clock();
+    startNanos = clock.monotonicNanos();
+  }
+
+  /** Notes that the job has reached its checkpoint again. */
+  public void resumed() {
+    nanos = NANOS_MIN + WORK_PER_SKIP * (clock.monotonicNanos() - startNanos);
+  }
+
+  public boolean isOver() {
+    return clock.monotonicNanos() - startNanos > nanos && jobs.running(Job.class).size() > 1;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.partita.backup.transfer.exports;
+
+import dev.partita.backup.transfer.JobState;
+import dev.partita.backup.transfer.TransferJob;
+import dev.partita.model.KeyAttribute;
+import java.util.List;
+
+/** The stored state of an export. It does not need its table, which may be deleted meanwhile. */
+record ExportJob(
+    JobState state,
+    ExportRequest request,
+    ExportPeriod period,
+    List<KeyAttribute> keys,
+    Progress progress)
+    implements TransferJob {
+  private static final long INCREMENTAL_BILLED_BYTES_MIN = 10_000_000;
+
+  /**
+   * What the stored data files cover.
+   *
+   * @param rows read from the archive, before the filter
+   * @param bytes the size of the items in those rows
+   */
+  record Progress(int files, long rows, long items, long bytes) {}
+
+  @Override
+  public String archiveId() {
+    return period.archiveId();
+  }
+
+  ExportJob with(JobState newState, Progress newProgress) {
+    return new ExportJob(newState, request, period, keys, newProgress);
+  }
+
+  long billedBytes() {
+    return Math.max(
+        progress.bytes, request.incremental() == null ? 0 : INCREMENTAL_BILLED_BYTES_MIN);
+  }
+}

@@ -1,0 +1,111 @@
+package dev.partita.backup.transfer.exports;
+
+import dev.partita.backup.job.RecordJson;
+import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.transfer.Digests;
+import dev.partita.backup.transfer.FileFormat;
+import dev.partita.backup.transfer.JobParts;
+import dev.partita.backup.transfer.OutputBuffer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The keys and manifests of an export. */
+final class ExportLayout {
+  private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
+  private static final int NAME_LENGTH = 26;
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  /** A line of manifest-files.json. */
+  record DataFile(long itemCount, String md5Checksum, String etag, String dataFileS3Key) {}
+
+  private final ExportJob job;
+  private final ExportRequest request;
+  private final String folder;
+
+  ExportLayout(ExportJob job) {
+    this.job = job;
+    this.request = job.request();
+    this.folder = request.target().outputRoot() + job.id() + "/";
+  }
+
+  String startedKey() {
+    return folder + "_started";
+  }
+
+  String summaryKey() {
+    return folder + "manifest-summary.json";
+  }
+
+  String dataKey(int number) {
+    StringBuilder key =
+        new StringBuilder(request.incremental() == null ? folder : request.target().outputRoot())
+            .append("data/");
+    byte[] hash = Digests.sha256(job.id() + "/" + number);
+    for (int index = 0; index < NAME_LENGTH; index++) {
+      key.append(BASE32.charAt(hash[index] & 31));
+    }
+    return key + (request.format() == FileFormat.ION ? ".ion.gz" : ".json.gz");
+  }
+
+  /** Writes the manifests of a job that has ended. The summary comes last: readers wait for it. */
+  void writeManifests(ObjectStore store, JobParts<DataFile> files, String arn, String tableArn)
+      throws IOException {
+    OutputBuffer manifest = new OutputBuffer(1024);
+    for (int number = 0; number < job.progress().files(); number++) {
+      manifest.writeLine(files.get(number));
+    }
+    upload(store, "manifest-files", manifest);
+    manifest.clear();
+    manifest.write(RecordJson.write(summary(arn, tableArn)));
+    upload(store, "manifest-summary", manifest);
+  }
+
+  private void upload(ObjectStore store, String name, OutputBuffer content) throws IOException {
+    byte[] checksum = content.md5().getBytes(StandardCharsets.US_ASCII);
+    store.put(folder + name + ".md5", checksum, checksum.length);
+    content.upload(store, folder + name + ".json");
+  }
+
+  private Map<String, @Nullable Object> summary(String arn, String tableArn) {
+    ExportRequest.Incremental incremental = request.incremental();
+    Map<String, @Nullable Object> summary = new LinkedHashMap<>();
+    summary.put("version", incremental == null ? "2020-06-30" : "2023-08-01");
+    summary.put("exportArn", arn);
+    summary.put("startTime", time(job.state().startedMillis()));
+    summary.put("endTime", time(job.endedMillis()));
+    summary.put("tableArn", tableArn);
+    summary.put("tableId", job.state().tableUuid());
+    if (incremental == null) {
+      summary.put("exportTime", time(job.period().toMillis()));
+    } else {
+      summary.put("exportFromTime", time(job.period().fromMillis()));
+      summary.put("exportToTime", time(job.period().toMillis()));
+    }
+    summary.put("s3Bucket", request.target().bucket());
+    summary.put("s3Prefix", request.target().prefix());
+    summary.put("s3SseAlgorithm", request.encryption());
+    summary.put("s3SseKmsKeyId", request.target().kmsKeyId());
+    summary.put("manifestFilesS3Key", folder + "manifest-files.json");
+    summary.put("billedSizeBytes", job.billedBytes());
+    summary.put("itemCount", job.progress().items());
+    summary.put("outputFormat", request.format());
+    if (incremental != null) {
+      summary.put("outputView", incremental.view());
+      summary.put("exportType", request.type());
+    }
+    return summary;
+  }
+
+  private static String time(long millis) {
+    return TIME.format(Instant.ofEpochMilli(millis));
+  }
+}
