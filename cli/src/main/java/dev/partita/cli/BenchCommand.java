@@ -11,6 +11,8 @@ import dev.partita.bench.StreamBenchmark;
 import dev.partita.bench.StreamReport;
 import dev.partita.bench.StreamView;
 import dev.partita.bench.TextReport;
+import dev.partita.bench.backup.BackupBenchmark;
+import dev.partita.bench.backup.BackupReport;
 import dev.partita.bench.ceiling.CeilingComparison;
 import dev.partita.bench.ceiling.CeilingReport;
 import dev.partita.cli.options.ServerOptions;
@@ -230,6 +232,23 @@ final class BenchCommand implements Callable<Integer> {
           "Directory for the bare server's data, removed afterwards; use the" + " endpoint's disk.")
   private Path ceilingData = Path.of("partita-ceiling");
 
+  @Option(
+      names = "--backups",
+      paramLabel = "BUCKET",
+      description =
+          "Measures PutItem with and without recovery, then backup, restore, export and import,"
+              + " on temporary tables. The exported files stay in BUCKET, which must exist.")
+  private @Nullable String backupBucket;
+
+  @Option(names = "--data-size", paramLabel = "MB", description = "Table size for --backups.")
+  private int dataMegabytes = 200;
+
+  @Option(
+      names = "--backup-rounds",
+      paramLabel = "N",
+      description = "Rounds of the PutItem measurements of --backups.")
+  private int backupRounds = 3;
+
   BenchCommand(Map<String, String> environment) {
     this.server = new ServerOptions(environment);
   }
@@ -260,6 +279,24 @@ final class BenchCommand implements Callable<Integer> {
   }
 
   private Measurement measurement(BenchmarkSettings settings, PrintWriter out) {
+    if (backupBucket != null) {
+      if (ceiling || indexLag || readStream) {
+        throw new IllegalArgumentException("--backups measures nothing else in the same run");
+      }
+      BackupBenchmark benchmark =
+          new BackupBenchmark(
+              settings,
+              backupBucket,
+              dataMegabytes * 1_000_000L,
+              backupRounds,
+              Clock.SYSTEM,
+              System.err);
+      return () -> {
+        BackupReport report = benchmark.run();
+        print(out, report.text(), report.json());
+        return 0;
+      };
+    }
     if (readStream) {
       if (ceiling || indexLag) {
         throw new IllegalArgumentException("--read-stream measures nothing else in the same run");
