@@ -31,7 +31,8 @@ jobs:
           java-version: 25
       - if: runner.os == 'macOS'
         run: brew install shellcheck
+      # .ci/run installs SeaweedFS and DuckDB with the runner's conda, and kinesalite with its npm.
       - if: matrix.privileged
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
+        run: sudo env "PATH=$PATH:$CONDA/condabin" "JAVA_HOME=$JAVA_HOME" .ci/run
       - if: ${{ !matrix.privileged }}
         run: .ci/run

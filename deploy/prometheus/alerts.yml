@@ -117,3 +117,30 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value }} days"
+      - alert: PartitaRecoveryBehind
+        expr: max by (job, table) (partita_recovery_lag_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The latest restorable time of {{ $labels.table }} is {{ $value | humanizeDuration }} old"
+      - alert: PartitaBackupGap
+        expr: increase(partita_backup_gaps_total[1h]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} reports a recovery gap or a failed backup"
+      - alert: PartitaBackupJobFailed
+        expr: increase(partita_backup_failed_jobs_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A restore, export or import failed on {{ $labels.instance }}"
+      - alert: PartitaKinesisFailing
+        expr: increase(partita_kinesis_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps failing to deliver to Kinesis"
+      - alert: PartitaKinesisLoss
+        expr: increase(partita_kinesis_gaps_total[1h]) + increase(partita_kinesis_skipped_records_total[1h]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} dropped changes for Kinesis"

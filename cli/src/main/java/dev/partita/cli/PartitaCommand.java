@@ -1,6 +1,7 @@
 package dev.partita.cli;
 
 import dev.partita.base.Clock;
+import dev.partita.cli.backup.BackupCommand;
 import dev.partita.cli.cert.CertCommand;
 import dev.partita.cli.cluster.ClusterCommand;
 import dev.partita.cli.demo.DemoCommand;
@@ -107,6 +108,7 @@ public final class PartitaCommand {
         "export",
         () ->
             new ExportCommand(environment, surroundings, new FileOutputStream(FileDescriptor.out)));
+    commands.put("backup", () -> BackupCommand.create(environment, surroundings));
     commands.put("health", HealthCommand::usage);
     commands.put(
         "triggers",

@@ -6,6 +6,7 @@ import dev.partita.monitoring.scaling.RecentScaling;
 import dev.partita.peer.PeerNetwork;
 import dev.partita.server.admin.AdminCommands;
 import dev.partita.server.admin.AdminEndpoint;
+import dev.partita.server.admin.BackupRoutes;
 import dev.partita.server.admin.ClusterPlace;
 import dev.partita.server.admin.NodeParts;
 import dev.partita.server.cluster.ClusterConfiguration;
@@ -31,6 +32,7 @@ record AdminMaker(
     SideFlows flows,
     RequestCounter requests,
     RecentScaling scaling,
+    BackupWiring backups,
     long started,
     @Nullable ClusterLink link) {
 
@@ -43,6 +45,7 @@ record AdminMaker(
       SideFlows flows,
       RequestCounter requests,
       RecentScaling scaling,
+      BackupWiring backups,
       @Nullable ClusterLink link) {
     this(
         basics,
@@ -52,6 +55,7 @@ record AdminMaker(
         flows,
         requests,
         scaling,
+        backups,
         basics.clock().wallMillis(),
         link);
   }
@@ -109,6 +113,9 @@ record AdminMaker(
     return new AdminEndpoint(
         basics.configuration().host(),
         address.get(),
-        new AdminCommands(parts, link == null ? null : link.admin(groups.catalog())));
+        new AdminCommands(
+            parts,
+            link == null ? null : link.admin(groups.catalog()),
+            new BackupRoutes(backups.host(), backups.kinesis())));
   }
 }

@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.features.Features;
 import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.kinesis.KinesisDestinations;
 import dev.partita.engine.Engine;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.system.SystemTable;
@@ -13,11 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Connects the backup features to the engine of a node. */
-final class BackupWiring {
-  private BackupWiring() {}
-
-  static BackupHost start(
+/** Connects the backup features and Kinesis destinations to the engine of a node. */
+record BackupWiring(BackupHost host, KinesisDestinations kinesis) implements AutoCloseable {
+  static BackupWiring start(
       NodeBasics basics,
       DataDirectory directory,
       DataGroups groups,
@@ -36,21 +35,36 @@ final class BackupWiring {
             basics.identity(),
             basics.clock(),
             basics.serviceClock());
+    NodeConfiguration configuration = basics.configuration();
+    String endpoint = configuration.backup().kinesisEndpoint();
+    KinesisDestinations kinesis =
+        new KinesisDestinations(
+            !endpoint.isEmpty(),
+            BackupSettings.url(endpoint),
+            ObjectStoreWiring.awsRegion(configuration));
     BackupHost host =
         new BackupHost(
             access,
-            () -> ObjectStoreWiring.open(basics.configuration(), directory),
+            () -> ObjectStoreWiring.open(configuration, directory),
             basics.scheduler(),
-            new Features());
+            new Features(kinesis));
     host.start();
-    return host;
+    return new BackupWiring(host, kinesis);
   }
 
   /** Adds the backup operations, which replace those of the same name. */
-  static List<Operation<?>> operations(Stream<Operation<?>> others, BackupHost host) {
+  List<Operation<?>> operations(Stream<Operation<?>> others) {
     Map<String, Operation<?>> byName = new LinkedHashMap<>();
-    Stream.concat(others, Features.operations(host).stream())
+    Stream.concat(
+            others,
+            Stream.concat(Features.operations(host).stream(), kinesis.operations(host).stream()))
         .forEach(operation -> byName.put(operation.name(), operation));
     return List.copyOf(byName.values());
+  }
+
+  @Override
+  public void close() {
+    host.close();
+    kinesis.close();
   }
 }

@@ -1,6 +1,5 @@
 package dev.partita.server;
 
-import dev.partita.backup.BackupHost;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.base.TurnThreads;
@@ -127,11 +126,11 @@ public final class Node implements AutoCloseable {
     RequestCounter requests = new RequestCounter(news == null ? engine : news, points, clock);
     Monitoring monitoring =
         Monitoring.start(basics, groups.catalog(), engine, controlPlane, flows, points);
-    BackupHost backups =
+    BackupWiring backups =
         open(BackupWiring.start(basics, directory, groups, controlPlane, flows, engine));
     operations =
-        BackupWiring.operations(
-            Stream.concat(engine.operations().stream(), monitoring.operations().stream()), backups);
+        backups.operations(
+            Stream.concat(engine.operations().stream(), monitoring.operations().stream()));
     JsonProtocol protocol = new JsonProtocol(requests, operations);
 
     AdminGate admin =
@@ -144,6 +143,7 @@ public final class Node implements AutoCloseable {
                 flows,
                 requests,
                 monitoring.recentScaling(),
+                backups,
                 link));
     BiConsumer<WireRequest, WireCallback> api =
         network == null || news == null

@@ -11,7 +11,6 @@ import dev.partita.storage.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /** Selects the object stores of a node from its settings. */
 public final class ObjectStoreWiring {
@@ -23,7 +22,7 @@ public final class ObjectStoreWiring {
     if (settings.usesS3()) {
       return new S3Stores(
           BackupSettings.url(settings.objectStore()),
-          Objects.requireNonNullElse(System.getenv("AWS_REGION"), configuration.region()),
+          awsRegion(configuration),
           settings.archiveBucket(),
           configuration.accountId());
     }
@@ -38,6 +37,12 @@ public final class ObjectStoreWiring {
         configuration.accountId(),
         folder -> reserveBytes(configuration, folder),
         Clock.SYSTEM);
+  }
+
+  /** The region of S3 and Kinesis. */
+  static String awsRegion(NodeConfiguration configuration) {
+    String region = System.getenv("AWS_REGION");
+    return region == null || region.isBlank() ? configuration.region() : region;
   }
 
   /**

@@ -14,12 +14,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A third-party server that a test runs on the loopback address. */
 public final class LoopbackServer implements AutoCloseable {
   /** The access key and the secret key that {@link #seaweedFs} accepts. */
   public static final String CREDENTIAL = "partita";
+
+  /** The environment of a process that calls these servers. */
+  public static final Map<String, String> ENVIRONMENT =
+      Map.of(
+          "AWS_ACCESS_KEY_ID",
+          CREDENTIAL,
+          "AWS_SECRET_ACCESS_KEY",
+          CREDENTIAL,
+          "AWS_EC2_METADATA_DISABLED",
+          "true");
 
   private static final String HOST = "127.0.0.1";
   private final ProcessBuilder command;

@@ -4,6 +4,7 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Workers;
+import dev.partita.backup.kinesis.KinesisDestinations;
 import dev.partita.backup.operation.CreateBackup;
 import dev.partita.backup.operation.DeleteBackup;
 import dev.partita.backup.operation.DescribeBackup;
@@ -24,6 +25,12 @@ import java.util.List;
 
 /** Lists the operations, job types and subscribers of all backup features. */
 public final class Features implements BackupHost.Extensions {
+  private final KinesisDestinations kinesis;
+
+  public Features(KinesisDestinations kinesis) {
+    this.kinesis = kinesis;
+  }
+
   /** The operations. They replace those of the engine with the same name. */
   public static List<Operation<?>> operations(BackupHost host) {
     List<Operation<?>> all = new ArrayList<>();
@@ -54,5 +61,7 @@ public final class Features implements BackupHost.Extensions {
   }
 
   @Override
-  public void follow(BackupService service, TableDescriptor table, Workers workers) {}
+  public void follow(BackupService service, TableDescriptor table, Workers workers) {
+    kinesis.follow(service, table, workers);
+  }
 }

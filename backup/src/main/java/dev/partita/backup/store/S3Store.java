@@ -65,7 +65,15 @@ final class S3Store implements ObjectStore {
     RequestBody body =
         RequestBody.fromContentProvider(
             () -> new ByteArrayInputStream(content, 0, length), length, "application/octet-stream");
-    return call(key, client -> unquote(client.putObject(request, body).eTag()));
+    try {
+      return call(key, client -> unquote(client.putObject(request, body).eTag()));
+    } catch (IOException failed) {
+      if (failed.getCause() instanceof S3Exception rejected && rejected.statusCode() == 404) {
+        // The JDK drops the body of a response to Expect: 100-continue. A listing gets the code.
+        list(key, null);
+      }
+      throw failed;
+    }
   }
 
   @Override
@@ -173,14 +181,14 @@ final class S3Store implements ObjectStore {
             : Objects.toString(failed.awsErrorDetails().errorCode(), "");
     return switch (code) {
       case "NoSuchKey" -> Reason.NO_SUCH_KEY;
-      case "InvalidBucketName" -> Reason.NO_SUCH_BUCKET;
+      case "NoSuchBucket", "InvalidBucketName" -> Reason.NO_SUCH_BUCKET;
       case "KMS.NotFoundException", "KMS.DisabledException" -> Reason.KMS_KEY_NOT_FOUND;
       case "InvalidArgument", "KeyTooLongError", "NotImplemented" -> Reason.ACCESS_DENIED;
       case "RequestTimeTooSkewed", "QuotaExceeded" -> null;
       default ->
           switch (failed.statusCode()) {
             case 401, 403 -> Reason.ACCESS_DENIED;
-            case 404 -> Reason.NO_SUCH_BUCKET;
+
             case 412 -> Reason.MODIFIED;
             default -> null;
           };

@@ -1,5 +1,6 @@
 package dev.partita.backup.store;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.partita.backup.store.ObjectStoreException.Reason;
@@ -37,6 +38,12 @@ class S3StoreTest extends ObjectStoreContract {
   @Override
   ObjectStores stores() {
     return stores;
+  }
+
+  @Test
+  void aPutNeverCreatesABucket() {
+    assertThrows(
+        ObjectStoreException.class, () -> bucket("other").put("key", new byte[4 << 20], 4 << 20));
   }
 
   @Test

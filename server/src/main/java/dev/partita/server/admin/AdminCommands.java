@@ -24,6 +24,7 @@ public final class AdminCommands implements AutoCloseable {
   /** In a cluster, checks wait for answers of other nodes, and need a thread of their own. */
   private final @Nullable ThreadScheduler checks;
 
+  private final @Nullable BackupRoutes backups;
   private final IndexScrubber scrubber;
   private final ChecksumCommand checksums;
   private final Map<String, AdminCommand> byName = new LinkedHashMap<>();
@@ -35,6 +36,13 @@ public final class AdminCommands implements AutoCloseable {
 
   /** As above; {@code replicas} is null outside a cluster. */
   public AdminCommands(NodeParts parts, @Nullable ReplicaAdmin replicas) {
+    this(parts, replicas, null);
+  }
+
+  /** As above, with the commands and metrics of backups. */
+  public AdminCommands(
+      NodeParts parts, @Nullable ReplicaAdmin replicas, @Nullable BackupRoutes backups) {
+    this.backups = backups;
     PeerNetwork network = parts.network();
     ClusterPlace place = parts.place();
     checks = network == null ? null : new ThreadScheduler("check", 1);
@@ -76,7 +84,7 @@ public final class AdminCommands implements AutoCloseable {
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
     byName.put("checksum", AdminCommand.post(checksums));
-    byName.put("metrics", AdminCommand.get(new MetricsCommand(parts, replicas)));
+    byName.put("metrics", AdminCommand.get(new MetricsCommand(parts, replicas, backups)));
     NodeControl control = parts.control();
     if (control != null) {
       byName.put("cluster", AdminCommand.get(new ClusterStatusCommand(parts, status, control)));
@@ -90,6 +98,9 @@ public final class AdminCommands implements AutoCloseable {
           "cluster/finalize",
           AdminCommand.post(
               (_, reply) -> control.finalizeUpgrade(refusal -> answer(refusal, Map.of(), reply))));
+    }
+    if (backups != null) {
+      backups.addTo(byName);
     }
     if (replicas != null) {
       replicas.addTo(byName);
@@ -136,5 +147,8 @@ public final class AdminCommands implements AutoCloseable {
       checks.close();
     }
     checksums.close();
+    if (backups != null) {
+      backups.close();
+    }
   }
 }

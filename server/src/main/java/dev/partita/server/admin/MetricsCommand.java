@@ -22,8 +22,10 @@ final class MetricsCommand implements AdminCommand.Action {
 
   private final NodeParts parts;
   private final @Nullable ReplicaAdmin replicas;
+  private final @Nullable BackupRoutes backups;
 
-  MetricsCommand(NodeParts parts, @Nullable ReplicaAdmin replicas) {
+  MetricsCommand(NodeParts parts, @Nullable ReplicaAdmin replicas, @Nullable BackupRoutes backups) {
+    this.backups = backups;
     this.replicas = replicas;
     this.parts = parts;
   }
@@ -42,6 +44,9 @@ final class MetricsCommand implements AdminCommand.Action {
     }
     new TableMetrics(text, parts).write();
     new CapacityMetrics(text, parts).write();
+    if (backups != null) {
+      backups.writeMetrics(text);
+    }
     reply.done(MetricsText.CONTENT_TYPE, text.toString());
   }
 

@@ -1,0 +1,85 @@
+package dev.partita.backup.kinesis;
+
+import dev.partita.backup.BackupHost;
+import dev.partita.backup.BackupService;
+import dev.partita.backup.job.Workers;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.model.api.Operation;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** The Kinesis destinations of a node. The SDK loads on first use. */
+public final class KinesisDestinations implements AutoCloseable {
+  static final String UNCONFIGURED =
+      "Kinesis destinations need the server setting kinesis-endpoint (aws or a URL)";
+  private final boolean configured;
+  private final @Nullable URI endpoint;
+  private final String region;
+  private final LongAdder gaps = new LongAdder();
+  private final LongAdder skipped = new LongAdder();
+  private final LongAdder failures = new LongAdder();
+  private @Nullable KinesisProducer producer;
+
+  /**
+   * @param configured if false, nothing is ever contacted
+   * @param endpoint null for AWS
+   */
+  public KinesisDestinations(boolean configured, @Nullable URI endpoint, String region) {
+    this.configured = configured;
+    this.endpoint = endpoint;
+    this.region = region;
+  }
+
+  public List<Operation<?>> operations(BackupHost host) {
+    return List.of(
+        new DescribeDestination(host, configured),
+        new ChangeDestination(host, ChangeDestination.Action.ENABLE, configured),
+        new ChangeDestination(host, ChangeDestination.Action.UPDATE, configured),
+        new ChangeDestination(host, ChangeDestination.Action.DISABLE, configured));
+  }
+
+  /** Starts the delivery for a table's destination unless it runs. Does not block. */
+  public void follow(BackupService service, TableDescriptor table, Workers workers) {
+    Destination destination = Destination.of(table.derived().subscriptions());
+    if (destination != null) {
+      workers.ensure(
+          "kinesis " + table.name() + " " + destination.id(),
+          () -> new Delivery(this, service.engine(), table, destination.id()));
+    }
+  }
+
+  /** Counts the times that undelivered changes were dropped. */
+  public LongAdder gaps() {
+    return gaps;
+  }
+
+  /** Counts the records that exceeded the size limit of Kinesis. */
+  public LongAdder skipped() {
+    return skipped;
+  }
+
+  /** Counts the batches of which Kinesis accepted nothing. */
+  public LongAdder failures() {
+    return failures;
+  }
+
+  synchronized KinesisProducer producer() throws IOException {
+    if (!configured) {
+      throw new IOException(UNCONFIGURED);
+    }
+    if (producer == null) {
+      producer = new KinesisProducer(endpoint, region);
+    }
+    return producer;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (producer != null) {
+      producer.close();
+    }
+  }
+}

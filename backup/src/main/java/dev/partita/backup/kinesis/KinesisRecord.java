@@ -1,0 +1,87 @@
+package dev.partita.backup.kinesis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.store.Md5;
+import dev.partita.base.HybridLogicalClock;
+import dev.partita.engine.change.ChangeRecord;
+import dev.partita.engine.item.ItemKeys;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.model.Item;
+import dev.partita.protocol.encoding.ItemJson;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** A change in the format that DynamoDB sends to Kinesis. */
+record KinesisRecord(String partitionKey, byte[] data) {
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /** The size that Kinesis counts. */
+  int bytes() {
+    return partitionKey.length() + data.length;
+  }
+
+  /** An item keeps its partition key, and a change keeps its event id when it is sent again. */
+  static KinesisRecord of(
+      ChangeRecord change, TableDescriptor table, Destination destination, EngineAccess engine)
+      throws IOException {
+    String partitionKey =
+        HexFormat.of().withUpperCase().formatHex(Md5.of(change.itemKey(), change.itemKey().length));
+    String event = table.uuid() + partitionKey + change.writeTime();
+    ByteArrayOutputStream data = new ByteArrayOutputStream();
+    try (JsonGenerator json = JSON.createGenerator(data)) {
+      json.writeStartObject();
+      json.writeStringField("awsRegion", engine.identity().region());
+      json.writeStringField("eventID", UUID.nameUUIDFromBytes(event.getBytes(UTF_8)).toString());
+      json.writeStringField(
+          "eventName", !change.hasItem() ? "REMOVE" : change.hadItem() ? "MODIFY" : "INSERT");
+      if (change.kind() == ChangeRecord.Kind.EXPIRY) {
+        json.writeObjectFieldStart("userIdentity");
+        json.writeStringField("type", "Service");
+        json.writeStringField("principalId", "dynamodb.amazonaws.com");
+        json.writeEndObject();
+      } else {
+        json.writeNullField("userIdentity");
+      }
+      json.writeStringField("recordFormat", "application/json");
+      json.writeStringField("tableName", table.name());
+      json.writeObjectFieldStart("dynamodb");
+      long millis =
+          engine.serviceClock().translate(HybridLogicalClock.wallMillis(change.writeTime()));
+      if (destination.precision() == Destination.Precision.MICROSECOND) {
+        json.writeNumberField(
+            "ApproximateCreationDateTime",
+            millis * 1_000 + HybridLogicalClock.micros(change.writeTime()) % 1_000);
+        json.writeStringField("ApproximateCreationDateTimePrecision", "MICROSECOND");
+      } else {
+        json.writeNumberField("ApproximateCreationDateTime", millis);
+      }
+      Item image = Objects.requireNonNull(change.hasItem() ? change.newImage() : change.oldImage());
+      int size = write(json, "Keys", ItemKeys.keyOf(table.keySchema(), image));
+      size += write(json, "NewImage", change.newImage());
+      size += write(json, "OldImage", change.oldImage());
+      json.writeNumberField("SizeBytes", size);
+      json.writeEndObject();
+      json.writeStringField("eventSource", "aws:dynamodb");
+      json.writeEndObject();
+    }
+    return new KinesisRecord(partitionKey, data.toByteArray());
+  }
+
+  private static int write(JsonGenerator json, String name, @Nullable Item item)
+      throws IOException {
+    if (item == null) {
+      return 0;
+    }
+    json.writeFieldName(name);
+    json.writeRawValue(new String(ItemJson.encode(item), UTF_8));
+    return item.size();
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Kinesis destinations. The metadata leader delivers a table's changes at least once: it confirms
+ * them to the feed only after Kinesis has accepted them.
+ */
+@NullMarked
+package dev.partita.backup.kinesis;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package dev.partita.cli.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.partita.base.Clock;
+import dev.partita.cli.options.AdminClient;
+import dev.partita.client.ApiClient;
+import dev.partita.client.ApiException;
+import dev.partita.client.Endpoint;
+import dev.partita.client.JsonTree;
+import dev.partita.server.admin.AdminJson;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/** The server connection and the output of one run of a backup command. */
+final class BackupSession {
+  private static final long POLL_MILLIS = 250;
+
+  /** Outlasts a failover or a restart. */
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  interface Call {
+    JsonTree run() throws IOException;
+  }
+
+  private final AdminClient admin;
+  private final Endpoint endpoint;
+  private final CommandLine command;
+  private final ProgressLine progress;
+  private @Nullable ApiClient api;
+  private boolean failed;
+
+  BackupSession(Endpoint endpoint, CommandLine command, boolean terminal) {
+    this.endpoint = endpoint;
+    this.admin = new AdminClient(endpoint.address());
+    this.command = command;
+    this.progress = new ProgressLine(command.getErr(), terminal, Clock.SYSTEM);
+  }
+
+  JsonTree get(String route) throws IOException {
+    return JsonTree.parse(admin.get("backup/" + route).getBytes(UTF_8));
+  }
+
+  JsonTree post(String route, Map<String, ?> parameters) throws IOException {
+    return JsonTree.parse(admin.post("backup/" + route, parameters).getBytes(UTF_8));
+  }
+
+  JsonTree call(String operation, Map<String, ?> request) throws IOException {
+    if (api == null) {
+      note("server: " + endpoint.address());
+      api = new ApiClient(endpoint);
+    }
+    return api.send(operation, AdminJson.write(request)).orThrow();
+  }
+
+  /** Repeats a call while the server is unavailable. */
+  JsonTree retrying(Call call) throws IOException, InterruptedException {
+    long start = Clock.SYSTEM.monotonicNanos();
+    for (boolean first = true; ; first = false) {
+      try {
+        return call.run();
+      } catch (IOException failure) {
+        if ((failure instanceof ApiException error && !error.isTransient())
+            || Clock.SYSTEM.monotonicNanos() - start > RETRY_NANOS) {
+          throw failure;
+        }
+        if (first) {
+          note("retrying: " + failure.getMessage());
+        }
+        pause();
+      }
+    }
+  }
+
+  void pause() throws InterruptedException {
+    Thread.sleep(POLL_MILLIS);
+  }
+
+  ProgressLine progress() {
+    return progress;
+  }
+
+  void print(String result) {
+    progress.clear();
+    command.getOut().println(result);
+    command.getOut().flush();
+  }
+
+  void note(String message) {
+    progress.clear();
+    command.getErr().println(message);
+    command.getErr().flush();
+  }
+
+  /** Reports a failure. The command continues, and exits with 1. */
+  void fail(String message) {
+    failed = true;
+    note("partita backup: " + message);
+  }
+
+  void reportProblems(JsonTree response) {
+    response.get("Problems").elements().forEach(problem -> fail(problem.text()));
+  }
+
+  int exitCode() {
+    return failed ? 1 : 0;
+  }
+
+  static long number(JsonTree object, String name) {
+    return object.get(name).number().longValue();
+  }
+}

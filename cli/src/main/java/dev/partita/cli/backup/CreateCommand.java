@@ -1,0 +1,103 @@
+package dev.partita.cli.backup;
+
+import static dev.partita.cli.backup.BackupSession.number;
+
+import dev.partita.cli.options.Surroundings;
+import dev.partita.client.ApiException;
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code partita backup create}. */
+@Command(
+    name = "create",
+    description = "Backs up tables and prints each ARN when the backup is complete.")
+final class CreateCommand extends BackupSubcommand {
+
+  @Parameters(paramLabel = "TABLE")
+  List<String> tables = new ArrayList<>();
+
+  @Option(names = "--all", description = "Backs up every table.")
+  boolean all;
+
+  @Option(names = "--name", paramLabel = "NAME", description = "Default: the table's name.")
+  @Nullable String name;
+
+  CreateCommand(Map<String, String> environment, Surroundings surroundings) {
+    super(environment, surroundings);
+  }
+
+  @Override
+  void run(BackupSession session) throws IOException, InterruptedException {
+    if (all != tables.isEmpty()) {
+      throw wrongOptions("give either table names or --all");
+    }
+    session.get("list"); // Fails at once if the store is unusable.
+    List<String> arns = new ArrayList<>();
+    for (String table : all ? listTables(session) : tables) {
+      try {
+        arns.add(
+            session
+                .retrying(() ->
+                    session.call(
+                        "CreateBackup",
+                        Map.of("TableName", table, "BackupName", name == null ? table : name)))
+                .get("BackupDetails")
+                .get("BackupArn")
+                .text());
+      } catch (ApiException rejected) {
+        session.fail(table + ": " + rejected.getMessage());
+      }
+    }
+    await(session, arns);
+  }
+
+  private static void await(BackupSession session, List<String> running)
+      throws IOException, InterruptedException {
+    Map<String, JsonTree> states = new HashMap<>();
+    while (!running.isEmpty()) {
+      for (String arn : List.copyOf(running)) {
+        JsonTree state =
+            session.retrying(
+                () -> session.get("progress?Id=" + arn.substring(arn.lastIndexOf('/') + 1)));
+        states.put(arn, state);
+        if (state.get("Status").is("AVAILABLE")) {
+          session.print(arn);
+          running.remove(arn);
+        } else if (state.get("Status").is("DELETED")) {
+          session.fail(arn + " failed or was deleted; see the server's log");
+          running.remove(arn);
+        }
+      }
+      if (!running.isEmpty()) {
+        session
+            .progress()
+            .show(
+                states.values().stream().mapToLong(each -> number(each, "DoneItems")).sum(),
+                states.values().stream().mapToLong(each -> number(each, "Items")).sum(),
+                "items");
+        session.pause();
+      }
+    }
+  }
+
+  private static List<String> listTables(BackupSession session) throws IOException {
+    List<String> names = new ArrayList<>();
+    JsonTree page;
+    do {
+      page =
+          session.call(
+              "ListTables",
+              names.isEmpty() ? Map.of() : Map.of("ExclusiveStartTableName", names.getLast()));
+      page.get("TableNames").elements().forEach(each -> names.add(each.text()));
+    } while (page.get("LastEvaluatedTableName").isThere());
+    return names;
+  }
+}

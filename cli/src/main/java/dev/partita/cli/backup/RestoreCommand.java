@@ -1,0 +1,97 @@
+package dev.partita.cli.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.partita.cli.options.Surroundings;
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code partita backup restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Restores tables with their settings from the object store alone.",
+      "It never overwrites a table. Run it again to continue after an interruption."
+    })
+final class RestoreCommand extends BackupSubcommand {
+
+  @Parameters(paramLabel = "ID", arity = "0..1", description = "An archive's id or a backup's ARN.")
+  @Nullable String id;
+
+  @Option(
+      names = "--all",
+      description = "Restores the latest state of every table of a lost database.")
+  boolean all;
+
+  @Option(names = "--to", paramLabel = "TABLE", description = "Default: the original name.")
+  @Nullable String target;
+
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      description = "Such as 2026-12-01T10:15:00Z. Default: the latest.")
+  @Nullable Instant time;
+
+  @Option(names = "--dry-run", description = "Only shows what would be restored.")
+  boolean dryRun;
+
+  RestoreCommand(Map<String, String> environment, Surroundings surroundings) {
+    super(environment, surroundings);
+  }
+
+  @Override
+  void run(BackupSession session) throws IOException, InterruptedException {
+    if (all == (id != null)) {
+      throw wrongOptions("give either an id from 'partita backup list' or --all");
+    }
+    if (all && (target != null || time != null)) {
+      throw wrongOptions("--to and --time need an id instead of --all");
+    }
+    JsonTree plan =
+        session.get(
+            id == null
+                ? "plan"
+                : "plan?Id="
+                    + URLEncoder.encode(archiveId(session, id), UTF_8)
+                    + (time == null ? "" : "&Time=" + time));
+    session.reportProblems(plan);
+    Map<String, JsonTree> steps = new LinkedHashMap<>();
+    plan.get("Steps")
+        .elements()
+        .forEach(step -> steps.put(target == null ? step.get("TableName").text() : target, step));
+    if (steps.isEmpty()) {
+      session.fail(
+          "the object store has no tables of another database; check the server's object-store"
+              + " and archive-bucket, or restore by id");
+    } else if (dryRun) {
+      steps.forEach((table, step) ->
+          session.print(
+              "%s: would restore archive %s as of %s"
+                  .formatted(table, step.get("Id").text(), step.get("Time").text())));
+    } else {
+      new RestoreRun(session, steps, /* exactTime= */ !all).run();
+    }
+  }
+
+  private static String archiveId(BackupSession session, String given) throws IOException {
+    if (!given.startsWith("arn:")) {
+      return given;
+    }
+    JsonTree stored = session.get("list");
+    for (JsonTree archive : stored.get("Archives").elements()) {
+      if (archive.get("BackupArn").is(given)) {
+        return archive.get("Id").text();
+      }
+    }
+    session.reportProblems(stored);
+    throw new IOException("the object store has no backup " + given);
+  }
+}

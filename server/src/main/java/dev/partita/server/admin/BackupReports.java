@@ -1,0 +1,256 @@
+package dev.partita.server.admin;
+
+import dev.partita.backup.BackupService;
+import dev.partita.backup.archive.ArchiveFiles;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Run;
+import dev.partita.backup.archive.Timeline;
+import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.restore.ArchiveArn;
+import dev.partita.backup.restore.BackupAdmin;
+import dev.partita.backup.restore.RestoreJob;
+import dev.partita.base.HybridLogicalClock;
+import dev.partita.base.ShiftableClock;
+import dev.partita.engine.metadata.TableDescriptor;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The responses of the routes under {@code backup/}. Every method blocks. */
+final class BackupReports {
+  private static final long VERIFY_SLICE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private final BackupService service;
+  private final BackupAdmin admin;
+  private final ShiftableClock clock;
+
+  BackupReports(BackupService service) {
+    this.service = service;
+    this.admin = new BackupAdmin(service);
+    this.clock = service.engine().serviceClock();
+  }
+
+  /** The archives in the store. Those that the database expects there in vain are problems. */
+  Map<String, ?> list() throws IOException {
+    BackupAdmin.Stored stored = admin.stored();
+    Set<String> found = stored.archives().stream().map(Manifest::id).collect(Collectors.toSet());
+    List<String> problems = new ArrayList<>(stored.problems());
+    for (Manifest own :
+        service.archives().list(each -> isUsable(each) && !found.contains(each.id()))) {
+      if (service.archives().files(own.id()).listManifests().isEmpty()
+          && isUsable(service.archives().own(own.id()))) {
+        problems.add(
+            "the manifest of archive %s of table %s is missing"
+                .formatted(own.id(), own.table().name()));
+      }
+    }
+    return Map.of(
+        "Archives", stored.archives().stream().map(this::describe).toList(), "Problems", problems);
+  }
+
+  private static boolean isUsable(@Nullable Manifest archive) {
+    return archive != null
+        && archive.state() != Manifest.State.DELETED
+        && archive.timeline().isRestorable();
+  }
+
+  private Map<String, Object> describe(Manifest archive) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("Id", archive.id());
+    fields.put("TableName", archive.table().name());
+    fields.put("Kind", archive.kind());
+    fields.put("Status", archive.timeline().isRestorable() ? "AVAILABLE" : "CREATING");
+    fields.put("Time", instant(archive.time()));
+    if (archive.isBackup()) {
+      fields.put("BackupName", archive.name());
+      fields.put("BackupArn", archive.backupArn());
+    } else {
+      fields.put("EarliestTime", instant(archive.timeline().earliest()));
+    }
+    fields.put("Items", archive.table().itemCount());
+    fields.put("Bytes", Run.totalBytes(archive.timeline().runs()));
+    return fields;
+  }
+
+  private Instant instant(long groupTime) {
+    return Instant.ofEpochMilli(clock.translate(HybridLogicalClock.wallMillis(groupTime)));
+  }
+
+  /** The progress of a backup of this database. */
+  Map<String, ?> progress(String id) throws IOException, AdminException {
+    Manifest archive = service.archives().own(checked(id));
+    if (archive == null || archive.state() == Manifest.State.DELETED) {
+      return Map.of("Id", id, "Status", "DELETED");
+    }
+    Timeline.Scan scan = archive.timeline().scan();
+    long scanned = scan == null ? 0 : scan.parts().stream().mapToLong(Run::rows).sum();
+    Map<String, Object> fields = describe(archive);
+    fields.put(
+        "DoneItems", archive.timeline().bases().isEmpty() ? scanned : archive.table().itemCount());
+    // A backup survives the database only when the store has its final manifest.
+    if (!isUsable(service.archives().files(id).readManifest())) {
+      fields.put("Status", "CREATING");
+    }
+    return fields;
+  }
+
+  /** The restore of one archive, or without an id those of a disaster recovery. */
+  Map<String, ?> plan(@Nullable String id, @Nullable String time)
+      throws IOException, AdminException {
+    if (id != null) {
+      Manifest archive = stored(id);
+      if (!isUsable(archive)) {
+        throw AdminException.badRequest("archive " + id + " is incomplete");
+      }
+      return Map.of(
+          "Steps",
+          List.of(step(archive, time == null ? archive.time() : groupTime(archive, time))),
+          "Problems",
+          List.of());
+    }
+    if (time != null) {
+      throw AdminException.badRequest("Time needs an Id");
+    }
+    BackupAdmin.Stored stored = admin.stored();
+    List<String> problems = new ArrayList<>(stored.problems());
+    Set<String> covered =
+        stored.archives().stream()
+            .filter(BackupReports::isUsable)
+            .map(each -> each.table().name())
+            .collect(Collectors.toCollection(HashSet::new));
+    for (Manifest archive : stored.archives()) {
+      if (service.archives().own(archive.id()) == null && covered.add(archive.table().name())) {
+        problems.add("table " + archive.table().name() + " has only an incomplete archive");
+      }
+    }
+    return Map.of(
+        "Steps",
+        admin.plan(stored).stream()
+            .map(each ->
+                step(each.archive(), Objects.requireNonNull(ArchiveArn.parse(each.arn())).time()))
+            .toList(),
+        "Problems",
+        problems);
+  }
+
+  private long groupTime(Manifest archive, String text) throws AdminException {
+    Instant time;
+    try {
+      time = Instant.parse(text);
+    } catch (DateTimeException invalid) {
+      throw AdminException.badRequest("'" + text + "' is not a time such as 2026-12-01T10:15:00Z");
+    }
+    Instant first = instant(archive.isBackup() ? archive.time() : archive.timeline().earliest());
+    Instant last = instant(archive.time());
+    if (time.isBefore(first) || time.isAfter(last)) {
+      throw AdminException.badRequest(
+          "archive %s covers only %s to %s".formatted(archive.id(), first, last));
+    }
+    return Math.min(
+        archive.time(), HybridLogicalClock.endOf(clock.untranslate(time.toEpochMilli())));
+  }
+
+  private Map<String, ?> step(Manifest archive, long time) {
+    return new TreeMap<>(
+        Map.of(
+            "Id",
+            archive.id(),
+            "TableName",
+            archive.table().name(),
+            "Arn",
+            ArchiveArn.of(archive, time),
+            "Time",
+            instant(time),
+            "Items",
+            archive.table().itemCount()));
+  }
+
+  /** For each table name its latest restore, unless another table has taken the name since. */
+  Map<String, ?> restores() throws IOException {
+    Map<String, Object> byTable = new TreeMap<>();
+    for (RestoreJob job : admin.restores()) {
+      TableDescriptor table = service.engine().catalog().find(job.tableName());
+      if (table == null || table.tableId() == job.tableId()) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("Id", job.archiveId());
+        fields.put("Time", instant(job.time()));
+        fields.put("DoneItems", job.loadedItems());
+        fields.put(
+            "Status",
+            job.failure() != null
+                ? "FAILED"
+                : job.endedMillis() == 0 ? "IN_PROGRESS" : "COMPLETED");
+        if (job.failure() != null) {
+          fields.put("Failure", job.failure());
+        }
+        byTable.put(job.tableName(), fields);
+      }
+    }
+    return Map.of("Restores", byTable);
+  }
+
+  /** Reads files of an archive for about a second. {@code After} in the response continues. */
+  Map<String, ?> verify(String id, @Nullable String after) throws IOException, AdminException {
+    ArchiveFiles files = service.archives().files(checked(id));
+    TreeSet<String> keys = new TreeSet<>(keys(files));
+    Map<String, String> problems = new TreeMap<>();
+    String last = after == null ? "" : after;
+    long start = clock.monotonicNanos();
+    for (String key : keys.tailSet(last, false)) {
+      try {
+        files.verify(key);
+      } catch (PermanentFailure damaged) {
+        problems.put(key, String.valueOf(damaged.getMessage()));
+      }
+      last = key;
+      if (clock.monotonicNanos() - start > VERIFY_SLICE_NANOS) {
+        break;
+      }
+    }
+    if (!problems.isEmpty()) {
+      // Compaction and retention may have removed files since the manifest was read.
+      problems.keySet().retainAll(Set.copyOf(keys(files)));
+    }
+    return new TreeMap<>(
+        Map.of(
+            "Files",
+            keys.size(),
+            "DoneFiles",
+            keys.headSet(last, true).size(),
+            "After",
+            last,
+            "Problems",
+            problems.values()));
+  }
+
+  private List<String> keys(ArchiveFiles files) throws IOException, AdminException {
+    return files.keys(stored(files.id()).timeline().runs());
+  }
+
+  private Manifest stored(String id) throws IOException, AdminException {
+    Manifest archive = service.archives().files(checked(id)).readManifest();
+    if (archive == null || archive.state() == Manifest.State.DELETED) {
+      throw AdminException.notFound("the object store has no archive " + id);
+    }
+    return archive;
+  }
+
+  private static String checked(String id) throws AdminException {
+    if (!JobIds.isValid(id)) {
+      throw AdminException.badRequest("'" + id + "' is not an id from 'partita backup list'");
+    }
+    return id;
+  }
+}

@@ -1,0 +1,140 @@
+package dev.partita.server.admin;
+
+import dev.partita.backup.BackupHost;
+import dev.partita.backup.BackupService;
+import dev.partita.backup.kinesis.KinesisDestinations;
+import dev.partita.model.api.ApiException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The admin routes and metrics of backups. They wait for the object store on their own threads. */
+public final class BackupRoutes implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(BackupRoutes.class);
+  private static final int THREADS = 2;
+  private static final int WAITING_MAX = 16;
+
+  private interface Report {
+    Map<String, ?> of(BackupReports reports, AdminParameters parameters)
+        throws IOException, AdminException;
+  }
+
+  private final BackupHost host;
+  private final KinesisDestinations kinesis;
+  private final ThreadPoolExecutor threads =
+      new ThreadPoolExecutor(
+          THREADS,
+          THREADS,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(WAITING_MAX),
+          Thread.ofPlatform().daemon().name("admin-backup-", 0).factory());
+
+  public BackupRoutes(BackupHost host, KinesisDestinations kinesis) {
+    this.host = host;
+    this.kinesis = kinesis;
+  }
+
+  void addTo(Map<String, AdminCommand> commands) {
+    commands.put("backup/list", route("GET", (reports, _) -> reports.list()));
+    commands.put(
+        "backup/progress",
+        route("GET", (reports, given) -> reports.progress(given.text("Id")), "Id"));
+    commands.put(
+        "backup/plan",
+        route(
+            "GET",
+            (reports, given) -> reports.plan(given.optionalText("Id"), given.optionalText("Time")),
+            "Id",
+            "Time"));
+    commands.put("backup/restores", route("GET", (reports, _) -> reports.restores()));
+    commands.put(
+        "backup/verify",
+        route(
+            "POST",
+            (reports, given) -> reports.verify(given.text("Id"), given.optionalText("After")),
+            "Id",
+            "After"));
+  }
+
+  private AdminCommand route(String method, Report report, String... names) {
+    return new AdminCommand(
+        method,
+        List.of(names),
+        (parameters, reply) -> {
+          try {
+            threads.execute(() -> run(report, parameters, reply));
+          } catch (RejectedExecutionException full) {
+            reply.failed(503, "too many backup commands are waiting");
+          }
+        });
+  }
+
+  private void run(Report report, AdminParameters parameters, AdminReply reply) {
+    try {
+      BackupService service = host.service();
+      service.stores().require();
+      reply.done(report.of(new BackupReports(service), parameters));
+    } catch (AdminException rejected) {
+      reply.failed(rejected.status(), String.valueOf(rejected.getMessage()));
+    } catch (ApiException rejected) {
+      reply.failed(rejected.error().type().status(), rejected.error().message());
+    } catch (IOException failed) {
+      reply.failed(503, String.valueOf(failed.getMessage()));
+    } catch (RuntimeException | LinkageError defect) {
+      LOGGER.error("A backup command failed", defect);
+      reply.failed(500, "internal error; see the server's log");
+    }
+  }
+
+  void writeMetrics(MetricsText text) {
+    BackupService service = host.serviceIfStarted();
+    String lag = "partita_recovery_lag_seconds";
+    text.gauge(lag, "Age of a table's latest restorable time.");
+    if (service != null) {
+      service
+          .recoveryLagMillis()
+          .forEach((table, millis) -> text.sample(lag, millis / 1_000.0, "table", table));
+    }
+    count(
+        text,
+        "partita_backup_gaps_total",
+        "Recovery gaps and failed backups.",
+        service == null ? 0 : service.gaps().sum());
+    count(
+        text,
+        "partita_backup_failed_jobs_total",
+        "Failed restores, exports and imports.",
+        service == null ? 0 : service.failedJobs().sum());
+    count(
+        text,
+        "partita_kinesis_gaps_total",
+        "Times that undelivered changes were dropped.",
+        kinesis.gaps().sum());
+    count(
+        text,
+        "partita_kinesis_skipped_records_total",
+        "Records too large for Kinesis.",
+        kinesis.skipped().sum());
+    count(
+        text,
+        "partita_kinesis_failures_total",
+        "Batches that failed and are retried.",
+        kinesis.failures().sum());
+  }
+
+  private static void count(MetricsText text, String name, String help, long value) {
+    text.counter(name, help).sample(name, value);
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}
