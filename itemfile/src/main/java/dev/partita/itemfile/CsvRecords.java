@@ -10,12 +10,14 @@ import dev.partita.model.NumberRuleException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads CSV. Rows without any value are skipped. */
@@ -56,6 +58,11 @@ final class CsvRecords extends RecordReader {
       if (header == null) {
         return null;
       }
+      if (!types.isEmpty() && Collections.disjoint(types.keySet(), header)) {
+        throw new MalformedFileException(
+            "The header has none of the key columns %s; check the delimiter and first row: %s"
+                .formatted(new TreeSet<>(types.keySet()), header));
+      }
       Set<String> seen = new HashSet<>();
       for (String name : header) {
         if (!name.isEmpty() && !seen.add(name)) {
@@ -79,6 +86,12 @@ final class CsvRecords extends RecordReader {
   private @Nullable List<String> nextRow() {
     while (rows.hasNext()) {
       List<String> fields = rows.next().getFields();
+      if (fields.size() == 1
+          && fields.getFirst().isBlank()
+          && header != null
+          && header.size() > 1) {
+        continue;
+      }
       for (String field : fields) {
         if (!field.isEmpty()) {
           return fields;

@@ -41,7 +41,8 @@ public abstract class RecordReader implements Closeable {
    * Reads CSV as in RFC 4180. An empty field is an absent attribute.
    *
    * @param header the column names; null if the first row has them
-   * @param types S, N or B by column name; other columns are strings
+   * @param types S, N or B for each key column, of which the header must have at least one; other
+   *     columns are strings
    */
   public static RecordReader csv(
       InputStream in,

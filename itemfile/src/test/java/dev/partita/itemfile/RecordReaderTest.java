@@ -251,6 +251,14 @@ class RecordReaderTest {
   }
 
   @Test
+  void aWrongDelimiterIsNamedAndLinesOfSpacesAreSkipped() throws IOException {
+    String message =
+        assertThrows(MalformedFileException.class, () -> CSV.read("n;s\n1;a")).getMessage();
+    assertTrue(message.endsWith("check the delimiter and first row: [n;s]"), message);
+    assertEquals(puts(List.of(Samples.item("a"))), CSV.read("n,s\n  \n,a"));
+  }
+
+  @Test
   void ionIsWrittenInTheNotationOfAws() throws IOException {
     String line =
         quoted("$ion_1_0 {Item:{a:6d2,b:103.,c:$dynamodb_SS::['a'],d:{{AQID}},e:null}}\n");

@@ -56,7 +56,19 @@ final class Samples {
         case JSON -> RecordReader.json(in, true);
         case ION -> RecordReader.ion(in, true);
         case CSV ->
-            RecordReader.csv(in, ',', null, Map.of("n", AttributeType.N, "b", AttributeType.B));
+            RecordReader.csv(
+                in,
+                ',',
+                null,
+                Map.of(
+                    "n",
+                    AttributeType.N,
+                    "b",
+                    AttributeType.B,
+                    "s",
+                    AttributeType.S,
+                    "a",
+                    AttributeType.S));
       };
     }
 

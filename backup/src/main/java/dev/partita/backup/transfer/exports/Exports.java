@@ -5,6 +5,7 @@ import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.JobIds;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.transfer.Failure;
 import dev.partita.backup.transfer.JobParts;
 import dev.partita.backup.transfer.JobState;
@@ -167,7 +168,7 @@ public final class Exports extends TransferJobs<ExportJob> {
     ExportJob job = stored;
     ObjectStore store = job.request().target().open(service);
     if (job.progress().files() == 0) {
-      store.put(new ExportLayout(job).startedKey(), new byte[0], 0);
+      markStarted(store, new ExportLayout(job).startedKey());
     }
     TimeSlice slice = new TimeSlice(service);
     try (DataFiles files = new DataFiles(job, service)) {
@@ -183,6 +184,22 @@ public final class Exports extends TransferJobs<ExportJob> {
     new ExportLayout(job.with(job.state().ended(ended, null), job.progress()))
         .writeManifests(store, parts(job), arn(job), tableArn(job));
     end(job, ended, null);
+  }
+
+  private static void markStarted(ObjectStore store, String key) throws IOException {
+    try {
+      store.put(key, new byte[0], 0);
+    } catch (ObjectStoreException rejected) {
+      // Some stores deny an upload to a missing bucket, and name the cause only for a listing.
+      try {
+        store.list(key, null);
+      } catch (ObjectStoreException listing) {
+        if (listing.reason() == ObjectStoreException.Reason.NO_SUCH_BUCKET) {
+          throw listing;
+        }
+      }
+      throw rejected;
+    }
   }
 
   private ExportJob upload(ExportJob job, ObjectStore store, DataFiles.Encoded file)
