@@ -119,7 +119,7 @@ class CompatibilityPageTest {
                 count(bindings.names(), "DynamoDBStreams_"));
     assertTrue(lines("README.md").stream().anyMatch(line -> line.contains(count)), count);
     String trivial =
-        "%d only give a fixed answer and %d are legacy"
+        "%d only gives a fixed answer and %d are legacy"
             .formatted(countRows("| fixed answer |"), countRows("| implemented | legacy:"));
     assertTrue(lines("README.md").stream().anyMatch(line -> line.contains(trivial)), trivial);
   }
