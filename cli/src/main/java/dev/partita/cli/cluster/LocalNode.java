@@ -33,6 +33,9 @@ final class LocalNode {
   /** How long the log was when the process was started. */
   private long logStart;
 
+  /** Otherwise the process was found running, and the log may be that of an earlier one. */
+  private boolean launched;
+
   LocalNode(int number, int port, Path directory) {
     this.number = number;
     this.port = port;
@@ -91,6 +94,7 @@ final class LocalNode {
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
             .start();
     process.write(started.toHandle());
+    launched = true;
   }
 
   /**
@@ -102,7 +106,7 @@ final class LocalNode {
     while (true) {
       boolean runs = isRunning();
       List<String> lines = newLines();
-      if (lines.stream().anyMatch(line -> line.startsWith(READY))) {
+      if (lines.stream().anyMatch(line -> line.startsWith(READY)) && (launched || isServing())) {
         return null;
       }
       if (!runs) {

@@ -28,9 +28,20 @@ record ProcessFile(Path file) {
     try {
       long started = Long.parseLong(words[words.length - 1]);
       return ProcessHandle.of(Long.parseLong(words[0]))
-          .filter(process -> process.isAlive() && started(process) == started);
+          .filter(
+              process -> process.isAlive() && started(process) == started && !isZombie(process));
     } catch (NumberFormatException cutShort) {
       return Optional.empty();
+    }
+  }
+
+  /** The JDK reports a killed process as alive until its parent has reaped it. */
+  private static boolean isZombie(ProcessHandle process) {
+    try {
+      String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+      return stat.startsWith(") Z", stat.lastIndexOf(')'));
+    } catch (IOException goneOrNotLinux) {
+      return !process.isAlive();
     }
   }
 
