@@ -28,6 +28,9 @@ public final class Archives {
   /** How long a request waits for the archiver before it responds with what is stored. */
   private static final Duration REQUEST_WAIT = Duration.ofSeconds(2);
 
+  /** How long a request waits for the record of a new archive, without which it fails. */
+  private static final Duration START_WAIT = Duration.ofSeconds(30);
+
   private final Records<ArchiveRecord> records;
   private final ObjectStores stores;
   private final ShiftableClock clock;
@@ -84,7 +87,7 @@ public final class Archives {
               ErrorType.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
               "Point in time recovery is not enabled for table '" + table.name() + "'"));
     }
-    Manifest current = await(recovery.archiveId(), _ -> true);
+    Manifest current = await(recovery.archiveId(), _ -> true, START_WAIT);
     List<Manifest> all =
         recovery.archiveId().equals(recovery.windowId())
             ? Stream.ofNullable(current).toList()
@@ -115,7 +118,12 @@ public final class Archives {
   }
 
   private @Nullable Manifest await(String id, Predicate<Manifest> condition) throws IOException {
-    long deadline = clock.monotonicNanos() + REQUEST_WAIT.toNanos();
+    return await(id, condition, REQUEST_WAIT);
+  }
+
+  private @Nullable Manifest await(String id, Predicate<Manifest> condition, Duration wait)
+      throws IOException {
+    long deadline = clock.monotonicNanos() + wait.toNanos();
     for (int polls = 0; ; polls++) {
       Manifest manifest = own(id);
       if ((manifest != null
