@@ -35,6 +35,23 @@ class CheckpointsTest {
   }
 
   @Test
+  void anInterruptDoesNotFailASave() throws Exception {
+    Position position = new Position.After("1");
+    Thread.currentThread().interrupt();
+    try {
+      try (Checkpoints checkpoints = open()) {
+        checkpoints.save("a", position);
+      }
+      try (Checkpoints checkpoints = open()) {
+        assertEquals(Optional.of(position), checkpoints.position("a"));
+      }
+      assertTrue(Thread.currentThread().isInterrupted());
+    } finally {
+      Thread.interrupted();
+    }
+  }
+
+  @Test
   void everyPositionSurvives() throws Exception {
     Map<String, Position> positions =
         Map.of(
