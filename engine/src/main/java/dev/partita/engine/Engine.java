@@ -72,6 +72,7 @@ import dev.partita.model.api.Operation;
 import dev.partita.model.api.OperationRequest;
 import dev.partita.model.api.PutItemRequest;
 import dev.partita.model.api.QueryRequest;
+import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.ScanRequest;
 import dev.partita.model.api.TransactGetItemsRequest;
 import dev.partita.model.api.TransactWriteItemsRequest;
@@ -113,7 +114,7 @@ public final class Engine implements Database {
    * Wires the operations.
    *
    * @param scheduler on which requests wait for a leader
-   * @param endpoint host and port that DescribeEndpoints returns
+   * @param endpoint host and port that DescribeEndpoints returns if a request names none
    * @param capacities what tables may use; its clock gives the time of their changes
    * @param faults what tests let fail; null if there are none
    */
@@ -203,18 +204,23 @@ public final class Engine implements Database {
 
   @Override
   public void execute(ApiRequest request, ApiCallback callback) {
+    execute(RequestContext.SERVICE, request, callback);
+  }
+
+  @Override
+  public void execute(RequestContext context, ApiRequest request, ApiCallback callback) {
     if (failures == null) {
-      carryOut(request, callback);
+      carryOut(context, request, callback);
     } else {
-      failures.admit(request, callback, admitted -> carryOut(request, admitted));
+      failures.admit(request, callback, admitted -> carryOut(context, request, admitted));
     }
   }
 
-  private void carryOut(ApiRequest request, ApiCallback callback) {
-    reads.guard(callback, () -> dispatch(request, callback));
+  private void carryOut(RequestContext context, ApiRequest request, ApiCallback callback) {
+    reads.guard(callback, () -> dispatch(context, request, callback));
   }
 
-  private void dispatch(ApiRequest request, ApiCallback callback) {
+  private void dispatch(RequestContext context, ApiRequest request, ApiCallback callback) {
     switch (request) {
       case PutItemRequest put -> putItem.execute(put, callback);
       case GetItemRequest get -> getItem.execute(get, callback);
@@ -224,7 +230,7 @@ public final class Engine implements Database {
       case ScanRequest asked -> scan.execute(asked, callback);
       case BatchGetItemRequest batch -> batchGetItem.execute(batch, callback);
       case BatchWriteItemRequest batch -> batchWriteItem.execute(batch, callback);
-      case OperationRequest<?> asked -> asked.execute(callback);
+      case OperationRequest<?> asked -> asked.execute(context, callback);
       case TransactWriteItemsRequest writes -> transactWriteItems.execute(writes, callback);
       case TransactGetItemsRequest gets -> transactGetItems.execute(gets, callback);
       case ExecuteStatementRequest asked -> executeStatement.execute(asked, callback);

@@ -3,12 +3,17 @@ package dev.partita.http;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A complete request. The receiver owns the body. */
 public final class HttpRequest {
+  /** The header that names the service and operation of an AWS request. */
+  public static final AsciiString TARGET = AsciiString.cached("x-amz-target");
+
   private final String method;
   private final String target;
   private final HttpHeaders headers;
@@ -102,6 +107,11 @@ public final class HttpRequest {
   /** The id that the response will contain: 52 upper-case letters and digits. */
   public String requestId() {
     return id.text();
+  }
+
+  /** Supplies {@link #requestId()} on demand, without retaining the request. */
+  public Supplier<String> lazyRequestId() {
+    return id;
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.partita.http;
 
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * for each request, the other 28 are random for each event loop. An id therefore costs two random
  * longs, and its text is only made when it is sent or read.
  */
-final class RequestId {
+final class RequestId implements Supplier<String> {
   static final int CHARACTERS = 52;
   static final int RANDOM_CHARACTERS = 24;
 
@@ -52,6 +53,11 @@ final class RequestId {
       rest >>>= 5;
     }
     return offset + CHARACTERS_PER_LONG;
+  }
+
+  @Override
+  public String get() {
+    return text();
   }
 
   String text() {

@@ -8,6 +8,7 @@ import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
+import dev.partita.model.api.RequestContext;
 import dev.partita.protocol.binding.RequestBindings;
 import dev.partita.protocol.binding.TableNames;
 import dev.partita.protocol.encoding.ErrorEncoder;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decodes requests, calls the {@link Database} and encodes its responses. Thread-safe. */
-public final class JsonProtocol {
+public final class JsonProtocol implements WireHandler {
   private static final Logger LOGGER = LoggerFactory.getLogger(JsonProtocol.class);
   private static final String JSON_1_0 = "application/x-amz-json-1.0";
   private static final String PLAIN_JSON = "application/json";
@@ -80,6 +81,11 @@ public final class JsonProtocol {
    * {@code callback} may be called before this method returns.
    */
   public void handle(WireRequest request, WireCallback callback) {
+    handle(WireAuthorization.ofClient(request.authorization()), request, callback);
+  }
+
+  @Override
+  public void handle(RequestContext context, WireRequest request, WireCallback callback) {
     String contentType = answerType(request);
     if (contentType == null) {
       callback.respond(() -> new WireResponse(404, "text/plain", NOT_FOUND));
@@ -88,11 +94,12 @@ public final class JsonProtocol {
     TableNames names = new TableNames();
     Answer answer = new Answer(callback, contentType, names);
     try {
-      database.execute(read(request, names, callback), answer);
+      database.execute(context, read(request, names, callback), answer);
     } catch (ApiException refused) {
       answer.failed(refused.error());
     } catch (RuntimeException defect) {
-      LOGGER.error("Request failed target={}", request.target(), defect);
+      LOGGER.error(
+          "Request failed target={} requestId={}", request.target(), context.requestId(), defect);
       answer.failed(internalError());
     }
   }

@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
+import dev.partita.http.RouteTable;
 import dev.partita.server.admin.AdminEndpoint;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ final class AdminGate implements RequestHandler, AutoCloseable {
   public void handle(HttpRequest request, Responder responder) {
     AdminEndpoint opened = open();
     if (opened == null) {
-      responder.respond(ApiHandler::notFound);
+      responder.respond(RouteTable::notFound);
     } else {
       opened.handle(request, responder);
     }

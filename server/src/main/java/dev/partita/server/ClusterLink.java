@@ -1,10 +1,20 @@
 package dev.partita.server;
 
+import dev.partita.engine.cluster.PeerRequests;
+import dev.partita.engine.cluster.SharedUse;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.placement.PlacementKeeper;
 import dev.partita.engine.placement.PlacementSettings;
+import dev.partita.engine.router.ReadPool;
+import dev.partita.engine.router.StaleTables;
+import dev.partita.engine.testcontrol.TestControls;
+import dev.partita.model.api.Database;
+import dev.partita.model.api.Operation;
+import dev.partita.peer.PeerConfiguration;
 import dev.partita.peer.PeerNetwork;
+import dev.partita.protocol.JsonProtocol;
+import dev.partita.protocol.WireHandler;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.server.admin.ReplicaAdmin;
 import dev.partita.server.cluster.AddressChange;
@@ -12,23 +22,30 @@ import dev.partita.server.cluster.ClusterAccess;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterEntry;
 import dev.partita.server.cluster.ClusterIdentity;
+import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.cluster.ClusterSeat;
 import dev.partita.server.cluster.IdentityFiles;
 import dev.partita.server.cluster.KnownPeers;
 import dev.partita.server.cluster.LeadersInReach;
 import dev.partita.server.cluster.NodeControl;
+import dev.partita.server.cluster.TableNews;
+import dev.partita.server.cluster.TableRequests;
 import dev.partita.server.health.ReplicasCaughtUp;
 import dev.partita.server.recovery.QuorumRecovery;
 import dev.partita.server.recovery.RecoveryAgent;
 import dev.partita.storage.DataDirectory;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The parts that only a node of a cluster has. They become available in stages during startup. */
+/**
+ * Everything that only a node of a cluster has; a single node lacks this object. Its parts become
+ * available in stages during startup.
+ */
 final class ClusterLink {
   private final NodeBasics basics;
   private final ClusterConfiguration cluster;
@@ -41,6 +58,7 @@ final class ClusterLink {
   private ClusterIdentity identity;
   private Map<Integer, RatisLog> logs = Map.of();
   private @Nullable NodeControl control;
+  private @Nullable TableNews news;
 
   /** Starts {@code network}, and waits until this node has founded or joined its cluster. */
   ClusterLink(NodeBasics basics, DataDirectory directory, PeerNetwork network)
@@ -63,6 +81,52 @@ final class ClusterLink {
     this.identity = ClusterIdentity.read(directory, cluster.cluster());
     network.identify(identity.text());
     IdentityFiles.copy(directory);
+  }
+
+  /** The connections to the other nodes, not started yet. */
+  static PeerNetwork newNetwork(NodeBasics basics, ClusterConfiguration cluster)
+      throws IOException {
+    ClusterMember self = cluster.self();
+    return new PeerNetwork(
+        new PeerConfiguration(
+            cluster.cluster(),
+            cluster.node(),
+            self.host(),
+            self.port(),
+            basics.configuration().formats(),
+            cluster.certificates(),
+            PeerConfiguration.Limits.DEFAULT),
+        basics.clock(),
+        basics.scheduler(),
+        basics.random());
+  }
+
+  /** Answers the requests of other nodes for the groups that are here. */
+  void serveGroups(DataGroups groups, ReadPool readPool) {
+    TestControls controls = basics.controls();
+    new PeerRequests(
+            groups.groups(),
+            readPool,
+            basics.clock(),
+            basics.random(),
+            basics.fatalErrorHandler(),
+            controls == null ? null : new StaleTables(controls.pastStates(), groups.catalog()))
+        .start(network);
+    new SharedUse(
+            cluster.node(), groups.catalog(), basics.capacities(), network, basics.scheduler())
+        .start();
+  }
+
+  /** Wraps {@code engine}: requests for tables that this node does not know yet are retried. */
+  Database catchingUp(Database engine, TableCatalog catalog) {
+    news = new TableNews(engine, catalog, network, basics.scheduler());
+    return news;
+  }
+
+  /** Wraps {@code protocol}: requests that change tables go to the metadata leader. */
+  WireHandler forwarding(
+      JsonProtocol protocol, List<Operation<?>> operations, TableCatalog catalog) {
+    return new TableRequests(protocol, operations, catalog, network, Objects.requireNonNull(news));
   }
 
   ClusterAccess access() {

@@ -4,6 +4,7 @@ import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
+import dev.partita.http.RouteTable;
 import dev.partita.server.admin.AdminEndpoint;
 import java.util.function.BooleanSupplier;
 
@@ -43,7 +44,7 @@ final class Health implements RequestHandler {
             : switch (request.path().substring(PATH.length())) {
               case "live" -> LIVE;
               case "ready" -> isReady.getAsBoolean() ? READY : NOT_READY;
-              default -> ApiHandler.notFound();
+              default -> RouteTable.notFound();
             };
     responder.respond(() -> answer);
   }

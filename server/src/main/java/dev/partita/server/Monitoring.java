@@ -4,9 +4,6 @@ import dev.partita.base.Clock;
 import dev.partita.engine.Engine;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.metadata.TableCatalog;
-import dev.partita.http.HttpRequest;
-import dev.partita.http.RequestHandler;
-import dev.partita.http.Responder;
 import dev.partita.model.api.Operation;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.alarm.MinuteWatch;
@@ -25,12 +22,10 @@ import dev.partita.monitoring.scaling.TableReplicaAutoScaling;
 import dev.partita.monitoring.series.SeriesReader;
 import dev.partita.monitoring.wire.CallerIdentity;
 import dev.partita.monitoring.wire.ServiceHandler;
-import dev.partita.protocol.WireCallback;
-import dev.partita.protocol.WireRequest;
+import dev.partita.protocol.WireHandler;
 import dev.partita.server.cluster.ClusterConfiguration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps what tables do, and answers for Amazon CloudWatch and Application Auto Scaling. Their
  * classes are loaded when they are needed.
  */
-final class Monitoring implements RequestHandler {
+final class Monitoring {
   private final NodeBasics basics;
   private final TableCatalog catalog;
   private final InternalTable records;
@@ -47,14 +42,14 @@ final class Monitoring implements RequestHandler {
   private final MinuteWatch watch;
 
   /** Takes requests that change tables; there from {@link #connect} on. */
-  private volatile @Nullable BiConsumer<WireRequest, WireCallback> protocol;
+  private volatile @Nullable WireHandler protocol;
 
   /** Made when the first request comes, or the first alarm is looked at. */
   private volatile @Nullable Services services;
 
   /** What needs settings that users have made. */
   private record Services(
-      RequestHandler handler, Alarms alarms, Scaler scaler, ScalingService scaling) {}
+      CloudWatch metrics, Alarms alarms, Scaler scaler, ScalingService scaling) {}
 
   private Monitoring(
       NodeBasics basics,
@@ -149,11 +144,7 @@ final class Monitoring implements RequestHandler {
         new ScalingService(catalog, documents, alarms, scaler, basics.identity(), clock);
     CloudWatch metrics =
         new CloudWatch(catalog, readers, alarms, new InsightReports(catalog, records, insights));
-    return new Services(
-        new ServiceHandler(metrics, scaling, new CallerIdentity(basics.identity())),
-        alarms,
-        scaler,
-        scaling);
+    return new Services(metrics, alarms, scaler, scaling);
   }
 
   /** DynamoDB's own operations about auto scaling. */
@@ -168,18 +159,16 @@ final class Monitoring implements RequestHandler {
   }
 
   /** Begins to look at alarms and to scale tables. To be called before requests come. */
-  void connect(BiConsumer<WireRequest, WireCallback> tableRequests) {
+  void connect(WireHandler tableRequests) {
     protocol = tableRequests;
     watch.start();
   }
 
-  /** Whether a request is for one of these services and not for DynamoDB. */
-  boolean isFor(HttpRequest request) {
-    return ServiceHandler.isFor(request);
-  }
-
-  @Override
-  public void handle(HttpRequest request, Responder responder) {
-    services().handler.handle(request, responder);
+  /** Serves CloudWatch, Application Auto Scaling and STS. */
+  ServiceHandler handler() {
+    return new ServiceHandler(
+        (operation, parameters) -> services().metrics.execute(operation, parameters),
+        (operation, parameters) -> services().scaling.execute(operation, parameters),
+        new CallerIdentity(basics.identity()));
   }
 }

@@ -4,8 +4,6 @@ import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.base.TurnThreads;
 import dev.partita.engine.Engine;
-import dev.partita.engine.cluster.PeerRequests;
-import dev.partita.engine.cluster.SharedUse;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.ControlPlaneSettings;
 import dev.partita.engine.globalindex.IndexPropagation;
@@ -14,22 +12,18 @@ import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.router.ReadFlow;
 import dev.partita.engine.router.RequestRouter;
-import dev.partita.engine.router.StaleTables;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.http.HttpServer;
 import dev.partita.http.HttpServerConfiguration;
 import dev.partita.http.RequestHandler;
+import dev.partita.model.api.Database;
 import dev.partita.model.api.Operation;
 import dev.partita.monitoring.requests.RequestCounter;
 import dev.partita.monitoring.requests.TableRequestPoints;
-import dev.partita.peer.PeerConfiguration;
-import dev.partita.peer.PeerNetwork;
 import dev.partita.protocol.JsonProtocol;
-import dev.partita.protocol.WireCallback;
-import dev.partita.protocol.WireRequest;
+import dev.partita.protocol.WireHandler;
 import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.cluster.ClusterConfiguration;
-import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.cluster.IdentityFiles;
 import dev.partita.server.migration.Format1Migration;
 import dev.partita.server.page.PageHandler;
@@ -41,10 +35,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,21 +71,29 @@ public final class Node implements AutoCloseable {
                 : Format1Migration.open(configuration.dataDirectory(), configuration.formats()));
     NodeBasics basics = NodeBasics.of(configuration, clock, random);
     IndexPropagation indexPropagation = indexPropagation(basics);
-    PeerNetwork network = network(basics);
-    ClusterLink link = network == null ? null : new ClusterLink(basics, directory, open(network));
+    ClusterConfiguration cluster = configuration.cluster();
+    ClusterLink link =
+        cluster == null
+            ? null
+            : new ClusterLink(basics, directory, open(ClusterLink.newNetwork(basics, cluster)));
     DataGroups groups = open(new DataGroups(basics, directory, link, indexPropagation));
     SideFlows.meter(basics, groups.catalog());
     open(basics.scheduler());
     new DirectoryWatch(directory, basics.scheduler(), basics.fatalErrorHandler()).start();
     TurnThreads<ReadFlow> readThreads =
         open(new TurnThreads<>("read", configuration.readThreads(), READ_QUEUE_MAX, clock));
-    if (network != null) {
-      open(network); // It is closed before the groups.
-      serveOthers(basics, groups, readThreads, network);
+    if (link != null) {
+      open(link.network()); // It is closed before the groups.
+      link.serveGroups(groups, readThreads::tryExecute);
     }
-    ControlPlane controlPlane = controlPlane(basics, groups, indexPropagation, network != null);
+    ControlPlane controlPlane = controlPlane(basics, groups, indexPropagation, link != null);
     SideFlows flows =
-        SideFlows.start(basics, groups, controlPlane, readThreads::tryExecute, network);
+        SideFlows.start(
+            basics,
+            groups,
+            controlPlane,
+            readThreads::tryExecute,
+            link == null ? null : link.network());
     open(flows.recovery());
     serve(basics, directory, groups, controlPlane, flows, link);
     ClusterReplicas replicas = groups.replicas();
@@ -114,16 +114,12 @@ public final class Node implements AutoCloseable {
       throws IOException, MetadataUnavailableException {
     NodeConfiguration configuration = basics.configuration();
     Clock clock = basics.clock();
-    PeerNetwork network = link == null ? null : link.network();
     Engine engine = engine(basics, groups, controlPlane, flows);
     contents = contents(groups.catalog(), flows.router());
-    TableNews news =
-        network == null
-            ? null
-            : new TableNews(engine, groups.catalog(), network, basics.scheduler());
+    Database database = link == null ? engine : link.catchingUp(engine, groups.catalog());
     TableRequestPoints points =
         new TableRequestPoints(new RequestTables(groups.catalog(), engine, flows.streams()));
-    RequestCounter requests = new RequestCounter(news == null ? engine : news, points, clock);
+    RequestCounter requests = new RequestCounter(database, points, clock);
     Monitoring monitoring =
         Monitoring.start(basics, groups.catalog(), engine, controlPlane, flows, points);
     BackupWiring backups =
@@ -145,19 +141,17 @@ public final class Node implements AutoCloseable {
                 monitoring.recentScaling(),
                 backups,
                 link));
-    BiConsumer<WireRequest, WireCallback> api =
-        network == null || news == null
-            ? protocol::handle
-            : new TableRequests(protocol, operations, groups.catalog(), network, news)::handle;
-    monitoring.connect(api);
+    WireHandler entry =
+        link == null ? protocol : link.forwarding(protocol, operations, groups.catalog());
+    monitoring.connect(entry);
+    WireHandler clients = configuration.logRequests() ? new RequestLog(entry, clock) : entry;
     RequestHandler handler =
-        new ApiHandler(
-            api,
+        NodeRoutes.of(
+            new ApiHandler(clients),
             new Health(readiness(groups, link)),
             admin,
-            monitoring,
             pages(basics, groups.catalog(), flows.router()),
-            configuration.logRequests() ? new RequestLog(clock) : null);
+            monitoring.handler().routes());
     if (link != null) {
       link.serve(groups, open(Executors.newVirtualThreadPerTaskExecutor()));
     }
@@ -189,30 +183,6 @@ public final class Node implements AutoCloseable {
         basics.clock(),
         controls == null ? PropagationDelay.NONE : controls.indexDelays(),
         /* holdsAnswers= */ true);
-  }
-
-  /** Answers the requests of other nodes for the groups that are here. */
-  private static void serveOthers(
-      NodeBasics basics,
-      DataGroups groups,
-      TurnThreads<ReadFlow> readThreads,
-      PeerNetwork network) {
-    TestControls controls = basics.controls();
-    new PeerRequests(
-            groups.groups(),
-            readThreads::tryExecute,
-            basics.clock(),
-            basics.random(),
-            basics.fatalErrorHandler(),
-            controls == null ? null : new StaleTables(controls.pastStates(), groups.catalog()))
-        .start(network);
-    new SharedUse(
-            Objects.requireNonNull(basics.configuration().cluster()).node(),
-            groups.catalog(),
-            basics.capacities(),
-            network,
-            basics.scheduler())
-        .start();
   }
 
   /** Continues what was begun with tables, and lets the indexes follow them. */
@@ -278,27 +248,6 @@ public final class Node implements AutoCloseable {
   private BooleanSupplier readiness(DataGroups groups, @Nullable ClusterLink link) {
     BooleanSupplier cluster = link == null ? () -> true : link.readiness(groups);
     return () -> !closing && cluster.getAsBoolean();
-  }
-
-  /** What leads to the other nodes of the cluster; null if this node is alone. */
-  private static @Nullable PeerNetwork network(NodeBasics basics) throws IOException {
-    ClusterConfiguration cluster = basics.configuration().cluster();
-    if (cluster == null) {
-      return null;
-    }
-    ClusterMember self = cluster.self();
-    return new PeerNetwork(
-        new PeerConfiguration(
-            cluster.cluster(),
-            cluster.node(),
-            self.host(),
-            self.port(),
-            basics.configuration().formats(),
-            cluster.certificates(),
-            PeerConfiguration.Limits.DEFAULT),
-        basics.clock(),
-        basics.scheduler(),
-        basics.random());
   }
 
   private void listen(

@@ -1,7 +1,9 @@
 package dev.partita.server;
 
 import dev.partita.base.Clock;
+import dev.partita.model.api.RequestContext;
 import dev.partita.protocol.WireCallback;
+import dev.partita.protocol.WireHandler;
 import dev.partita.protocol.WireRequest;
 import dev.partita.protocol.WireResponse;
 import dev.partita.protocol.WireResponseSource;
@@ -14,22 +16,24 @@ import org.slf4j.LoggerFactory;
  * Logs the requests of programs, one line for each when its response is sent: operation, status,
  * time and body, and the error if there is one.
  */
-final class RequestLog {
+final class RequestLog implements WireHandler {
   private static final Logger LOGGER = LoggerFactory.getLogger("request");
   private static final int REQUEST_BYTES_MAX = 2_000;
   private static final int ERROR_BYTES_MAX = 1_000;
   private static final int OK = 200;
   private static final double NANOS_PER_MILLI = 1e6;
 
+  private final WireHandler next;
   private final Clock clock;
 
-  RequestLog(Clock clock) {
+  RequestLog(WireHandler next, Clock clock) {
+    this.next = next;
     this.clock = clock;
   }
 
-  /** Wraps a callback: logs {@code request} when it gets its response. */
-  WireCallback logged(WireRequest request, WireCallback callback) {
-    return new Logged(request, clock.monotonicNanos(), callback);
+  @Override
+  public void handle(RequestContext context, WireRequest request, WireCallback callback) {
+    next.handle(context, request, new Logged(request, clock.monotonicNanos(), callback));
   }
 
   private void write(WireRequest request, long startedNanos, WireResponse response) {

@@ -96,8 +96,8 @@ public final class PeerRequests {
 
   /** Begins to answer. */
   public void start(Transport transport) {
-    transport.receive(MessageKinds.COMMAND, this::command);
-    transport.receive(MessageKinds.READ, this::read);
+    transport.receive(PeerMessage.COMMAND.kind(), this::command);
+    transport.receive(PeerMessage.READ.kind(), this::read);
   }
 
   /** The replica of a group; null if this node has none. */

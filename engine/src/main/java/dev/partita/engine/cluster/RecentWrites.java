@@ -51,7 +51,7 @@ public final class RecentWrites implements Transport {
 
   @Override
   public void send(NodeId to, Transport.Request request, Transport.ReplyCallback callback) {
-    if (request.kind() != MessageKinds.COMMAND) {
+    if (request.kind() != PeerMessage.COMMAND.kind()) {
       transport.send(to, request, callback);
       return;
     }

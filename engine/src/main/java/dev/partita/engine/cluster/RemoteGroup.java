@@ -157,7 +157,7 @@ final class RemoteGroup implements Group {
     }
     Request request =
         new Request(
-            MessageKinds.COMMAND,
+            PeerMessage.COMMAND.kind(),
             body,
             Math.min(room, OutcomeFormat.bytesMax(command)),
             timeoutMillis);
@@ -284,7 +284,7 @@ final class RemoteGroup implements Group {
     }
     transport.send(
         node,
-        new Request(MessageKinds.READ, body, answerBytesMax, timeoutMillis),
+        new Request(PeerMessage.READ.kind(), body, answerBytesMax, timeoutMillis),
         reply -> {
           switch (answer(node, reply, found)) {
             case Answer.Found<T>(T value) -> result.complete(value);

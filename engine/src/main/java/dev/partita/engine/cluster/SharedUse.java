@@ -51,7 +51,7 @@ public final class SharedUse {
   /** Begins to tell the other nodes, and to listen to them. */
   public void start() {
     transport.receive(
-        MessageKinds.SHARED_USE,
+        PeerMessage.SHARED_USE.kind(),
         (_, request, responder) -> {
           MessageReader.read(request.body(), this::take);
           responder.answer(new byte[0]);
@@ -77,7 +77,7 @@ public final class SharedUse {
         if (node.isMember() && !node.id().equals(self)) {
           transport.send(
               node.id(),
-              new Transport.Request(MessageKinds.SHARED_USE, message, 0, TIMEOUT_MILLIS),
+              new Transport.Request(PeerMessage.SHARED_USE.kind(), message, 0, TIMEOUT_MILLIS),
               _ -> {});
         }
       }

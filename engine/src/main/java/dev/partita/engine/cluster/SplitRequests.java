@@ -27,7 +27,7 @@ public final class SplitRequests implements PartitionSplitter {
     this.transport = transport;
     this.here = here;
     transport.receive(
-        MessageKinds.SPLIT,
+        PeerMessage.SPLIT.kind(),
         (_, request, responder) -> {
           MessageReader.read(request.body(), this::take);
           responder.answer(new byte[0]);
@@ -49,7 +49,7 @@ public final class SplitRequests implements PartitionSplitter {
           new MessageWriter().number(id).number(partition.value()).bytes(cut).toMessage();
       transport.send(
           new NodeId(leader),
-          new Transport.Request(MessageKinds.SPLIT, message, 0, TIMEOUT_MILLIS),
+          new Transport.Request(PeerMessage.SPLIT.kind(), message, 0, TIMEOUT_MILLIS),
           _ -> {});
     }
   }

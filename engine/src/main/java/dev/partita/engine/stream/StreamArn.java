@@ -18,7 +18,7 @@ public record StreamArn(String service, String tableName, String label) {
           "arn:([^:]+:[^:]+):[^:]*:[^:]*:table/([a-zA-Z0-9_.-]+)/stream/([^/\\p{Cntrl}]+)");
 
   /** Null if it is not the ARN of a stream. */
-  static @Nullable StreamArn parse(String arn) {
+  public static @Nullable StreamArn parse(String arn) {
     Matcher parts = SHAPE.matcher(arn);
     return parts.matches() ? new StreamArn(parts.group(1), parts.group(2), parts.group(3)) : null;
   }

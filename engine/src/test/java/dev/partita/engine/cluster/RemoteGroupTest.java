@@ -161,7 +161,7 @@ class RemoteGroupTest {
     public void send(NodeId to, Request request, ReplyCallback callback) {
       asked.add(to);
       MessageWriter out = new MessageWriter();
-      if (request.kind() == MessageKinds.COMMAND) {
+      if (request.kind() == PeerMessage.COMMAND.kind()) {
         OutcomeFormat.write(out, null, new Outcome.NotLeader(hint));
       } else {
         FoundFormat.failure(out, new NotLeadingException(), hint);

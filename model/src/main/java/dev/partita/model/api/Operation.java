@@ -36,4 +36,9 @@ public interface Operation<R> {
    * @throws ApiException if the request is refused; the callback is not called then
    */
   void execute(R request, ApiCallback callback);
+
+  /** The same, for an operation whose response depends on the request's context. */
+  default void execute(RequestContext context, R request, ApiCallback callback) {
+    execute(request, callback);
+  }
 }

@@ -5,6 +5,11 @@ public record OperationRequest<R>(Operation<R> operation, R request) implements 
 
   /** Calls {@link Operation#execute}. */
   public void execute(ApiCallback callback) {
-    operation.execute(request, callback);
+    execute(RequestContext.SERVICE, callback);
+  }
+
+  /** The same, for the caller in {@code context}. */
+  public void execute(RequestContext context, ApiCallback callback) {
+    operation.execute(context, request, callback);
   }
 }

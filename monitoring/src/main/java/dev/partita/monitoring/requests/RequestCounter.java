@@ -7,6 +7,7 @@ import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.OperationRequest;
+import dev.partita.model.api.RequestContext;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,12 +39,18 @@ public final class RequestCounter implements Database {
 
   @Override
   public void execute(ApiRequest request, ApiCallback callback) {
+    execute(RequestContext.SERVICE, request, callback);
+  }
+
+  @Override
+  public void execute(RequestContext context, ApiRequest request, ApiCallback callback) {
     Object key =
         request instanceof OperationRequest<?> generic
             ? generic.operation().name()
             : request.getClass();
     OperationCounts operation = counts.computeIfAbsent(key, _ -> new OperationCounts());
-    database.execute(request, new Counted(request, operation, clock.monotonicNanos(), callback));
+    database.execute(
+        context, request, new Counted(request, operation, clock.monotonicNanos(), callback));
   }
 
   /** The counts since the start, by the operation's name in the API. */

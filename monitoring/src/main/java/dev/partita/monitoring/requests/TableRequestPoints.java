@@ -1,20 +1,16 @@
 package dev.partita.monitoring.requests;
 
 import dev.partita.engine.operation.RequestTarget;
+import dev.partita.engine.operation.RequestTarget.Kind;
 import dev.partita.engine.stream.StreamArn;
 import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.ApiResponse;
-import dev.partita.model.api.BatchExecuteStatementRequest;
-import dev.partita.model.api.BatchStatementRequest;
 import dev.partita.model.api.DeleteItemRequest;
 import dev.partita.model.api.ErrorType;
-import dev.partita.model.api.ExecuteStatementRequest;
 import dev.partita.model.api.ExecuteStatementResponse;
-import dev.partita.model.api.ExecuteTransactionRequest;
 import dev.partita.model.api.GetItemRequest;
 import dev.partita.model.api.GetRecordsRequest;
 import dev.partita.model.api.GetRecordsResponse;
-import dev.partita.model.api.ParameterizedStatement;
 import dev.partita.model.api.PutItemRequest;
 import dev.partita.model.api.QueryResponse;
 import dev.partita.model.api.ScanResponse;
@@ -25,11 +21,8 @@ import dev.partita.monitoring.metric.MetricKey;
 import dev.partita.monitoring.metric.MetricPoint;
 import dev.partita.monitoring.metric.TablePoints;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts what requests did with each table. Thread-safe. */
@@ -71,79 +64,50 @@ public final class TableRequestPoints {
     }
   }
 
-  /**
-   * What a request is counted for.
-   *
-   * @param operation its name in the API
-   * @param stream the label of the stream that it reads; null if it reads none
-   */
-  private record Target(String operation, List<String> tables, @Nullable String stream) {}
-
-  private @Nullable Target target(ApiRequest request) {
-    return switch (request) {
-      case ExecuteStatementRequest one ->
-          statements("ExecuteStatement", Stream.of(one.statement()));
-      case BatchExecuteStatementRequest batch ->
-          statements(
-              "BatchExecuteStatement",
-              batch.statements().stream().map(BatchStatementRequest::statement));
-      case ExecuteTransactionRequest transaction ->
-          statements(
-              "ExecuteTransaction",
-              transaction.transactStatements().stream().map(ParameterizedStatement::statement));
-      case GetRecordsRequest read -> {
-        StreamArn stream = sources.streamOf(read.shardIterator());
-        yield stream == null
-            ? null
-            : new Target("GetRecords", List.of(stream.tableName()), stream.label());
-      }
-      case ApiRequest other -> {
-        RequestTarget target = RequestTarget.of(other);
-        yield target == null ? null : new Target(target.operation(), target.tables(), null);
-      }
-    };
-  }
-
-  private Target statements(String operation, Stream<String> statements) {
-    return new Target(
-        operation, statements.map(sources::tableOf).filter(Objects::nonNull).toList(), null);
+  /** Null for operations that have no metrics by table. */
+  private @Nullable RequestTarget target(ApiRequest request) {
+    RequestTarget target = RequestTarget.of(request, sources);
+    return target.kind() == Kind.CONTROL || target.kind() == Kind.STREAM_METADATA ? null : target;
   }
 
   private void answeredOther(ApiRequest request, ApiResponse response, double millis) {
-    Target target = target(request);
+    RequestTarget target = target(request);
     if (target == null) {
       return;
     }
-    count(target, Metric.LATENCY, target.operation, millis);
+    count(target, Metric.LATENCY, target.operation(), millis);
     switch (response) {
       case QueryResponse query ->
-          count(target, Metric.RETURNED_ITEMS, target.operation, query.count());
+          count(target, Metric.RETURNED_ITEMS, target.operation(), query.count());
       case ScanResponse scan ->
-          count(target, Metric.RETURNED_ITEMS, target.operation, scan.count());
+          count(target, Metric.RETURNED_ITEMS, target.operation(), scan.count());
       case ExecuteStatementResponse statement when statement.items() != null ->
-          count(target, Metric.RETURNED_ITEMS, target.operation, statement.items().size());
-      case GetRecordsResponse read when target.stream != null -> {
-        long bytes = 0;
-        for (StreamRecord record : read.records()) {
-          bytes += record.dynamodb().sizeBytes();
+          count(target, Metric.RETURNED_ITEMS, target.operation(), statement.items().size());
+      case GetRecordsResponse read when request instanceof GetRecordsRequest get -> {
+        StreamArn stream = sources.streamOf(get.shardIterator());
+        if (stream != null) {
+          long bytes = 0;
+          for (StreamRecord record : read.records()) {
+            bytes += record.dynamodb().sizeBytes();
+          }
+          count(target, Metric.STREAM_RECORDS, stream.label(), read.records().size());
+          count(target, Metric.STREAM_BYTES, stream.label(), (double) bytes);
         }
-        count(target, Metric.STREAM_RECORDS, target.stream, read.records().size());
-        count(target, Metric.STREAM_BYTES, target.stream, (double) bytes);
       }
       case ApiResponse _ -> {}
     }
   }
 
   void failed(ApiRequest request, ErrorType error) {
-    Target target = target(request);
+    RequestTarget target = target(request);
     if (target != null) {
       switch (error) {
         case CONDITIONAL_CHECK_FAILED -> count(target, Metric.FAILED_CONDITIONS, "", 1);
         case TRANSACTION_CONFLICT -> count(target, Metric.CONFLICTS, "", 1);
         case PROVISIONED_THROUGHPUT_EXCEEDED, REQUEST_LIMIT_EXCEEDED, THROTTLING ->
-            count(target, Metric.THROTTLED_REQUESTS, target.operation, 1);
+            count(target, Metric.THROTTLED_REQUESTS, target.operation(), 1);
         case INTERNAL_SERVER_ERROR, SERVICE_UNAVAILABLE ->
-            count(target, Metric.SYSTEM_ERRORS, target.operation, 1);
+            count(target, Metric.SYSTEM_ERRORS, target.operation(), 1);
         default -> {}
       }
     }
@@ -160,12 +124,12 @@ public final class TableRequestPoints {
         && error != ErrorType.TRANSACTION_CANCELED;
   }
 
-  private void count(Target target, Metric metric, String detail, double value) {
+  private void count(RequestTarget target, Metric metric, String detail, double value) {
     MetricKey key = new MetricKey(metric, detail);
-    if (target.tables.size() == 1) {
-      count(target.tables.getFirst(), key, value);
+    if (target.tables().size() == 1) {
+      count(target.tables().getFirst(), key, value);
     } else {
-      new HashSet<>(target.tables).forEach(table -> count(table, key, value));
+      new HashSet<>(target.tables()).forEach(table -> count(table, key, value));
     }
   }
 

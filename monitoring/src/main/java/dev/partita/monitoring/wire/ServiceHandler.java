@@ -4,8 +4,11 @@ import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
+import dev.partita.http.Route;
+import dev.partita.http.RouteTable;
 import dev.partita.monitoring.wire.ServiceException.Kind;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
@@ -24,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class ServiceHandler implements RequestHandler {
   private static final Logger LOGGER = LoggerFactory.getLogger(ServiceHandler.class);
 
+  private static final String TARGET = "x-amz-target";
+
   /** What the header X-Amz-Target begins with. */
   private static final String METRICS = "GraniteServiceVersion20100801.";
 
@@ -40,10 +45,16 @@ public final class ServiceHandler implements RequestHandler {
 
   private static final long PATIENCE_SECONDS = 10;
 
-  private final Service metrics;
-  private final Service scaling;
-  private final Service tokens;
   private final Semaphore running = new Semaphore(REQUESTS_MAX);
+  private final List<Route> routes;
+
+  /** Names a protocol without loading its classes. */
+  private enum Encoding {
+    JSON_1_0,
+    JSON_1_1,
+    CBOR,
+    QUERY
+  }
 
   /** Carries out the operations of a service. */
   @FunctionalInterface
@@ -59,39 +70,66 @@ public final class ServiceHandler implements RequestHandler {
 
   /** Passes requests on to the services for metrics, auto scaling and security tokens. */
   public ServiceHandler(Service metrics, Service scaling, Service tokens) {
-    this.tokens = tokens;
-    this.metrics = metrics;
-    this.scaling = scaling;
+    routes =
+        List.of(
+            Route.target(METRICS, handler(Encoding.JSON_1_0, metrics, tokens)),
+            jsonRoute(SCALING, scaling),
+            new Route(ServiceHandler::isCbor, handler(Encoding.CBOR, metrics, tokens)),
+            new Route(ServiceHandler::isForm, handler(Encoding.QUERY, metrics, tokens)));
+  }
+
+  /** The routes of the three services, one for each protocol. */
+  public List<Route> routes() {
+    return routes;
+  }
+
+  /** The route of a service in AWS's JSON 1.1. It shares the limit of concurrent requests. */
+  public Route jsonRoute(String targetPrefix, Service service) {
+    return Route.target(targetPrefix, handler(Encoding.JSON_1_1, service, service));
   }
 
   /** Whether a request is for one of these services and not for DynamoDB. */
   public static boolean isFor(HttpRequest request) {
-    String target = request.header("x-amz-target");
-    if (target != null) {
-      return target.startsWith(METRICS) || target.startsWith(SCALING);
-    }
-    return request.path().startsWith(PATH)
-        || (request.method().equals("POST")
-            && Objects.requireNonNullElse(request.header("content-type"), "").startsWith(FORM));
+    String target = request.header(TARGET);
+    return target == null
+        ? isCbor(request) || isForm(request)
+        : target.startsWith(METRICS) || target.startsWith(SCALING);
+  }
+
+  private static boolean isCbor(HttpRequest request) {
+    return request.header(TARGET) == null && request.path().startsWith(PATH);
+  }
+
+  private static boolean isForm(HttpRequest request) {
+    return request.header(TARGET) == null
+        && request.method().equals("POST")
+        && Objects.requireNonNullElse(request.header("content-type"), "").startsWith(FORM);
   }
 
   @Override
   public void handle(HttpRequest request, Responder responder) {
-    Thread.startVirtualThread(() -> {
-      HttpResponse response = respond(request);
-      responder.respond(() -> response);
-    });
+    new RouteTable(routes).handle(request, responder);
   }
 
-  private HttpResponse respond(HttpRequest request) {
-    String target = request.header("x-amz-target");
-    boolean isScaling = target != null && target.startsWith(SCALING);
+  /** Only a form's body says whether it is for {@code service} or for {@code tokens}. */
+  private RequestHandler handler(Encoding encoding, Service service, Service tokens) {
+    return (request, responder) ->
+        Thread.startVirtualThread(() -> {
+          HttpResponse response = respond(request, encoding, service, tokens);
+          responder.respond(() -> response);
+        });
+  }
+
+  private HttpResponse respond(
+      HttpRequest request, Encoding encoding, Service routed, Service tokens) {
+    String target = request.header(TARGET);
     WireProtocol protocol =
-        isScaling
-            ? TreeProtocol.JSON_1_1
-            : target != null
-                ? TreeProtocol.JSON_1_0
-                : request.path().startsWith(PATH) ? TreeProtocol.CBOR : QueryProtocol.METRICS;
+        switch (encoding) {
+          case JSON_1_0 -> TreeProtocol.JSON_1_0;
+          case JSON_1_1 -> TreeProtocol.JSON_1_1;
+          case CBOR -> TreeProtocol.CBOR;
+          case QUERY -> QueryProtocol.METRICS;
+        };
     if (!mayRun()) {
       return protocol.error(
           new ServiceException(Kind.THROTTLED, "Rate exceeded"), request.requestId());
@@ -102,7 +140,7 @@ public final class ServiceHandler implements RequestHandler {
       boolean isForTokens =
           protocol instanceof QueryProtocol && TOKENS_VERSION.equals(members.get("Version"));
       protocol = isForTokens ? QueryProtocol.TOKENS : protocol;
-      Service service = isForTokens ? tokens : isScaling ? scaling : metrics;
+      Service service = isForTokens ? tokens : routed;
       return protocol.answer(
           operation, service.execute(operation, new Parameters(members)), request.requestId());
     } catch (ServiceException rejected) {

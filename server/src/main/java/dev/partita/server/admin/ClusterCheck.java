@@ -2,6 +2,7 @@ package dev.partita.server.admin;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.Placement;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -27,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * it, if possible by its leader; the node that was asked adds the results up.
  */
 final class ClusterCheck {
-  /** Kinds up to 15 belong to the engine. */
-  private static final int KIND = 25;
+  private static final int KIND = PeerMessage.INDEX_CHECK.kind();
 
   /** A check reads everything. If a node fails meanwhile, its connection breaks. */
   private static final int TIMEOUT_MILLIS = (int) TimeUnit.DAYS.toMillis(1);

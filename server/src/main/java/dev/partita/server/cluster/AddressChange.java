@@ -3,6 +3,7 @@ package dev.partita.server.cluster;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.storage.format.FieldReader;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AddressChange {
   private static final Logger LOGGER = LoggerFactory.getLogger(AddressChange.class);
-  private static final int KIND = 30;
+  private static final int KIND = PeerMessage.ADDRESS.kind();
   private static final int INTERVAL_MILLIS = 1_000;
   private static final int HOST = 1;
   private static final int PORT = 2;

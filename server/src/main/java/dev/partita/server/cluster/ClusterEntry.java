@@ -6,6 +6,7 @@ import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Transport;
 import dev.partita.base.Version;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.replication.AppendOutcome;
@@ -40,8 +41,7 @@ import org.slf4j.LoggerFactory;
  * <p>Also answers others that ask.
  */
 public final class ClusterEntry {
-  /** Kinds up to 15 belong to the engine. */
-  private static final int KIND = 18;
+  private static final int KIND = PeerMessage.JOIN.kind();
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterEntry.class);
   private static final int TIMEOUT_MILLIS = 5_000;

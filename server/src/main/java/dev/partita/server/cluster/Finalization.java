@@ -3,6 +3,7 @@ package dev.partita.server.cluster;
 import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
@@ -30,8 +31,7 @@ import org.slf4j.LoggerFactory;
  * does the rest.
  */
 final class Finalization {
-  /** Kinds up to 15 belong to the engine. */
-  private static final int KIND = 21;
+  private static final int KIND = PeerMessage.FINALIZE.kind();
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Finalization.class);
   private static final int TIMEOUT_MILLIS = 3_000;

@@ -3,6 +3,7 @@ package dev.partita.server.cluster;
 import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
@@ -37,10 +38,9 @@ public final class NodeControl {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(NodeControl.class);
 
-  /** Kinds up to 15 belong to the engine. */
-  private static final int KIND = 19;
+  private static final int KIND = PeerMessage.MEMBERSHIP_CHANGE.kind();
 
-  private static final int STATUS_KIND = 20;
+  private static final int STATUS_KIND = PeerMessage.NODE_STATUS.kind();
 
   private static final int STATUS_BYTES_MAX = 4 << 20;
   private static final int STATUS_TIMEOUT_MILLIS = 2_000;

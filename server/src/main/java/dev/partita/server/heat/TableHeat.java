@@ -6,6 +6,7 @@ import dev.partita.base.Transport;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.ResourceMeter;
 import dev.partita.engine.capacity.Throttle.Access;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.PartitionMap;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * help.
  */
 public final class TableHeat {
-  /** Kinds up to 15 belong to the engine. */
-  private static final int KIND = 26;
+  private static final int KIND = PeerMessage.HEAT.kind();
 
   private static final int TIMEOUT_MILLIS = 5_000;
   private static final int ANSWER_BYTES = 10_000;

@@ -99,13 +99,15 @@ public final class PageHandler implements RequestHandler {
         : framed(
             200,
             Documents.title(document),
-            documents.html(here(document, url), request.path()),
+            here(documents.html(document, request.path()), url),
             request);
   }
 
-  /** Replaces the default address in the documents' commands by the address of this server. */
-  private static String here(String document, String url) {
-    return document.replace(DOCUMENTED_URL, url);
+  /**
+   * Replaces the default address in a rendered document's commands by the address of this server.
+   */
+  private static String here(String html, String url) {
+    return html.replace(DOCUMENTED_URL, Html.escaped(url));
   }
 
   private String startPage(String url, List<TableDescriptor> tables, @Nullable TableCounts counts) {
@@ -122,7 +124,7 @@ public final class PageHandler implements RequestHandler {
     if (tour != null) {
       page.markup("<h2>Five minutes</h2>")
           .markup(
-              documents.html(here(Documents.section(tour, "Five minutes"), url), Documents.START));
+              here(documents.html(Documents.section(tour, "Five minutes"), Documents.START), url));
     }
     page.markup("<h2>Documentation</h2><ul>");
     for (String path : Documents.SHOWN) {

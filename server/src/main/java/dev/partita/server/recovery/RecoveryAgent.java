@@ -2,6 +2,7 @@ package dev.partita.server.recovery;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.replication.AppendOutcome;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A node's side of a recovery. It responds during startup too, which may be waiting for a quorum.
  */
 public final class RecoveryAgent {
-  private static final int KIND = 31;
+  private static final int KIND = PeerMessage.RECOVERY.kind();
   private static final int TIMEOUT_MILLIS = 120_000;
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 

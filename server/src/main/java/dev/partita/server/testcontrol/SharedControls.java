@@ -3,6 +3,7 @@ package dev.partita.server.testcontrol;
 import dev.partita.base.NodeId;
 import dev.partita.base.ShiftableClock;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.TableCatalog;
@@ -33,8 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class SharedControls {
   private static final Logger LOGGER = LoggerFactory.getLogger(SharedControls.class);
 
-  /** Kinds up to 15 belong to the engine. */
-  private static final int KIND = 24;
+  private static final int KIND = PeerMessage.TEST_CONTROLS.kind();
 
   private static final int TIMEOUT_MILLIS = 5_000;
 

@@ -1,8 +1,9 @@
-package dev.partita.server;
+package dev.partita.server.cluster;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
@@ -11,6 +12,7 @@ import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.BatchExecuteStatementRequest;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.RequestContext;
 import java.nio.ByteBuffer;
 
 /**
@@ -19,9 +21,8 @@ import java.nio.ByteBuffer;
  * metadata group, and repeats the request if there was news. If that is not there, the error is one
  * that clients repeat. Other requests cost nothing.
  */
-final class TableNews implements Database {
-  /** Kinds up to 15 belong to the engine. */
-  private static final int KIND = 17;
+public final class TableNews implements Database {
+  private static final int KIND = PeerMessage.CATALOG_VERSION.kind();
 
   private static final int TIMEOUT_MILLIS = 2_500;
   private static final int POLL_MILLIS = 2;
@@ -42,7 +43,8 @@ final class TableNews implements Database {
   private final Scheduler scheduler;
 
   /** Passes requests on to {@code database}, and answers other nodes that catch up. */
-  TableNews(Database database, TableCatalog catalog, Transport transport, Scheduler scheduler) {
+  public TableNews(
+      Database database, TableCatalog catalog, Transport transport, Scheduler scheduler) {
     this.database = database;
     this.catalog = catalog;
     this.transport = transport;
@@ -60,8 +62,14 @@ final class TableNews implements Database {
 
   @Override
   public void execute(ApiRequest request, ApiCallback callback) {
+    execute(RequestContext.SERVICE, request, callback);
+  }
+
+  @Override
+  public void execute(RequestContext context, ApiRequest request, ApiCallback callback) {
     long known = catalog.version();
     database.execute(
+        context,
         request,
         new ApiCallback() {
           @Override
@@ -79,7 +87,7 @@ final class TableNews implements Database {
             if (catalog.isLed()) {
               Thread.startVirtualThread(() -> {
                 if (catalog.isUpToDate()) {
-                  missing(request, callback, error);
+                  missing(context, request, callback, error);
                 } else {
                   callback.failed(UNCERTAIN);
                 }
@@ -87,7 +95,7 @@ final class TableNews implements Database {
             } else if (leader == null) {
               callback.failed(UNCERTAIN);
             } else {
-              catchUp(new NodeId(leader), known, request, callback, error);
+              catchUp(new NodeId(leader), known, context, request, callback, error);
             }
           }
 
@@ -104,16 +112,22 @@ final class TableNews implements Database {
   }
 
   /** The table certainly does not exist. Of a batch, only the statements about it fail. */
-  private void missing(ApiRequest request, ApiCallback callback, ApiError error) {
+  private void missing(
+      RequestContext context, ApiRequest request, ApiCallback callback, ApiError error) {
     if (request instanceof BatchExecuteStatementRequest) {
-      database.execute(request, callback);
+      database.execute(context, request, callback);
     } else {
       callback.failed(error);
     }
   }
 
   private void catchUp(
-      NodeId leader, long known, ApiRequest request, ApiCallback callback, ApiError error) {
+      NodeId leader,
+      long known,
+      RequestContext context,
+      ApiRequest request,
+      ApiCallback callback,
+      ApiError error) {
     transport.send(
         leader,
         new Transport.Request(KIND, new byte[0], Long.BYTES, TIMEOUT_MILLIS),
@@ -129,11 +143,11 @@ final class TableNews implements Database {
           } else if (present > known) {
             whenKnown(
                 present,
-                () -> database.execute(request, callback),
+                () -> database.execute(context, request, callback),
                 () -> callback.failed(UNCERTAIN),
                 POLLS_MAX);
           } else {
-            missing(request, callback, error);
+            missing(context, request, callback, error);
           }
         });
   }

@@ -1,13 +1,17 @@
-package dev.partita.server;
+package dev.partita.server.cluster;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
+import dev.partita.model.api.RequestContext;
 import dev.partita.protocol.JsonProtocol;
+import dev.partita.protocol.WireAuthorization;
 import dev.partita.protocol.WireCallback;
+import dev.partita.protocol.WireHandler;
 import dev.partita.protocol.WireRequest;
 import dev.partita.protocol.WireResponse;
 import dev.partita.protocol.WireResponseSource;
@@ -26,9 +30,8 @@ import org.jspecify.annotations.Nullable;
  * In a cluster one node changes tables: the leader of the metadata group. Other nodes pass such
  * requests on to it as they are, and respond when they know the change themselves.
  */
-final class TableRequests {
-  /** Kinds up to 15 belong to the engine. */
-  private static final int KIND = 16;
+public final class TableRequests implements WireHandler {
+  private static final int KIND = PeerMessage.TABLE_REQUEST.kind();
 
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
@@ -41,7 +44,8 @@ final class TableRequests {
   private final TableNews news;
   private final Set<String> names;
 
-  TableRequests(
+  /** Forwards the requests for those of {@code operations} that change tables. */
+  public TableRequests(
       JsonProtocol protocol,
       List<Operation<?>> operations,
       TableCatalog catalog,
@@ -60,20 +64,21 @@ final class TableRequests {
   }
 
   /** Handles a request here or on the node that leads the metadata group. */
-  void handle(WireRequest request, WireCallback callback) {
+  @Override
+  public void handle(RequestContext context, WireRequest request, WireCallback callback) {
     String target = request.target();
     if (target == null || !names.contains(target.substring(target.lastIndexOf('.') + 1))) {
-      protocol.handle(request, callback);
+      protocol.handle(context, request, callback);
       return;
     }
     String leader = catalog.isLed() ? null : catalog.leaderHint();
     if (leader == null) {
-      protocol.handle(request, callback);
+      protocol.handle(context, request, callback);
       return;
     }
     transport.send(
         new NodeId(leader),
-        new Transport.Request(KIND, encode(request), RESPONSE_BYTES_MAX, TIMEOUT_MILLIS),
+        new Transport.Request(KIND, encode(context, request), RESPONSE_BYTES_MAX, TIMEOUT_MILLIS),
         reply -> respond(reply, callback));
   }
 
@@ -106,8 +111,10 @@ final class TableRequests {
 
   /** Handles a request of another node, and never passes it on. */
   private void receive(NodeId from, Transport.Request request, Transport.Responder responder) {
+    WireRequest forwarded = decode(request.body());
     protocol.handle(
-        decode(request.body()),
+        WireAuthorization.ofPeer(forwarded.authorization()),
+        forwarded,
         new WireCallback() {
           @Override
           public void respond(WireResponseSource source) {
@@ -123,11 +130,11 @@ final class TableRequests {
         });
   }
 
-  private static byte[] encode(WireRequest request) {
+  private static byte[] encode(RequestContext context, WireRequest request) {
     return write(out -> {
       writeText(out, request.target());
       writeText(out, request.contentType());
-      writeText(out, request.authorization());
+      writeText(out, WireAuthorization.forPeer(context));
       out.write(request.body());
     });
   }

@@ -1,0 +1,35 @@
+package dev.partita.engine.cluster;
+
+/**
+ * Every kind of request between the nodes of a cluster; see {@link dev.partita.base.Transport}. A
+ * number never changes and is never reused. {@code docs/internals/formats.md} lists them.
+ */
+public enum PeerMessage {
+  COMMAND(1),
+  READ(2),
+  SHARED_USE(3),
+  SPLIT(4),
+  TABLE_REQUEST(16),
+  CATALOG_VERSION(17),
+  JOIN(18),
+  MEMBERSHIP_CHANGE(19),
+  NODE_STATUS(20),
+  FINALIZE(21),
+  TEST_CONTROLS(24),
+  INDEX_CHECK(25),
+  HEAT(26),
+  ADDRESS(30),
+  RECOVERY(31),
+  DAX_GOSSIP(32);
+
+  private final int kind;
+
+  PeerMessage(int kind) {
+    this.kind = kind;
+  }
+
+  /** The number on the wire. */
+  public int kind() {
+    return kind;
+  }
+}

@@ -1,0 +1,68 @@
+package dev.partita.server;
+
+import dev.partita.http.HttpRequest;
+import dev.partita.http.HttpResponse;
+import dev.partita.http.RequestHandler;
+import dev.partita.http.Responder;
+import dev.partita.http.Route;
+import dev.partita.http.RouteTable;
+import dev.partita.server.admin.AdminEndpoint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The route table of a node: everything that it serves over HTTP. */
+final class NodeRoutes {
+  /** The prefix of the targets of DynamoDB and its streams. */
+  private static final String DYNAMODB = "DynamoDB";
+
+  private NodeRoutes() {}
+
+  /**
+   * Builds the table.
+   *
+   * @param services the routes of AWS services other than DynamoDB
+   */
+  static RouteTable of(
+      RequestHandler api,
+      RequestHandler health,
+      RequestHandler admin,
+      RequestHandler pages,
+      List<Route> services) {
+    List<Route> routes = new ArrayList<>();
+    routes.add(new Route(NodeRoutes::isForDynamoDb, api));
+    routes.add(Route.path(Health.PATH, health));
+    routes.add(Route.path(AdminEndpoint.PATH, admin));
+    routes.add(new Route(NodeRoutes::isFromBrowser, pages));
+    routes.add(new Route(request -> isRoot(request) && isGet(request), NodeRoutes::healthy));
+    routes.addAll(services);
+    // DynamoDB has errors of its own for unknown targets.
+    routes.add(new Route(NodeRoutes::isRoot, api));
+    return new RouteTable(routes);
+  }
+
+  private static boolean isForDynamoDb(HttpRequest request) {
+    String target = request.header(HttpRequest.TARGET);
+    return target != null && target.startsWith(DYNAMODB) && isRoot(request) && !isGet(request);
+  }
+
+  private static boolean isRoot(HttpRequest request) {
+    return request.path().equals("/");
+  }
+
+  private static boolean isGet(HttpRequest request) {
+    return request.method().equals("GET");
+  }
+
+  /** Whether a browser wants to show the response. Clients of the API never request HTML. */
+  private static boolean isFromBrowser(HttpRequest request) {
+    String accept = isGet(request) ? request.header("accept") : null;
+    return accept != null && accept.contains("text/html");
+  }
+
+  /** DynamoDB's own health check. */
+  private static void healthy(HttpRequest request, Responder responder) {
+    String host = Objects.requireNonNullElse(request.header("host"), "");
+    responder.respond(() -> HttpResponse.text(200, "text/plain", "healthy: " + host + " "));
+  }
+}
