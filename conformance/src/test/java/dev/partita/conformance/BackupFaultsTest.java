@@ -4,6 +4,7 @@ import static dev.partita.conformance.Values.item;
 import static dev.partita.conformance.Values.number;
 import static dev.partita.conformance.Values.string;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -167,6 +168,23 @@ class BackupFaultsTest {
             .getMessage()
             .contains("gap"));
     assertEquals(before, backups.items(backups.startRestore(table, early)));
+    assertEquals(backups.items(table), backups.items(backups.startRestore(table, null)));
+  }
+
+  @Test
+  void aRunningServerDeletesStrayFilesAndReplacesALostBase() throws IOException {
+    backups.put(table, "k", "in the base");
+    backups.enableRecovery(table, 1);
+    backups.items(backups.startRestore(table, null));
+    Path base = dataFiles().getFirst();
+    Path stray = Files.move(base, base.resolveSibling("999"));
+    new Admin(server).control("shift-clock", "'By':'11m'");
+    Patience.await("the loss is reported", () -> logged("has a gap") && logged("is missing"));
+    assertFalse(Files.exists(stray));
+    Patience.await(
+        "the gap is counted",
+        () -> new Admin(server).get("metrics").text().contains("partita_backup_gaps_total 1\n"));
+    backups.awaitArchived(table, Backups.moment().plusSeconds(11 * 60));
     assertEquals(backups.items(table), backups.items(backups.startRestore(table, null)));
   }
 

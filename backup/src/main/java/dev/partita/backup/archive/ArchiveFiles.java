@@ -74,10 +74,14 @@ public record ArchiveFiles(ObjectStore store, String id) {
 
   /** Fails with the name of the first missing file. */
   public void checkPresent(List<Run> runs) throws IOException {
-    Set<String> present = new HashSet<>(listData());
+    checkPresent(runs, new HashSet<>(listData()));
+  }
+
+  /** The same with a listing. It may be stale, so a read decides whether a file is missing. */
+  public void checkPresent(List<Run> runs, Set<String> listed) throws IOException {
     for (String key : keys(runs)) {
-      if (!present.contains(key)) {
-        throw missing(key);
+      if (!listed.contains(key)) {
+        var _ = read(key, 0, 1);
       }
     }
   }

@@ -135,16 +135,21 @@ final class ArchiveWriter {
   /**
    * Deletes the files that the manifest does not name. No base or compaction may be in progress on
    * another thread.
+   *
+   * @return the keys of the listed objects that remain
    */
-  void sweep() throws IOException {
+  Set<String> sweep() throws IOException {
     // Manifests go first, so that none remains without its data.
     Set<String> garbage = new LinkedHashSet<>(files().listManifests());
     garbage.addAll(files().listData());
     // After this update, no listed file can enter the manifest any more.
     ArchiveRecord record = record(UnaryOperator.identity());
+    Set<String> kept = new HashSet<>(garbage);
     garbage.remove(record.copy());
     files().keys(record.manifest().timeline().runs()).forEach(garbage::remove);
     files().delete(garbage);
+    kept.removeAll(garbage);
+    return kept;
   }
 
   /** Changes only the record, so it works on a full store. Invalidates commits in flight. */

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +23,11 @@ final class Maintenance implements Workers.Step {
   private static final Logger LOGGER = LoggerFactory.getLogger(Maintenance.class);
   private static final long IDLE_MILLIS = 60_000;
   private static final long PINNED_MILLIS = 1_000;
+
+  /**
+   * Bounds how long the files of failed uploads remain, and how long a lost file goes unnoticed.
+   */
+  private static final long SWEEP_INTERVAL_MILLIS = 600_000;
 
   /** A merge overtakes one that is this many times larger. */
   private static final int OVERTAKING_RATIO = 4;
@@ -36,6 +42,8 @@ final class Maintenance implements Workers.Step {
 
   /** Whether the store may hold files that the manifest does not name. */
   private boolean hasGarbage = true;
+
+  private long sweptMillis;
 
   Maintenance(Archiver archiver, String id) {
     this.archiver = archiver;
@@ -89,9 +97,13 @@ final class Maintenance implements Workers.Step {
       writer.record(present -> present.retainFrom(from));
       return 0;
     }
-    if (merges.isEmpty() && hasGarbage && !archiver.isBeingRead(id)) {
-      writer.sweep();
+    long now = archiver.clock().wallMillis();
+    if (merges.isEmpty()
+        && (hasGarbage || Math.abs(now - sweptMillis) >= SWEEP_INTERVAL_MILLIS)
+        && !archiver.isBeingRead(id)) {
+      sweep(writer, timeline);
       hasGarbage = false;
+      sweptMillis = now;
     }
     boolean compacted = compact(writer, timeline);
     if ((open && scan(writer, manifest)) || compacted) {
@@ -105,6 +117,23 @@ final class Maintenance implements Workers.Step {
     writer.sweep();
     archiver.settle(id);
     return Workers.DONE;
+  }
+
+  /** Deletes garbage. If a file is lost, ends the archive, so that recovery takes a new base. */
+  private void sweep(ArchiveWriter writer, Timeline timeline) throws IOException {
+    Set<String> listed = writer.sweep();
+    try {
+      writer.files().checkPresent(timeline.runs(), listed);
+    } catch (PermanentFailure missing) {
+      reportDamage(writer, missing);
+    }
+  }
+
+  private void reportDamage(ArchiveWriter writer, PermanentFailure damage) throws IOException {
+    // Fails if the file is missing only because another leader has merged it.
+    writer.record(UnaryOperator.identity());
+    LOGGER.error("Archive {} is damaged: {}", id, damage.getMessage());
+    archiver.interrupt(id, String.valueOf(damage.getMessage()));
   }
 
   private boolean compact(ArchiveWriter writer, Timeline timeline) throws IOException {
@@ -126,11 +155,8 @@ final class Maintenance implements Workers.Step {
       }
       return true;
     } catch (PermanentFailure corrupt) {
-      // Fails if the file is missing only because another leader has merged it.
-      writer.record(UnaryOperator.identity());
       abandonUploads();
-      LOGGER.error("Failed to compact archive {}: {}", id, corrupt.getMessage());
-      archiver.interrupt(id, String.valueOf(corrupt.getMessage()));
+      reportDamage(writer, corrupt);
       return false;
     }
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
 import java.io.ByteArrayInputStream;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -35,8 +37,11 @@ class TableHistoryTest {
     }
 
     @Override
-    public byte[] read(String key, long offset, int length) {
+    public byte[] read(String key, long offset, int length) throws IOException {
       byte[] all = objects.get(key);
+      if (all == null) {
+        throw new ObjectStoreException(ObjectStoreException.Reason.NO_SUCH_KEY, "absent");
+      }
       return Arrays.copyOfRange(all, (int) offset, (int) Math.min(all.length, offset + length));
     }
 
@@ -182,6 +187,7 @@ class TableHistoryTest {
     assertEquals(2, files.verify(data));
     damage(data, () -> files.verify(data));
     damage(copy, files::readManifest);
+    files.checkPresent(List.of(run), /* listed= */ Set.of());
     objects.remove(data);
     refused(data, () -> files.checkPresent(List.of(run)));
   }
