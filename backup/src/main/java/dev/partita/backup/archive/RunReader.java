@@ -36,7 +36,12 @@ final class RunReader implements Rows {
       }
       readBlock(header);
     }
-    return Row.read(block);
+    Row row = Row.read(block);
+    if (!block.hasRemaining()) {
+      // A merge holds one reader for each run, and a large item fills a block by itself.
+      block = ByteBuffer.allocate(0);
+    }
+    return row;
   }
 
   /** One request fetches a block's data and the next header. */

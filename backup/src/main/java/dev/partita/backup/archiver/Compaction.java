@@ -19,7 +19,16 @@ final class Compaction {
   private static final long SMALL_RUN_BYTES = 256 << 10;
   private static final long BASE_INTERVAL_MILLIS = TimeUnit.HOURS.toMillis(12);
 
+  /** A reader holds up to 1 MiB for each run. Eight tiers at rest have at most 56 runs. */
+  private static final int OPEN_RUNS_MAX = 64;
+
   private Compaction() {}
+
+  /** Whether new runs must wait, because a restore would have to read too many at once. */
+  static boolean isBehind(Timeline timeline) {
+    long start = timeline.bases().isEmpty() ? 0 : timeline.bases().getLast().start();
+    return timeline.changesBetween(start, Long.MAX_VALUE).size() >= OPEN_RUNS_MAX;
+  }
 
   /**
    * The runs to merge next; empty if there are none. Runs that follow different bases are never

@@ -26,9 +26,6 @@ final class Follower implements Workers.Step {
   private static final long RUN_HEAP_BYTES = 12 << 20;
   private static final int ROW_HEAP_BYTES = 200;
 
-  /** Keeps the manifest and a reader's memory small if compaction falls behind. */
-  private static final int RUNS_MAX = 200;
-
   private final Archiver archiver;
   private final TableFeed feed;
   private final int tableId;
@@ -150,7 +147,7 @@ final class Follower implements Workers.Step {
   }
 
   private void checkRuns(Manifest manifest) throws IOException {
-    if (manifest.timeline().changes().size() >= RUNS_MAX) {
+    if (Compaction.isBehind(manifest.timeline())) {
       throw new IOException("compaction of archive " + id + " is behind");
     }
   }
