@@ -142,14 +142,11 @@ final class Delivery implements Workers.Step {
     }
     for (ChangeRecord change : page) {
       KinesisRecord record = KinesisRecord.of(change, table, destination, engine);
-      if (record.bytes() <= KinesisProducer.RECORD_BYTES_MAX) {
+      if (record != null) {
         pending.add(record);
       } else {
         destinations.skipped().increment();
-        LOGGER.warn(
-            "Skipped a Kinesis record of table {}: {} bytes exceed 1 MiB",
-            table.name(),
-            record.bytes());
+        LOGGER.warn("Skipped a Kinesis record of table {}: it exceeds 1 MiB", table.name());
       }
     }
     foundChanges = true;

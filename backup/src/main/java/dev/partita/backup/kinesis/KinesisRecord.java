@@ -28,10 +28,22 @@ record KinesisRecord(String partitionKey, byte[] data) {
     return partitionKey.length() + data.length;
   }
 
-  /** An item keeps its partition key, and a change keeps its event id when it is sent again. */
-  static KinesisRecord of(
+  /**
+   * The record of a change; null if it is too large for Kinesis. An item keeps its partition key,
+   * and a change keeps its event id when it is sent again.
+   */
+  static @Nullable KinesisRecord of(
       ChangeRecord change, TableDescriptor table, Destination destination, EngineAccess engine)
       throws IOException {
+    // The JSON of an item can be 45 times its size, so check each image before it is copied.
+    byte[] newImage = encode(change.newImage());
+    if (newImage.length > KinesisProducer.RECORD_BYTES_MAX) {
+      return null;
+    }
+    byte[] oldImage = encode(change.oldImage());
+    if (oldImage.length > KinesisProducer.RECORD_BYTES_MAX) {
+      return null;
+    }
     String partitionKey =
         HexFormat.of().withUpperCase().formatHex(Md5.of(change.itemKey(), change.itemKey().length));
     String event = table.uuid() + partitionKey + change.writeTime();
@@ -64,24 +76,30 @@ record KinesisRecord(String partitionKey, byte[] data) {
         json.writeNumberField("ApproximateCreationDateTime", millis);
       }
       Item image = Objects.requireNonNull(change.hasItem() ? change.newImage() : change.oldImage());
-      int size = write(json, "Keys", ItemKeys.keyOf(table.keySchema(), image));
-      size += write(json, "NewImage", change.newImage());
-      size += write(json, "OldImage", change.oldImage());
+      Item keys = ItemKeys.keyOf(table.keySchema(), image);
+      int size = write(json, "Keys", keys, encode(keys));
+      size += write(json, "NewImage", change.newImage(), newImage);
+      size += write(json, "OldImage", change.oldImage(), oldImage);
       json.writeNumberField("SizeBytes", size);
       json.writeEndObject();
       json.writeStringField("eventSource", "aws:dynamodb");
       json.writeEndObject();
     }
-    return new KinesisRecord(partitionKey, data.toByteArray());
+    KinesisRecord record = new KinesisRecord(partitionKey, data.toByteArray());
+    return record.bytes() <= KinesisProducer.RECORD_BYTES_MAX ? record : null;
   }
 
-  private static int write(JsonGenerator json, String name, @Nullable Item item)
+  private static byte[] encode(@Nullable Item item) {
+    return item == null ? new byte[0] : ItemJson.encode(item);
+  }
+
+  private static int write(JsonGenerator json, String name, @Nullable Item item, byte[] encoded)
       throws IOException {
     if (item == null) {
       return 0;
     }
     json.writeFieldName(name);
-    json.writeRawValue(new String(ItemJson.encode(item), UTF_8));
+    json.writeRawValue(new String(encoded, UTF_8));
     return item.size();
   }
 }
