@@ -16,6 +16,7 @@ import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -126,7 +127,8 @@ public record RestoreOverrides(
                   .filter(each ->
                       each.keySchema().equals(index.keySchema())
                           && same(each.projection(), index.projection()))
-                  .findFirst()
+                  // Of several equal indexes, prefer the one with the same name.
+                  .max(Comparator.comparing(each -> each.indexName().equals(index.indexName())))
                   .orElseThrow(() -> unknownIndex(index.indexName()));
       ProvisionedThroughput units = globals == null ? null : index.provisionedThroughput();
       OnDemandThroughput bounds = globals == null ? null : index.onDemandThroughput();
