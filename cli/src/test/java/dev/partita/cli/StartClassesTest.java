@@ -62,6 +62,10 @@ class StartClassesTest {
                     || line.contains(" dev.partita.engine.testcontrol.")
                     || line.contains(" com.fasterxml.jackson.core.util.DefaultPrettyPrinter")
                     || line.contains(" java.net.http.")
+                    || line.contains(" software.amazon.")
+                    || line.contains(" com.amazon.ion.")
+                    || line.contains(" io.airlift.")
+                    || line.contains(" de.siegmar.")
                     || line.contains(" org.bouncycastle.")
                     || line.contains(" picocli."))
             .toList());

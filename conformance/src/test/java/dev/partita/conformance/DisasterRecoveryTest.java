@@ -4,6 +4,7 @@ import static dev.partita.conformance.Values.bytes;
 import static dev.partita.conformance.Values.item;
 import static dev.partita.conformance.Values.string;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -23,9 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryDescription;
 
 /** {@code partita backup}, as an operator uses it. */
@@ -151,6 +154,22 @@ class DisasterRecoveryTest {
         expected.forEach((table, items) -> assertEquals(items, items(client, table)));
         assertEquals(79, Tables.foundByG(client, orders, "all").size());
         assertConfigured(client, orders);
+      }
+    }
+  }
+
+  @Test
+  void aClusterWithoutAStoreNamesTheSetting() throws Exception {
+    var host = new ServerCluster.Host("127.0.0.1", Map.of("PARTITA_OBJECT_STORE", ""));
+    try (ServerCluster cluster = ServerCluster.start(List.of(host), directory);
+        DynamoDbClient client = SdkClients.ofCluster(cluster.nodes().getFirst().address())) {
+      String table = Tables.withPartitionKey(client);
+      Backups backups = new Backups(client);
+      for (Executable request :
+          List.<Executable>of(
+              () -> backups.create(table), () -> backups.enableRecovery(table, 1))) {
+        assertContains(
+            "Set object-store", assertThrows(DynamoDbException.class, request).getMessage());
       }
     }
   }
