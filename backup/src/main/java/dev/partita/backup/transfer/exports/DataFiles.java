@@ -32,6 +32,9 @@ final class DataFiles implements AutoCloseable {
   private static final long CHUNK_INPUT_BYTES = FILE_INPUT_BYTES / 64;
   private static final int THREADS = Math.min(4, Runtime.getRuntime().availableProcessors());
 
+  /** Bounds the text that is read ahead. A single line can have many megabytes. */
+  private static final long QUEUED_BYTES_MAX = 2L * THREADS * CHUNK_BYTES;
+
   /** Whole lines, and the totals of the export up to their end. */
   private record Chunk(
       OutputBuffer text,
@@ -91,19 +94,28 @@ final class DataFiles implements AutoCloseable {
   Encoded next() throws IOException {
     file.start();
     files++;
-    Chunk chunk;
+    ExportJob.Progress progress;
     do {
-      while (chunks.isEmpty() || (next != null && chunks.size() < 2 * THREADS)) {
-        chunks.add(readChunk());
-      }
-      chunk = chunks.remove();
-      file.append(chunk.text, Blocking.await(chunk::compressed));
+      progress = appendChunk();
     } while (hasNext()
         && file.size() < FILE_BYTES
-        && chunk.bytes - fileStartBytes < FILE_INPUT_BYTES);
-    fileStartBytes = chunk.bytes;
-    return new Encoded(
-        file.finish(), new ExportJob.Progress(files, chunk.rows, chunk.items, chunk.bytes));
+        && progress.bytes() - fileStartBytes < FILE_INPUT_BYTES);
+    fileStartBytes = progress.bytes();
+    return new Encoded(file.finish(), progress);
+  }
+
+  private ExportJob.Progress appendChunk() throws IOException {
+    while (chunks.isEmpty() || (next != null && hasRoom())) {
+      chunks.add(readChunk());
+    }
+    Chunk chunk = chunks.remove();
+    file.append(chunk.text, Blocking.await(chunk::compressed));
+    return new ExportJob.Progress(files, chunk.rows, chunk.items, chunk.bytes);
+  }
+
+  private boolean hasRoom() {
+    return chunks.stream().mapToLong(chunk -> Math.max(CHUNK_BYTES, chunk.text.size())).sum()
+        < QUEUED_BYTES_MAX;
   }
 
   private Chunk readChunk() throws IOException {

@@ -22,7 +22,7 @@ final class GzipFile {
 
   /** Compresses a chunk into blocks that end at a byte boundary. Thread-safe. */
   static OutputBuffer compress(OutputBuffer text) {
-    OutputBuffer blocks = new OutputBuffer(text.size() / 2);
+    OutputBuffer blocks = new OutputBuffer(Math.min(text.size() / 2, 2 * BUFFER_BYTES));
     byte[] buffer = new byte[BUFFER_BYTES];
     try (Deflater deflater = new Deflater(Deflater.BEST_SPEED, /* nowrap= */ true)) {
       deflater.setInput(text.array(), 0, text.size());
