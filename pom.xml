@@ -30,6 +30,7 @@
     <module>monitoring</module>
     <module>itemfile</module>
     <module>backup</module>
+    <module>dax</module>
     <module>server</module>
     <module>client</module>
     <module>bench</module>
@@ -106,6 +107,7 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-itemfile</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.amazon.ion</groupId><artifactId>ion-java</artifactId><version>${ion.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>

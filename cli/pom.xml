@@ -20,6 +20,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-triggers</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency>
       <groupId>org.jline</groupId><artifactId>jline-reader</artifactId>

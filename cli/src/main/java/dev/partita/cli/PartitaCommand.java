@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.cli.backup.BackupCommand;
 import dev.partita.cli.cert.CertCommand;
 import dev.partita.cli.cluster.ClusterCommand;
+import dev.partita.cli.dax.DaxCommand;
 import dev.partita.cli.demo.DemoCommand;
 import dev.partita.cli.heat.HeatCommand;
 import dev.partita.cli.logging.LogProvider;
@@ -116,6 +117,7 @@ public final class PartitaCommand {
         () ->
             new CommandLine(new TriggersCommand(environment, stopSignal))
                 .setStopAtPositional(true));
+    commands.put("dax", () -> new DaxCommand(environment, stopSignal::onStop));
     commands.put("bench", () -> new BenchCommand(environment));
     commands.put("heat", () -> new HeatCommand(environment, surroundings));
     commands.put("admin", () -> new AdminCommand(environment));

@@ -62,6 +62,8 @@ class ArchitectureTest {
           .definedBy("dev.partita.itemfile..")
           .layer("backup")
           .definedBy("dev.partita.backup..")
+          .layer("dax")
+          .definedBy("dev.partita.dax..")
           .layer("server")
           .definedBy("dev.partita.server..")
           .layer("client")
@@ -96,10 +98,12 @@ class ArchitectureTest {
           .mayOnlyAccessLayers("protocol", "model", "base")
           .whereLayer("backup")
           .mayOnlyAccessLayers("engine", "itemfile", "protocol", "model", "storage", "base")
+          .whereLayer("dax")
+          .mayOnlyAccessLayers("model", "base")
           .whereLayer("client")
           .mayOnlyAccessLayers("base")
           .whereLayer("bench")
-          .mayOnlyAccessLayers("client", "base")
+          .mayOnlyAccessLayers("client", "dax", "base")
           .whereLayer("triggers")
           .mayOnlyAccessLayers("client", "base")
           .whereLayer("testing")
@@ -136,6 +140,7 @@ class ArchitectureTest {
           .resideOutsideOfPackages(
               "dev.partita.http..",
               "dev.partita.peer..",
+              "dev.partita.dax.net..",
               "dev.partita.server..",
               "dev.partita.bench..")
           .should()
@@ -174,6 +179,7 @@ class ArchitectureTest {
               "dev.partita.engine..",
               "dev.partita.backup..",
               "dev.partita.itemfile..",
+              "dev.partita.dax..",
               "dev.partita.http..",
               "dev.partita.peer..",
               "dev.partita.server..",

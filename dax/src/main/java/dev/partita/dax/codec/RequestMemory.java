@@ -1,0 +1,18 @@
+package dev.partita.dax.codec;
+
+/** The memory of one request. It is released when the reply has been written. */
+public interface RequestMemory {
+  /** Takes more memory, or returns false if the server has none to spare. */
+  boolean tryReserve(long bytes);
+
+  /**
+   * Takes more memory.
+   *
+   * @throws DaxException if the server has none to spare
+   */
+  default void reserve(long bytes) {
+    if (!tryReserve(bytes)) {
+      throw DaxException.overloaded();
+    }
+  }
+}

@@ -1,0 +1,287 @@
+package dev.partita.dax.net;
+
+import dev.partita.dax.cbor.CborException;
+import dev.partita.dax.cbor.CborReader;
+import dev.partita.dax.codec.DaxException;
+import dev.partita.dax.codec.Method;
+import dev.partita.dax.operation.Client;
+import dev.partita.dax.operation.Request;
+import dev.partita.dax.port.Caller;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client connection. Requests are answered one at a time, and the next is not parsed before the
+ * reply has been written. Runs on the channel's event loop, except where a method says otherwise.
+ */
+@SuppressWarnings("FutureReturnValueIgnored")
+final class Connection extends ChannelInboundHandlerAdapter {
+  private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+  /** Larger requests are never decoded on the event loop. */
+  private static final int INLINE_BYTES_MAX = 4 << 10;
+
+  private static final int FRAME_HEADER_BYTES = 8;
+  private static final int FRAME_IS_LAST = 1 << 24;
+  private static final Pattern ACCESS_KEY = Pattern.compile("[!-~]{1,128}");
+  private static final Pattern SCOPE = Pattern.compile("\n\\d{8}/([A-Za-z0-9-]{1,64})/");
+  private static final Set<Method> WRITES =
+      Set.of(
+          Method.PUT_ITEM,
+          Method.UPDATE_ITEM,
+          Method.DELETE_ITEM,
+          Method.BATCH_WRITE_ITEM,
+          Method.TRANSACT_WRITE_ITEMS);
+
+  /** What the connection is waiting for. */
+  enum State {
+    IDLE,
+    RECEIVING,
+    EXECUTING,
+    SENDING
+  }
+
+  private final Listener listener;
+  private final Channel channel;
+  private final MemoryPool.Account memory;
+  private final RequestFramer framer;
+  private @Nullable Client client;
+  private boolean closed;
+  private volatile State state = State.RECEIVING;
+
+  /** The listener's tick at which the state was entered. */
+  private volatile long since;
+
+  Connection(Listener listener, Channel channel, MemoryPool.Account memory) {
+    this.listener = listener;
+    this.channel = channel;
+    this.memory = memory;
+    this.framer = new RequestFramer(memory);
+    this.since = listener.tick();
+  }
+
+  /** May be called by any thread, like the next three methods. */
+  State state() {
+    return state;
+  }
+
+  long since() {
+    return since;
+  }
+
+  boolean usesSharedMemory() {
+    return memory.usesShared();
+  }
+
+  void close() {
+    channel.close();
+  }
+
+  private void enter(State next) {
+    since = listener.tick();
+    state = next;
+  }
+
+  private boolean isBusy() {
+    return state == State.EXECUTING || state == State.SENDING;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf input = (ByteBuf) message;
+    try {
+      if (!closed) {
+        framer.append(input);
+      }
+    } catch (DaxException e) {
+      refuse(e);
+    } finally {
+      input.release();
+    }
+    if (isBusy()) {
+      channel.config().setAutoRead(false);
+    } else {
+      process();
+    }
+  }
+
+  private void process() {
+    try {
+      while (!closed && !isBusy()) {
+        Method method = framer.next();
+        if (method == null) {
+          State next = framer.isIncomplete() ? State.RECEIVING : State.IDLE;
+          if (next != state) {
+            enter(next);
+          }
+          return;
+        }
+        handle(method);
+      }
+    } catch (CborException e) {
+      refuse(DaxException.malformed(e));
+    }
+  }
+
+  private void handle(Method method) {
+    if (method == Method.AUTHORIZE_CONNECTION) {
+      client = new Client(readCaller(framer.arguments()), framer.alwaysSelects());
+      framer.consume();
+      return;
+    }
+    if (client == null) {
+      client = new Client(Caller.ANONYMOUS, framer.alwaysSelects());
+    }
+    byte[] reply = null;
+    if (method == Method.ENDPOINTS) {
+      reply = listener.discovery().reply((InetSocketAddress) channel.localAddress());
+    } else if (framer.argumentBytes() <= INLINE_BYTES_MAX) {
+      reply = listener.operations().cached(method, framer.arguments(), client);
+    }
+    if (reply != null) {
+      framer.consume();
+      send(method, reply);
+      return;
+    }
+    Request request = new Request(new CborReader(framer.arguments().rest()), client, memory);
+    framer.consume();
+    memory.reset(trimmedBuffer() + (long) request.in().remaining());
+    enter(State.EXECUTING);
+    listener.requests().execute(() -> execute(method, request));
+  }
+
+  private int trimmedBuffer() {
+    return framer.trim(INLINE_BYTES_MAX);
+  }
+
+  /** Runs on a virtual thread. */
+  private void execute(Method method, Request request) {
+    byte[] reply = null;
+    try {
+      reply = listener.operations().execute(method, request);
+    } finally {
+      byte[] result = reply;
+      try {
+        channel.eventLoop().execute(() -> executed(method, result));
+      } catch (RejectedExecutionException e) {
+        LOG.debug("The server stopped during a request", e);
+      }
+    }
+  }
+
+  private void executed(Method method, byte @Nullable [] reply) {
+    enter(State.IDLE);
+    if (!channel.isActive()) {
+      release();
+    } else if (reply == null || closed) {
+      close();
+    } else {
+      memory.reset(trimmedBuffer());
+      send(method, reply);
+      resume();
+    }
+  }
+
+  private void resume() {
+    if (!isBusy()) {
+      channel.config().setAutoRead(true);
+      process();
+    }
+  }
+
+  private static Caller readCaller(CborReader in) {
+    String accessKeyId = in.text();
+    in.skip();
+    Matcher scope = SCOPE.matcher(in.name());
+    return new Caller(
+        ACCESS_KEY.matcher(accessKeyId).matches() ? accessKeyId : Caller.ANONYMOUS.accessKeyId(),
+        scope.find() ? scope.group(1) : Caller.ANONYMOUS.region());
+  }
+
+  private void send(Method method, byte[] reply) {
+    byte[] sent = reply;
+    if (!memory.tryReserve(reply.length)) {
+      if (WRITES.contains(method)) {
+        // An error would make the client repeat a write that has been applied.
+        memory.reset(trimmedBuffer() + (long) reply.length);
+      } else {
+        sent = listener.operations().failed(DaxException.overloaded());
+      }
+    }
+    ChannelFuture written = write(sent);
+    if (written.isSuccess()) {
+      sent();
+      return;
+    }
+    enter(State.SENDING);
+    written.addListener(result -> {
+      if (result.isSuccess() && !closed) {
+        sent();
+        resume();
+      } else {
+        close();
+      }
+    });
+  }
+
+  private void sent() {
+    memory.reset(trimmedBuffer());
+    enter(State.IDLE);
+  }
+
+  private ChannelFuture write(byte[] reply) {
+    ByteBuf out = channel.alloc().ioBuffer(FRAME_HEADER_BYTES + reply.length);
+    if (framer.isFramed()) {
+      out.writeInt(FRAME_HEADER_BYTES + reply.length).writeInt(FRAME_IS_LAST);
+    }
+    return channel.writeAndFlush(out.writeBytes(reply));
+  }
+
+  /** Ends a connection whose stream cannot be followed any further. */
+  private void refuse(DaxException error) {
+    closed = true;
+    byte[] reply = listener.operations().failed(error);
+    if (framer.hasPreamble() && !isBusy()) {
+      write(reply);
+    }
+    close();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    closed = true;
+    // A running request keeps its memory and its place among the connections.
+    if (state != State.EXECUTING) {
+      release();
+    }
+  }
+
+  private void release() {
+    closed = true;
+    memory.reset(0);
+    listener.remove(this);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (cause instanceof IOException || cause.getCause() instanceof IOException) {
+      LOG.debug("A DAX connection failed", cause);
+    } else {
+      LOG.warn("Closing a DAX connection", cause);
+    }
+    closed = true;
+    close();
+  }
+}

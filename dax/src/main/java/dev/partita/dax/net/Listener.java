@@ -1,0 +1,208 @@
+package dev.partita.dax.net;
+
+import dev.partita.dax.operation.Operations;
+import dev.partita.dax.port.DaxCluster;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Accepts connections, limits their number, and closes those of slow clients. */
+@SuppressWarnings("FutureReturnValueIgnored")
+public final class Listener implements AutoCloseable {
+  /**
+   * The unit of the timeouts below. They count ticks, because the server's clock can be shifted.
+   */
+  public static final Duration TICK = Duration.ofMillis(250);
+
+  /** To send a request, or to read a reply. */
+  private static final int TRANSFER_TICKS_MAX = 120;
+
+  /** The same, for a client that holds memory that others need. */
+  private static final int CONTENDED_TICKS_MAX = 4;
+
+  private static final int IDLE_TICKS_MAX = 2400;
+  private static final int LOOPS_MAX = 8;
+
+  private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private final AtomicLong tick = new AtomicLong();
+  private final ExecutorService requests =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("dax-request").factory());
+  private final Operations operations;
+  private final Discovery discovery;
+  private final MemoryPool memory;
+  private final int connectionsMax;
+  private final EventLoopGroup loops;
+  private @Nullable SslContext tls;
+
+  /**
+   * Creates a listener that is not bound yet.
+   *
+   * @param advertised resolved; port 0 stands for the bound port
+   * @param bytesMax memory for requests and replies: half for the connections' allowances
+   */
+  public Listener(
+      Operations operations,
+      DaxCluster cluster,
+      @Nullable InetSocketAddress advertised,
+      long bytesMax) {
+    this.operations = operations;
+    this.discovery = new Discovery(cluster, advertised);
+    this.memory = new MemoryPool(bytesMax / 2);
+    this.connectionsMax = Math.clamp(bytesMax / 2 / MemoryPool.ALLOWANCE_BYTES, 256, 16_384);
+    this.loops =
+        new MultiThreadIoEventLoopGroup(
+            Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, LOOPS_MAX),
+            new DefaultThreadFactory("dax", true),
+            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+  }
+
+  /** Serves TLS with these PEM files. Call this before {@link #bind}. */
+  public void secure(Path certificate, Path key) throws IOException {
+    try {
+      tls = SslContextBuilder.forServer(certificate.toFile(), key.toFile()).build();
+    } catch (IllegalArgumentException | IOException e) {
+      throw new IOException("failed to load the DAX certificate or key: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Starts to listen, and returns the bound address.
+   *
+   * @param tickPeriod {@link #TICK}, except in tests
+   */
+  public InetSocketAddress bind(InetSocketAddress address, Duration tickPeriod) throws IOException {
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loops)
+            .channel(
+                Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childHandler(
+                new ChannelInitializer<Channel>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    accept(channel);
+                  }
+                })
+            .bind(address)
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      throw new IOException(
+          "failed to listen for DAX on %s:%d: %s"
+              .formatted(address.getHostString(), address.getPort(), bound.cause().getMessage()),
+          bound.cause());
+    }
+    long period = tickPeriod.toNanos();
+    loops.scheduleWithFixedDelay(this::sweep, period, period, TimeUnit.NANOSECONDS);
+    return (InetSocketAddress) bound.channel().localAddress();
+  }
+
+  private void accept(Channel channel) {
+    if (connections.size() >= connectionsMax && !evictOne()) {
+      channel.close();
+      return;
+    }
+    if (tls != null) {
+      channel.pipeline().addLast(tls.newHandler(channel.alloc()));
+    }
+    Connection connection = new Connection(this, channel, memory.new Account());
+    connections.add(connection);
+    channel.pipeline().addLast(connection);
+  }
+
+  /** Closes the connection that has been waiting longest for its client. */
+  private boolean evictOne() {
+    Optional<Connection> oldest =
+        connections.stream()
+            .filter(connection -> connection.state() != Connection.State.EXECUTING)
+            .min(Comparator.comparingLong(Connection::since));
+    oldest.ifPresent(connection -> {
+      connections.remove(connection);
+      connection.close();
+    });
+    return oldest.isPresent();
+  }
+
+  private void sweep() {
+    long now = tick.incrementAndGet();
+    boolean contended = memory.pollRefused();
+    for (Connection connection : connections) {
+      long ticksMax =
+          switch (connection.state()) {
+            case EXECUTING -> Long.MAX_VALUE;
+            case IDLE -> IDLE_TICKS_MAX;
+            case RECEIVING, SENDING ->
+                contended && connection.usesSharedMemory()
+                    ? CONTENDED_TICKS_MAX
+                    : TRANSFER_TICKS_MAX;
+          };
+      if (now - connection.since() > ticksMax) {
+        connection.close();
+      }
+    }
+  }
+
+  /** The number of open connections. */
+  public int connections() {
+    return connections.size();
+  }
+
+  /** The address that discovery gives for a server that is bound to {@code bound}. */
+  public InetSocketAddress advertised(InetSocketAddress bound) {
+    return discovery.own(bound);
+  }
+
+  long tick() {
+    return tick.get();
+  }
+
+  Operations operations() {
+    return operations;
+  }
+
+  Discovery discovery() {
+    return discovery;
+  }
+
+  Executor requests() {
+    return requests;
+  }
+
+  void remove(Connection connection) {
+    connections.remove(connection);
+  }
+
+  /** Closes all connections and abandons the requests in progress. */
+  @Override
+  public void close() {
+    loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS);
+    requests.shutdownNow();
+  }
+}

@@ -1,0 +1,90 @@
+package dev.partita.dax.operation;
+
+import dev.partita.dax.codec.DaxException;
+import dev.partita.dax.codec.Json;
+import dev.partita.dax.port.Backend;
+import dev.partita.dax.port.Caller;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Calls the backend and waits for it. Limits the calls in progress by the size of responses. */
+final class Upstream {
+  /** Permits for a response with one item. */
+  static final int ITEM = 1;
+
+  /** Permits for a response with a page of items. */
+  static final int PAGE = 4;
+
+  private static final int PERMITS_MIN = 64;
+  private static final int BYTES_PER_PERMIT = 256 << 10;
+  private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(50);
+
+  private final Backend backend;
+  private final Semaphore permits;
+
+  Upstream(Backend backend, long bytesMax) {
+    this.backend = backend;
+    this.permits = new Semaphore(Math.clamp(bytesMax / BYTES_PER_PERMIT, PERMITS_MIN, 1024), true);
+  }
+
+  /** Permits for a response with this many items. */
+  static int items(int count) {
+    return Math.clamp(count / 2, ITEM, PERMITS_MIN / 4);
+  }
+
+  /**
+   * Returns the body of a successful response.
+   *
+   * @throws DaxException for any other outcome
+   */
+  Json call(String operation, byte[] body, Caller caller, int weight) {
+    try {
+      if (!permits.tryAcquire(weight, QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw DaxException.overloaded();
+      }
+    } catch (InterruptedException _) {
+      throw stopping();
+    }
+    try {
+      Backend.Response response = await(backend.call(operation, body, caller));
+      if (response.status() != 200) {
+        throw DaxException.of(response.status(), response.body());
+      }
+      return Json.parse(response.body());
+    } finally {
+      permits.release(weight);
+    }
+  }
+
+  /**
+   * Waits for a result.
+   *
+   * @throws DaxException if there is none
+   */
+  static <T> T await(CompletableFuture<T> future) {
+    try {
+      return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof DaxException error) {
+        throw error;
+      }
+      String reason = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
+      throw DaxException.internal("Failed to reach DynamoDB: " + reason);
+    } catch (TimeoutException _) {
+      throw DaxException.internal("DynamoDB did not answer in " + TIMEOUT.toSeconds() + " s");
+    } catch (InterruptedException _) {
+      throw stopping();
+    }
+  }
+
+  /** The error of a request whose thread was interrupted. */
+  static DaxException stopping() {
+    Thread.currentThread().interrupt();
+    return DaxException.internal("The DAX server is stopping");
+  }
+}
