@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-base</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>

@@ -2,6 +2,7 @@ package dev.partita.bench;
 
 import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
+import dev.partita.dax.DaxConfiguration;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
@@ -55,13 +56,29 @@ public record BenchmarkSettings(
    *     requests carry a fixed header of the same form, which is enough for servers that check no
    *     signatures
    * @param table the table to use
+   * @param dax if present, gets the load; the table is still set up through {@code endpoint}
    */
   public record Target(
-      URI endpoint, String region, Optional<Credentials> credentials, Table table) {
+      URI endpoint,
+      String region,
+      Optional<Credentials> credentials,
+      Table table,
+      Optional<URI> dax) {
 
     /** Checks the endpoint and the names. */
     public Target {
       var _ = new Endpoint(endpoint, region, credentials);
+      dax.ifPresent(url -> require(url.getHost() != null, "the endpoint has no host: " + url));
+    }
+
+    /** A target without DAX. */
+    public Target(URI endpoint, String region, Optional<Credentials> credentials, Table table) {
+      this(endpoint, region, credentials, table, Optional.empty());
+    }
+
+    /** Where the load goes. */
+    URI loaded() {
+      return dax.orElse(endpoint);
     }
 
     /** The endpoint for requests that are not part of the load. */
@@ -70,11 +87,17 @@ public record BenchmarkSettings(
     }
 
     boolean encrypted() {
-      return "https".equals(endpoint.getScheme());
+      return "https".equals(loaded().getScheme()) || "daxs".equals(loaded().getScheme());
     }
 
     int port() {
-      return endpoint.getPort() > 0 ? endpoint.getPort() : encrypted() ? 443 : 80;
+      if (loaded().getPort() > 0) {
+        return loaded().getPort();
+      }
+      if (dax.isPresent()) {
+        return encrypted() ? DaxConfiguration.TLS_PORT_DEFAULT : DaxConfiguration.PORT_DEFAULT;
+      }
+      return encrypted() ? 443 : 80;
     }
 
     /** The value of the Host header. Contains the port unless it is the scheme's default. */

@@ -15,7 +15,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final Worker worker;
   private final RequestEncoder encoder;
   private final boolean encrypted;
-  private final ResponseReader reader = new ResponseReader();
+  private final ReplyReader reader;
   private final PlannedRequest request = new PlannedRequest();
   private @Nullable ChannelHandlerContext context;
   private String closeReason = "connection closed";
@@ -24,9 +24,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private long dueNanos;
   private long sentNanos;
 
-  Connection(Worker worker, RequestEncoder encoder, boolean encrypted) {
+  Connection(Worker worker, RequestEncoder encoder, ReplyReader reader, boolean encrypted) {
     this.worker = worker;
     this.encoder = encoder;
+    this.reader = reader;
     this.encrypted = encrypted;
   }
 

@@ -71,7 +71,7 @@ public final class JsonReport {
     BenchmarkSettings.Workload workload = settings.workload();
     BenchmarkSettings.Pace pace = settings.pace();
     json.writeObjectFieldStart("settings");
-    json.writeStringField("endpoint", settings.target().endpoint().toString());
+    json.writeStringField("endpoint", settings.target().loaded().toString());
     json.writeStringField("region", settings.target().region());
     json.writeStringField("table", settings.target().table().name());
     json.writeNumberField("globalIndexes", settings.target().table().globalIndexes());

@@ -44,11 +44,16 @@ final class LoadRun implements AutoCloseable {
   private final Progress progress;
   private final MultiThreadIoEventLoopGroup group;
   private final @Nullable SslContext tls;
+  private final long daxAttributeList;
 
   LoadRun(BenchmarkSettings settings, Clock clock, Progress progress) throws IOException {
     this.settings = settings;
     this.clock = clock;
     this.progress = progress;
+    this.daxAttributeList =
+        settings.target().dax().isPresent()
+            ? DaxRequests.defineAttributeList(settings.target())
+            : 0;
     this.tls = settings.target().encrypted() ? SslContextBuilder.forClient().build() : null;
     IoHandlerFactory io =
         Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -107,10 +112,9 @@ final class LoadRun implements AutoCloseable {
     try {
       connected.get(CONNECT_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw new IOException(
-          "cannot connect to " + settings.target().endpoint() + ": " + cause(e), e);
+      throw new IOException("cannot connect to " + settings.target().loaded() + ": " + cause(e), e);
     } catch (TimeoutException e) {
-      throw new IOException("cannot connect to " + settings.target().endpoint() + " in 30 s", e);
+      throw new IOException("cannot connect to " + settings.target().loaded() + " in 30 s", e);
     }
   }
 
@@ -121,12 +125,16 @@ final class LoadRun implements AutoCloseable {
 
   private ChannelHandler newConnection(Worker worker) {
     BenchmarkSettings.Target target = settings.target();
+    if (target.dax().isPresent()) {
+      RequestEncoder requests = new DaxRequests(settings, daxAttributeList);
+      return pipeline(new Connection(worker, requests, new DaxReplies(), target.encrypted()));
+    }
     RequestEncoder encoder =
         target
             .credentials()
             .<RequestEncoder>map(_ -> new SignedRequests(target, settings.workload()))
             .orElseGet(() -> new UnsignedRequests(target, settings.workload()));
-    return pipeline(new Connection(worker, encoder, target.encrypted()));
+    return pipeline(new Connection(worker, encoder, new ResponseReader(), target.encrypted()));
   }
 
   private Bootstrap bootstrap() {
@@ -137,7 +145,7 @@ final class LoadRun implements AutoCloseable {
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(RECEIVE_BYTES))
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 10_000)
-        .remoteAddress(settings.target().endpoint().getHost(), settings.target().port());
+        .remoteAddress(settings.target().loaded().getHost(), settings.target().port());
     return bootstrap;
   }
 
@@ -153,7 +161,7 @@ final class LoadRun implements AutoCloseable {
         channel
             .pipeline()
             .addLast(
-                context.newHandler(channel.alloc(), target.endpoint().getHost(), target.port()),
+                context.newHandler(channel.alloc(), target.loaded().getHost(), target.port()),
                 connection);
       }
     };

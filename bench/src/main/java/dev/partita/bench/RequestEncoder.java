@@ -6,8 +6,8 @@ import io.netty.buffer.ByteBuf;
 interface RequestEncoder {
 
   /**
-   * Returns the complete HTTP request; the caller owns one reference. The bytes are valid until the
-   * next call, which is only allowed after the request was written.
+   * Returns the complete request; the caller owns one reference. The bytes are valid until the next
+   * call, which is only allowed after the request was written.
    */
   ByteBuf encode(PlannedRequest request);
 

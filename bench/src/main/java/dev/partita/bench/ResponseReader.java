@@ -1,15 +1,17 @@
 package dev.partita.bench;
 
+import dev.partita.client.ErrorType;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A minimal parser of HTTP/1.1 responses: reads the status, Content-Length or chunks, and whether
  * the connection stays open. Bodies are skipped, except that the first bytes of an error's body are
  * kept.
  */
-final class ResponseReader {
+final class ResponseReader implements ReplyReader {
   private static final int HEAD_BYTES_MAX = 16 << 10;
   private static final int ERROR_BYTES_MAX = 4 << 10;
   private static final byte[] CONTENT_LENGTH = bytes("content-length:");
@@ -43,8 +45,13 @@ final class ResponseReader {
     return status;
   }
 
-  /** Whether the connection can be used for another request. */
-  boolean keepAlive() {
+  @Override
+  public @Nullable String error() {
+    return status == 200 ? null : ErrorType.of(status, errorBody());
+  }
+
+  @Override
+  public boolean keepAlive() {
     return keepAlive;
   }
 
@@ -58,13 +65,8 @@ final class ResponseReader {
     return Arrays.copyOf(errorBody, errorLength);
   }
 
-  /**
-   * Reads up to the end of one response.
-   *
-   * @return whether a response is complete; the bytes after it stay in the buffer
-   * @throws MalformedResponseException if the bytes are not a valid response
-   */
-  boolean read(ByteBuf in) throws MalformedResponseException {
+  @Override
+  public boolean read(ByteBuf in) throws MalformedResponseException {
     while (in.isReadable()) {
       boolean complete =
           switch (part) {

@@ -16,7 +16,7 @@ public final class TextReport {
     BenchmarkSettings.Pace pace = settings.pace();
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
-    out.printf(Locale.ROOT, "endpoint    %s\n", settings.target().endpoint());
+    out.printf(Locale.ROOT, "endpoint    %s\n", settings.target().loaded());
     out.printf(
         Locale.ROOT,
         "workload    %s, items of %d B, %d keys %s%s\n",

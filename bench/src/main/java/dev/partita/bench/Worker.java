@@ -1,7 +1,6 @@
 package dev.partita.bench;
 
 import dev.partita.base.Clock;
-import dev.partita.client.ErrorType;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
@@ -219,11 +218,12 @@ final class Worker {
     return true;
   }
 
-  void answered(Connection connection, ResponseReader response) {
+  void answered(Connection connection, ReplyReader response) {
     busy--;
     long now = clock.monotonicNanos();
     Window run = running();
-    if (response.status() == 200) {
+    String error = response.error();
+    if (error == null) {
       long due = connection.dueNanos();
       if (run.measures(due)) {
         long service = now - connection.sentNanos();
@@ -234,7 +234,7 @@ final class Worker {
       }
       source.answered(connection.request(), null);
     } else {
-      recordFailure(connection, ErrorType.of(response.status(), response.errorBody()));
+      recordFailure(connection, error);
     }
     if (response.keepAlive()) {
       free(connection, now);

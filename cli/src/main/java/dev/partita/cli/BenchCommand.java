@@ -19,6 +19,7 @@ import dev.partita.cli.options.ServerOptions;
 import dev.partita.client.Endpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -176,6 +178,14 @@ final class BenchCommand implements Callable<Integer> {
 
   @Mixin private ServerOptions server;
 
+  @Option(
+      names = "--setup-endpoint",
+      paramLabel = "URL",
+      description =
+          "If --endpoint is a dax:// or daxs:// URL: the HTTP endpoint behind it, which creates the"
+              + " table. Default: as for --endpoint.")
+  private @Nullable String setupEndpoint;
+
   @Mixin private TableOptions table = new TableOptions();
 
   @Mixin private WorkloadOptions workload = new WorkloadOptions();
@@ -264,7 +274,7 @@ final class BenchCommand implements Callable<Integer> {
     CommandSpec command = Objects.requireNonNull(spec, "not parsed");
     Measurement measurement;
     try {
-      measurement = measurement(read(), command.commandLine().getOut());
+      measurement = measurement(read(command), command.commandLine().getOut());
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
@@ -333,11 +343,29 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private BenchmarkSettings read() {
+  /** If {@code --endpoint} is a DAX URL, returns it and puts the setup endpoint in its place. */
+  private Optional<URI> takeDaxEndpoint(CommandSpec command) {
+    OptionSpec option = command.findOption("--endpoint");
+    String given = option.getValue();
+    if (given == null || !given.matches("daxs?://.*")) {
+      if (setupEndpoint != null) {
+        throw new IllegalArgumentException("--setup-endpoint needs a DAX URL as --endpoint");
+      }
+      return Optional.empty();
+    }
+    if (ceiling || readStream || backupBucket != null) {
+      throw new IllegalArgumentException("--ceiling, --read-stream and --backups need HTTP");
+    }
+    option.setValue(setupEndpoint);
+    return Optional.of(URI.create(given));
+  }
+
+  private BenchmarkSettings read(CommandSpec command) {
+    Optional<URI> dax = takeDaxEndpoint(command);
     Endpoint endpoint = server.read();
     BenchmarkSettings.Target target =
         new BenchmarkSettings.Target(
-            endpoint.address(), endpoint.region(), endpoint.credentials(), table.read());
+            endpoint.address(), endpoint.region(), endpoint.credentials(), table.read(), dax);
     return new BenchmarkSettings(
         target, workload.read(), pace.read(), indexLag, filling, maxErrorRatio);
   }

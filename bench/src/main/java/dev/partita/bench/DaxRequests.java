@@ -1,0 +1,187 @@
+package dev.partita.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.partita.dax.cbor.Cbor;
+import dev.partita.dax.cbor.CborException;
+import dev.partita.dax.cbor.CborReader;
+import dev.partita.dax.cbor.CborWriter;
+import dev.partita.dax.codec.Method;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLSocketFactory;
+
+/** Sends the requests that {@link TemplateWriter} describes in the DAX protocol, unsigned. */
+final class DaxRequests implements RequestEncoder {
+  private static final byte[] PREAMBLE =
+      new CborWriter().text(Method.MAGIC).integer(1).nil().map(0).integer(0).toBytes();
+  private static final int TIMEOUT_MILLIS = 30_000;
+
+  private static final int OPTION_CONSISTENT_READ = 2;
+  private static final int OPTION_CONDITION = 4;
+  private static final int OPTION_UPDATE = 8;
+  private static final int OPTION_LIMIT = 13;
+  private static final int OPTION_TOKEN = 19;
+  private static final int ACTION_PUT = 2;
+
+  /** {@code pk = :p}, without the value. */
+  private static final byte[] KEY_CONDITION = HexFormat.of().parseHex("83018300821262706b82110081");
+
+  /** {@code attribute_exists(pk)}. */
+  private static final byte[] EXISTS = HexFormat.of().parseHex("8301820b821262706b80");
+
+  /** {@code SET n = if_not_exists(n, :zero) + :one}. */
+  private static final byte[] INCREMENT =
+      HexFormat.of().parseHex("83018183138212616e83181983178212616e821100821101820001");
+
+  private final BenchmarkSettings.Workload workload;
+  private final byte[] table;
+  private final int numbers;
+  private final byte[] data;
+  private final long attributeList;
+  private boolean started;
+
+  DaxRequests(BenchmarkSettings settings, long attributeList) {
+    BenchmarkSettings.Table described = settings.target().table();
+    this.workload = settings.workload();
+    this.table = described.name().getBytes(UTF_8);
+    this.numbers = 1 + described.globalIndexes();
+    String text = "x".repeat(workload.itemBytes() - TemplateWriter.itemBytesMin(described));
+    this.data = new CborWriter().text(text).toBytes();
+    this.attributeList = attributeList;
+  }
+
+  /** Registers the names of the items' non-key attributes, and returns the id of the list. */
+  static long defineAttributeList(BenchmarkSettings.Target target) throws IOException {
+    int indexes = target.table().globalIndexes();
+    CborWriter request = Method.DEFINE_ATTRIBUTE_LIST_ID.request().array(3 + indexes);
+    request.text("data").text("flag").text("n");
+    for (int i = 1; i <= indexes; i++) {
+      request.text(target.table().indexKey(i));
+    }
+    SocketFactory sockets =
+        target.encrypted() ? SSLSocketFactory.getDefault() : SocketFactory.getDefault();
+    try (Socket socket = sockets.createSocket()) {
+      socket.connect(
+          new InetSocketAddress(target.loaded().getHost(), target.port()), TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      socket.getOutputStream().write(PREAMBLE);
+      socket.getOutputStream().write(request.toBytes());
+      DaxReplies replies = new DaxReplies();
+      byte[] next;
+      do {
+        next = socket.getInputStream().readNBytes(1);
+        if (next.length == 0) {
+          throw new EOFException("connection closed");
+        }
+      } while (!replies.read(Unpooled.wrappedBuffer(next)));
+      if (replies.error() != null) {
+        throw new IOException(replies.error());
+      }
+      CborReader reply = replies.reply();
+      reply.skip();
+      return reply.integer();
+    } catch (IOException | CborException e) {
+      throw new IOException("cannot connect to " + target.loaded() + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public ByteBuf encode(PlannedRequest request) {
+    CborWriter out =
+        switch (request.operation) {
+          case GET -> consistency(keyed(Method.GET_ITEM, request).map(1));
+          case PUT -> keyed(Method.PUT_ITEM, request).bytes(attributes(request, 0)).nil();
+          case QUERY -> query(request);
+          case UPDATE -> update(request);
+          case TRANSACT -> transaction(request);
+        };
+    byte[] bytes = out.toBytes();
+    boolean isFirst = !started;
+    started = true;
+    return isFirst ? Unpooled.wrappedBuffer(PREAMBLE, bytes) : Unpooled.wrappedBuffer(bytes);
+  }
+
+  private CborWriter keyed(Method method, PlannedRequest request) {
+    return method.request().bytes(table).bytes(key(request, 0));
+  }
+
+  private CborWriter consistency(CborWriter options) {
+    return options.integer(OPTION_CONSISTENT_READ).bool(workload.consistentRead());
+  }
+
+  private CborWriter query(PlannedRequest request) {
+    CborWriter condition = partitionKey(new CborWriter().raw(KEY_CONDITION), request, 0);
+    CborWriter out = Method.QUERY.request().bytes(table).bytes(condition).map(2);
+    return consistency(out.integer(OPTION_LIMIT).integer(workload.itemsPerQuery()));
+  }
+
+  private CborWriter update(PlannedRequest request) {
+    CborWriter out = keyed(Method.UPDATE_ITEM, request).map(2);
+    return out.integer(OPTION_UPDATE).bytes(INCREMENT).integer(OPTION_CONDITION).bytes(EXISTS);
+  }
+
+  private CborWriter transaction(PlannedRequest request) {
+    int items = workload.itemsPerTransaction();
+    CborWriter out = Method.TRANSACT_WRITE_ITEMS.request();
+    List<IntConsumer> columns =
+        List.of(
+            _ -> out.integer(ACTION_PUT),
+            _ -> out.bytes(table),
+            item -> out.bytes(key(request, item)),
+            item -> out.bytes(attributes(request, item)));
+    for (IntConsumer column : columns) {
+      out.array(items);
+      IntStream.range(0, items).forEach(column);
+    }
+    return out.nil()
+        .nil()
+        .nil()
+        .nil()
+        .map(1)
+        .integer(OPTION_TOKEN)
+        .text(UUID.randomUUID().toString());
+  }
+
+  private static CborWriter key(PlannedRequest request, int item) {
+    CborWriter out = partitionKey(new CborWriter(), request, item);
+    return out.raw(numbered("item#", request.position, 4));
+  }
+
+  private static CborWriter partitionKey(CborWriter out, PlannedRequest request, int item) {
+    String prefix = request.inCollection ? "coll#" : "user#";
+    return out.string(Cbor.TEXT, numbered(prefix, request.keys[item], 12));
+  }
+
+  private static byte[] numbered(String prefix, long number, int digits) {
+    byte[] text = Arrays.copyOf(prefix.getBytes(UTF_8), prefix.length() + digits);
+    long rest = number;
+    for (int i = text.length - 1; i >= prefix.length(); i--) {
+      text[i] = (byte) ('0' + rest % 10);
+      rest /= 10;
+    }
+    return text;
+  }
+
+  private CborWriter attributes(PlannedRequest request, int item) {
+    CborWriter out = new CborWriter().integer(attributeList).raw(data).bool(true);
+    for (int i = 0; i < numbers; i++) {
+      out.integer(request.number(item * numbers + i));
+    }
+    return out;
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,20 @@
+package dev.partita.bench;
+
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the end and the outcome of each reply on one connection. */
+interface ReplyReader {
+  /**
+   * Reads up to the end of one reply.
+   *
+   * @return whether a reply is complete; the bytes after it stay in the buffer
+   */
+  boolean read(ByteBuf in) throws MalformedResponseException;
+
+  /** The name of the error in the completed reply; null for a success. */
+  @Nullable String error();
+
+  /** Whether the connection can be used for another request. */
+  boolean keepAlive();
+}
