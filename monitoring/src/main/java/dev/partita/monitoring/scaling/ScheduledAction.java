@@ -51,6 +51,11 @@ record ScheduledAction(
   }
 
   boolean isDue(Instant minute) {
-    return !minute.isBefore(start) && minute.isBefore(end) && schedule.isDue(minute, created);
+    if (minute.isBefore(start) || !minute.isBefore(end)) {
+      return false;
+    }
+    return start.equals(Instant.MIN)
+        ? schedule.isDue(minute, created)
+        : schedule.isDueFrom(minute, start);
   }
 }
