@@ -5,10 +5,9 @@ import dev.partita.monitoring.expression.Value.Many;
 import dev.partita.monitoring.expression.Value.Scalar;
 import dev.partita.monitoring.expression.Value.Source;
 import dev.partita.monitoring.expression.Value.Text;
-import dev.partita.monitoring.metric.MetricPoint;
+import dev.partita.monitoring.series.Aggregation;
 import dev.partita.monitoring.series.Series;
 import dev.partita.monitoring.series.SeriesSource;
-import dev.partita.monitoring.series.Statistic;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -202,7 +201,11 @@ final class Evaluation {
     if (source == null) {
       throw MetricQueries.invalid("SEARCH is not supported on Metric Alarms.");
     }
-    List<Series> found = source.series(from).stream().filter(wanted).limit(FOUND_MAX).toList();
+    List<Series> found =
+        source.series(from).stream()
+            .filter(wanted.and(Aggregation.parse(statistic)::isAvailableFor))
+            .limit(FOUND_MAX)
+            .toList();
     Set<String> common = found.isEmpty() ? Set.of() : parts(found.getFirst());
     found.forEach(series -> common.retainAll(parts(series)));
     List<Value> lines = new ArrayList<>();
@@ -223,13 +226,11 @@ final class Evaluation {
   }
 
   private Line read(Source metric) {
-    Statistic statistic = Statistic.named(metric.statistic());
-    NavigableMap<Long, Double> read = new TreeMap<>();
-    if (source != null && metric.series() != null && statistic != null) {
-      NavigableMap<Long, MetricPoint> values =
-          source.read(metric.series(), from, to, metric.period());
-      values.forEach((second, point) -> read.put(second, statistic.of(point)));
-    }
+    NavigableMap<Long, Double> read =
+        source == null || metric.series() == null
+            ? new TreeMap<>()
+            : Aggregation.parse(metric.statistic())
+                .ofEach(source.read(metric.series(), from, to, metric.period()));
     Line line = new Line(metric, read);
     count(line);
     return line;

@@ -119,6 +119,11 @@ public enum Metric {
     };
   }
 
+  /** Whether its values are recorded in a {@link Histogram}, which percentiles need. */
+  public boolean hasHistogram() {
+    return this == LATENCY;
+  }
+
   /** Whether there is a value for each minute, 0 if nothing happened. */
   public boolean isZeroWhenIdle() {
     return this == CONSUMED_READ || this == CONSUMED_WRITE;

@@ -1,9 +1,21 @@
 package dev.partita.monitoring.metric;
 
-/** The values of some time: their sum, how many there were, the least and the greatest. */
-public record MetricPoint(double sum, long count, double least, double most) {
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of some time: their sum, how many there were, the least and the greatest.
+ *
+ * @param histogram of all values; null if some were recorded without one
+ */
+public record MetricPoint(
+    double sum, long count, double least, double most, @Nullable Histogram histogram) {
   /** Of a time in which nothing happened. */
   public static final MetricPoint ZERO = new MetricPoint(0, 0, 0, 0);
+
+  /** A point without a histogram. */
+  public MetricPoint(double sum, long count, double least, double most) {
+    this(sum, count, least, most, null);
+  }
 
   /** A single value. */
   public static MetricPoint of(double value) {
@@ -24,6 +36,7 @@ public record MetricPoint(double sum, long count, double least, double most) {
         sum + other.sum,
         count + other.count,
         Math.min(least, other.least),
-        Math.max(most, other.most));
+        Math.max(most, other.most),
+        histogram == null || other.histogram == null ? null : histogram.plus(other.histogram));
   }
 }

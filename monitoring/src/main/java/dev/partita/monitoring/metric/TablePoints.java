@@ -1,5 +1,6 @@
 package dev.partita.monitoring.metric;
 
+import dev.partita.base.Bytes;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.HashMap;
@@ -14,6 +15,9 @@ public final class TablePoints {
   private static final int COUNT = 4;
   private static final int LEAST = 5;
   private static final int MOST = 6;
+
+  /** Optional. Builds that do not know it skip it, so it needs no new format. */
+  private static final int HISTOGRAM = 7;
 
   /** Fractions are stored as thousandths. */
   private static final double PARTS = 1_000;
@@ -32,7 +36,8 @@ public final class TablePoints {
                 point.integer(SUM, 0) / PARTS,
                 point.integer(COUNT, 0),
                 point.integer(LEAST, 0) / PARTS,
-                point.integer(MOST, 0) / PARTS));
+                point.integer(MOST, 0) / PARTS,
+                point.has(HISTOGRAM) ? new Histogram(Bytes.wrap(point.bytes(HISTOGRAM))) : null));
       }
     }
     return decoded;
@@ -49,6 +54,10 @@ public final class TablePoints {
               .integer(COUNT, point.count())
               .integer(LEAST, Math.round(point.least() * PARTS))
               .integer(MOST, Math.round(point.most() * PARTS));
+      Histogram histogram = point.histogram();
+      if (histogram != null) {
+        fields.bytes(HISTOGRAM, histogram.encoded().array());
+      }
       out.nested(POINT, key.detail().isEmpty() ? fields : fields.text(DETAIL, key.detail()));
     });
     return out.toRecord();

@@ -1,9 +1,12 @@
 package dev.partita.monitoring.requests;
 
+import dev.partita.monitoring.metric.HistogramRecorder;
+import dev.partita.monitoring.metric.MetricKey;
 import dev.partita.monitoring.metric.MetricPoint;
 import java.util.concurrent.atomic.DoubleAccumulator;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /** Adds up values from many threads. */
 final class PointCounter {
@@ -12,8 +15,16 @@ final class PointCounter {
   private final DoubleAccumulator least =
       new DoubleAccumulator(Math::min, Double.POSITIVE_INFINITY);
   private final DoubleAccumulator most = new DoubleAccumulator(Math::max, 0);
+  private final @Nullable HistogramRecorder histogram;
+
+  PointCounter(MetricKey key) {
+    histogram = key.metric().hasHistogram() ? new HistogramRecorder() : null;
+  }
 
   void add(double value) {
+    if (histogram != null) {
+      histogram.add(value);
+    }
     sum.add(value);
     count.increment();
     least.accumulate(value);
@@ -33,6 +44,7 @@ final class PointCounter {
             drains ? sum.sumThenReset() : sum.sum(),
             values,
             drains ? least.getThenReset() : least.get(),
-            drains ? most.getThenReset() : most.get());
+            drains ? most.getThenReset() : most.get(),
+            histogram == null ? null : histogram.snapshot(drains));
   }
 }

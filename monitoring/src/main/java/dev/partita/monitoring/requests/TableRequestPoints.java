@@ -141,7 +141,7 @@ public final class TableRequestPoints {
     } else if (ofTable != null || table.equals(ACCOUNT) || sources.isTable(table)) {
       counters
           .computeIfAbsent(table, _ -> new ConcurrentHashMap<>())
-          .computeIfAbsent(key, _ -> new PointCounter())
+          .computeIfAbsent(key, PointCounter::new)
           .add(value);
     }
   }

@@ -56,6 +56,18 @@ public record Series(String table, MetricKey key) {
             table == null ? TableRequestPoints.ACCOUNT : table, new MetricKey(named, detail));
   }
 
+  /**
+   * Like {@link #of(Parameters)}, but also null if the metric has another unit.
+   *
+   * @param unit null for any
+   */
+  public static @Nullable Series of(Parameters metric, @Nullable String unit) {
+    Series series = of(metric);
+    return series == null || unit == null || unit.equals(series.key.metric().unit())
+        ? series
+        : null;
+  }
+
   /** The dimensions by name, in their order. */
   public Map<String, String> dimensionValues() {
     Map<String, String> dimensions = new LinkedHashMap<>();

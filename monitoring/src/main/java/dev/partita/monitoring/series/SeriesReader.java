@@ -34,6 +34,9 @@ public final class SeriesReader implements SeriesSource {
   /** Some ten megabytes. Beyond it, tables are read again. */
   private static final long POINTS_HELD_MAX = 200_000;
 
+  /** A point with a typical histogram takes the memory of this many others. */
+  private static final long HISTOGRAM_WEIGHT = 4;
+
   /** The minutes in CloudWatch's retention of 455 days. */
   private static final long FILLED_POINTS_MAX = 455 * 24 * 60;
 
@@ -73,7 +76,11 @@ public final class SeriesReader implements SeriesSource {
     // Before the history is read: what is kept meanwhile is not counted twice.
     List<CountedMinute> unkept = recorder.unkept(table);
     NavigableMap<Long, TablePoints> read = history.read(table, from, to, now, unkept).join();
-    long size = read.values().stream().mapToLong(points -> points.points().size()).sum();
+    long size =
+        read.values().stream()
+            .flatMap(points -> points.points().values().stream())
+            .mapToLong(point -> point.histogram() == null ? 1 : HISTOGRAM_WEIGHT)
+            .sum();
     if (pointsHeld + size > POINTS_HELD_MAX) {
       tables.clear();
       pointsHeld = 0;

@@ -2,12 +2,10 @@ package dev.partita.monitoring.series;
 
 import dev.partita.monitoring.metric.MetricPoint;
 import dev.partita.monitoring.wire.ServiceException;
-import dev.partita.monitoring.wire.ServiceException.Kind;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** What can be computed of the values of a period. */
-public enum Statistic {
+public enum Statistic implements Aggregation {
   SUM("Sum"),
   SAMPLE_COUNT("SampleCount"),
   AVERAGE("Average"),
@@ -20,7 +18,7 @@ public enum Statistic {
     this.awsName = awsName;
   }
 
-  /** Its name on AWS. */
+  @Override
   public String awsName() {
     return awsName;
   }
@@ -31,23 +29,10 @@ public enum Statistic {
    * @throws ServiceException if there is none
    */
   public static @Nullable Statistic named(String name) {
-    for (Statistic statistic : values()) {
-      if (statistic.awsName.equals(name)) {
-        return statistic;
-      }
-    }
-    if (name.matches("(p|tm|wm|tc|ts|pr|TM|WM|TC|TS|PR|IQM|iqm).*")) {
-      return null;
-    }
-    throw new ServiceException(
-        Kind.INVALID_VALUE,
-        "The value "
-            + name
-            + " for parameter Stat is not supported; known are "
-            + Arrays.stream(values()).map(Statistic::awsName).toList());
+    return Aggregation.parse(name) instanceof Statistic statistic ? statistic : null;
   }
 
-  /** Its value for a period. */
+  @Override
   public double of(MetricPoint point) {
     return switch (this) {
       case SUM -> point.sum();

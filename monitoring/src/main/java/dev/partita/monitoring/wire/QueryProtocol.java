@@ -121,6 +121,9 @@ final class QueryProtocol implements WireProtocol {
               write(xml, member.toString(), content);
             }
           });
+      case MapValue map ->
+          map.entries()
+              .forEach((key, content) -> write(xml, "entry", Map.of("key", key, "value", content)));
       case Iterable<?> elements -> elements.forEach(element -> write(xml, MEMBER, element));
       case Object text ->
           xml.append(

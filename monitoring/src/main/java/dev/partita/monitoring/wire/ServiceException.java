@@ -16,6 +16,9 @@ public final class ServiceException extends RuntimeException {
     INVALID_COMBINATION(
         "InvalidParameterCombination", "InvalidParameterCombinationException", BAD_REQUEST),
     INVALID_TOKEN("InvalidNextToken", "InvalidNextToken", BAD_REQUEST),
+    INVALID_SCALING_TOKEN("InvalidNextTokenException", "InvalidNextTokenException", BAD_REQUEST),
+    INVALID_FORMAT("InvalidFormat", "InvalidFormatFault", BAD_REQUEST),
+    TOO_MANY_TAGS("TooManyTagsException", "TooManyTagsException", BAD_REQUEST),
     NOT_FOUND("ResourceNotFound", "ResourceNotFound", ServiceException.NOT_FOUND),
     UNKNOWN_OPERATION("InvalidAction", "UnknownOperationException", BAD_REQUEST),
     THROTTLED("Throttling", "ThrottlingException", BAD_REQUEST),

@@ -116,6 +116,7 @@ public final class TreeCodec {
         }
         out.writeEndObject();
       }
+      case MapValue map -> write(out, map.entries());
       case Iterable<?> elements -> {
         out.writeStartArray();
         for (Object element : elements) {

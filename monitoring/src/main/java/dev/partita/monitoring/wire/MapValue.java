@@ -1,0 +1,6 @@
+package dev.partita.monitoring.wire;
+
+import java.util.Map;
+
+/** A map in a response. The query protocol writes it differently from a structure. */
+public record MapValue(Map<String, ?> entries) {}
