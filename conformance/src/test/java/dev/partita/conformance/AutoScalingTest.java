@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -198,9 +200,9 @@ class AutoScalingTest {
     admin.control("shift-clock", "'By':'" + minutes + "m'");
   }
 
-  /** As measured on AWS: the alarms of a policy by the units of the table. */
+  /** The alarms of a policy by the units of the table; the first two as measured on AWS. */
   @ParameterizedTest
-  @CsvSource({"5, 70, 210, 150", "1, 40, 24, 12"})
+  @CsvSource({"5, 70, 210, 150", "1, 40, 24, 12", "5, 10, 30, 15"})
   void alarmsFollowFromUnitsAndTarget(int units, int target, double high, double low) {
     create();
     done("RegisterScalableTarget", triple + ",'MinCapacity':1,'MaxCapacity':100");
@@ -253,6 +255,89 @@ class AutoScalingTest {
     done("RegisterScalableTarget", triple + suspended.formatted(false));
     passMinutes(1);
     awaitUnits(3);
+  }
+
+  private static String errorOf(String operation, String members) {
+    return send(operation, members).errorType();
+  }
+
+  @Test
+  void onlyProvisionedResourcesAreScalable() {
+    String bounds = ",'MinCapacity':1,'MaxCapacity':9";
+    refused(
+        "ValidationException",
+        "Validation failed for scalable target. Reason: PAY_PER_REQUEST table mode is not scalable.",
+        "RegisterScalableTarget",
+        triple.replace(table, Tables.withPartitionKey(server.sdk())) + bounds);
+    create();
+    String index = triple.replace(table, table + "/index/nope").replace(":table:", ":index:");
+    assertEquals("ValidationException", errorOf("RegisterScalableTarget", index + bounds));
+  }
+
+  @Test
+  void aTargetHasOnePolicyAndIsTaggedOnce() {
+    create();
+    String tagged = triple + ",'MinCapacity':1,'MaxCapacity':9,'Tags':{'a':'b'}";
+    String arn =
+        send("RegisterScalableTarget", tagged).json().text("ScalableTargetARN").orElseThrow();
+    assertTrue(send("RegisterScalableTarget", tagged).message().contains("TagResource"));
+    String fifty =
+        IntStream.range(0, 50).mapToObj("'k%d':''"::formatted).collect(Collectors.joining(","));
+    assertEquals(
+        "TooManyTagsException",
+        errorOf("TagResource", "'ResourceARN':'%s','Tags':{%s}".formatted(arn, fifty)));
+    refused(
+        "ValidationException",
+        "For predefined metric type DynamoDBWriteCapacityUtilization, target value must be between"
+            + " '10.0' and '90.0', but was '9.0'.",
+        "PutScalingPolicy",
+        policy(9));
+    done("PutScalingPolicy", policy(70));
+    done("PutScalingPolicy", policy(10));
+    refused(
+        "ValidationException",
+        "Only one TargetTrackingScaling policy for a given metric specification is allowed.",
+        "PutScalingPolicy",
+        policy(70).replace("'tracking'", "'second'"));
+    assertEquals(
+        "ValidationException",
+        errorOf("PutScalingPolicy", policy(70) + ",'StepScalingPolicyConfiguration':{}"));
+  }
+
+  @Test
+  void listsAreFilteredAndScheduledActionsLimited() {
+    create();
+    done("RegisterScalableTarget", triple + ",'MinCapacity':1,'MaxCapacity':9");
+    done("PutScalingPolicy", policy(70));
+    String action =
+        triple
+            + ",'ScheduledActionName':'a%d','Schedule':'cron(0 0 LW * ? 2099)',"
+            + "'ScalableTargetAction':{'MinCapacity':2}";
+    IntStream.range(0, 200).forEach(number -> done("PutScheduledAction", action.formatted(number)));
+    assertEquals("LimitExceededException", errorOf("PutScheduledAction", action.formatted(200)));
+    done("DeleteScheduledAction", action.formatted(0));
+    assertEquals("ObjectNotFoundException", errorOf("DeleteScheduledAction", action.formatted(0)));
+    String ours = "'ServiceNamespace':'dynamodb'";
+    for (String list :
+        List.of("ScalableTargets", "ScalingPolicies", "ScheduledActions", "ScalingActivities")) {
+      String operation = "Describe" + list;
+      assertEquals("{\"" + list + "\":[]}", done(operation, "'ServiceNamespace':'ecs'"));
+      assertEquals("ValidationException", errorOf(operation, "'ServiceNamespace':'dynamo'"));
+      assertEquals("ValidationException", errorOf(operation, ours + ",'MaxResults':51"));
+      assertEquals("InvalidNextTokenException", errorOf(operation, ours + ",'NextToken':'x'"));
+    }
+  }
+
+  @Test
+  void activitiesThatChangeNothingAreListedOnRequest() {
+    create();
+    done("RegisterScalableTarget", triple + ",'MinCapacity':5,'MaxCapacity':9");
+    done("PutScalingPolicy", policy(70));
+    passMinutes(16);
+    Supplier<String> all =
+        () -> done("DescribeScalingActivities", triple + ",'IncludeNotScaledActivities':true");
+    Patience.await(all, () -> all.get().contains("AlreadyAtMinCapacity"));
+    assertEquals("{\"ScalingActivities\":[]}", done("DescribeScalingActivities", triple));
   }
 
   private Json.ObjectOf update(String members) {

@@ -1,6 +1,7 @@
 package dev.partita.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,12 +9,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.services.cloudwatch.CloudWatchClient;
+import software.amazon.awssdk.services.cloudwatch.model.CloudWatchException;
 import software.amazon.awssdk.services.cloudwatch.model.GetInsightRuleReportResponse;
+import software.amazon.awssdk.services.cloudwatch.model.InsightRule;
+import software.amazon.awssdk.services.cloudwatch.model.InsightRuleMetricDatapoint;
 import software.amazon.awssdk.services.dynamodb.model.ContributorInsightsAction;
 import software.amazon.awssdk.services.dynamodb.model.ContributorInsightsMode;
 import software.amazon.awssdk.services.dynamodb.model.ContributorInsightsStatus;
@@ -63,6 +69,39 @@ class ContributorInsightsTest {
         .status();
   }
 
+  private static void assertDefinitions(String table) {
+    assertEquals(
+        Stream.of("ConsumedThroughputUnits", "ThrottleCount")
+            .map(value ->
+                ("{'TableName':'%s','AggregateOn':'Sum',"
+                        + "'Contribution':{'Keys':['PartitionKey'],'ValueOf':'%s'}}")
+                    .formatted(table, value)
+                    .replace('\'', '"'))
+            .toList(),
+        metrics.describeInsightRules(r -> r.maxResults(9)).insightRules().stream()
+            .map(InsightRule::definition)
+            .toList());
+  }
+
+  private static void assertDatapoints(String rule, double hottest) {
+    Instant now = Instant.now();
+    GetInsightRuleReportResponse report =
+        metrics.getInsightRuleReport(r ->
+            r.ruleName(rule)
+                .startTime(now.minus(Duration.ofHours(1)))
+                .endTime(now.plus(Duration.ofHours(1)))
+                .period(60)
+                .metrics("Sum", "MaxContributorValue"));
+    List<InsightRuleMetricDatapoint> points = report.metricDatapoints();
+    assertEquals(
+        report.aggregateValue(),
+        points.stream().mapToDouble(InsightRuleMetricDatapoint::sum).sum());
+    assertTrue(
+        points.stream().mapToDouble(InsightRuleMetricDatapoint::maxContributorValue).sum()
+            >= hottest);
+    assertNull(points.getFirst().maximum());
+  }
+
   @Test
   void theHottestKeyIsNamed() {
     String table = Tables.withPartitionKey(server.sdk());
@@ -87,13 +126,16 @@ class ContributorInsightsTest {
     }
     for (String rule : rules(table)) {
       GetInsightRuleReportResponse report = report(rule);
-      assertEquals(List.of("p"), report.keyLabels());
+      assertEquals(List.of("PartitionKey"), report.keyLabels());
       assertEquals(List.of("hot"), report.contributors().getFirst().keys());
       assertEquals(
           rule.contains("-PKC-") ? 3 * accepted : refused,
           report.contributors().getFirst().approximateAggregateValue());
     }
     assertTrue(report(rules(table).getFirst()).approximateUniqueCount() > 10);
+    String accessed = rules(table).getFirst();
+    assertDefinitions(table);
+    assertDatapoints(accessed, 3 * accepted);
 
     server
         .sdk()
@@ -102,6 +144,10 @@ class ContributorInsightsTest {
                 .contributorInsightsAction(ContributorInsightsAction.ENABLE)
                 .contributorInsightsMode(ContributorInsightsMode.THROTTLED_KEYS));
     assertEquals(1, rules(table).size());
+    AwsErrorDetails deleted =
+        assertThrows(CloudWatchException.class, () -> report(accessed)).awsErrorDetails();
+    assertEquals("InvalidParameterValue", deleted.errorCode());
+    assertEquals("RULE_NAME: " + accessed, deleted.errorMessage());
     server
         .sdk()
         .updateContributorInsights(
@@ -112,6 +158,11 @@ class ContributorInsightsTest {
             .sdk()
             .listContributorInsights(r -> r.tableName(table))
             .contributorInsightsSummaries());
+  }
+
+  @Test
+  void anUnknownIndexIsRefused() {
+    String table = Tables.withPartitionKey(server.sdk());
     ResourceNotFoundException unknown =
         assertThrows(
             ResourceNotFoundException.class,

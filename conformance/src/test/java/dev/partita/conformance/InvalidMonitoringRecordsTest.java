@@ -33,6 +33,9 @@ import software.amazon.awssdk.services.cloudwatch.model.StateValue;
 /** Invalid alarms and scaling settings are rejected; stored ones do not affect the others. */
 class InvalidMonitoringRecordsTest {
   private static final String METRIC = "'Namespace':'AWS/DynamoDB','MetricName':'AccountMaxReads'";
+  private static final String LATENCY =
+      "'Namespace':'AWS/DynamoDB','MetricName':'SuccessfulRequestLatency','Dimensions':"
+          + "[{'Name':'TableName','Value':'things'},{'Name':'Operation','Value':'GetItem'}]";
   private static final String SUM = METRIC + ",'Statistic':'Sum','Period':60";
   private static final String EVERY_MINUTE = "'Schedule':'cron(* * * * ? *)'";
 
@@ -106,6 +109,7 @@ class InvalidMonitoringRecordsTest {
               SUM + ",'Statistic':'sum'",
               SUM + ",'ExtendedStatistic':'p99'",
               METRIC + ",'Period':60,'ExtendedStatistic':'often'",
+              METRIC + ",'Period':60,'ExtendedStatistic':'p99.9'",
               SUM + ",'DatapointsToAlarm':2",
               SUM + ",'TreatMissingData':'zero'",
               SUM + ",'Threshold':'NaN'",
@@ -122,7 +126,7 @@ class InvalidMonitoringRecordsTest {
               SUM + ",'EvaluationPeriods':1440",
               SUM + ",'Period':3600,'EvaluationPeriods':168",
               SUM + ",'Period':10,'Unit':'Count/Second'",
-              METRIC + ",'Period':60,'ExtendedStatistic':'p99.9'",
+              LATENCY + ",'Period':60,'ExtendedStatistic':'p99.9'",
               expression)) {
         assertEquals(200, putAlarm(server, "alarm", members).statusCode(), members);
       }
@@ -210,7 +214,7 @@ class InvalidMonitoringRecordsTest {
       for (; cursor.isValid(); cursor.next()) {
         Item item = StoredItem.read(cursor.key(), cursor.value()).item();
         String json = new String(((BinaryValue) item.get("c")).value().array(), UTF_8);
-        if (json.contains(from)) {
+        if (json.contains(from) && !json.contains("HistoryItemType")) {
           BinaryValue content = new BinaryValue(Bytes.wrap(json.replace(from, to).getBytes(UTF_8)));
           Item edited = Item.of(Map.of("p", item.get("p"), "s", item.get("s"), "c", content));
           edits.put(

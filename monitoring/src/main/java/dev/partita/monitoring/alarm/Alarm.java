@@ -1,6 +1,5 @@
 package dev.partita.monitoring.alarm;
 
-import dev.partita.monitoring.expression.MetricQueries;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceException.Kind;
@@ -20,9 +19,16 @@ public record Alarm(Map<String, Object> members) {
 
   /** What an alarm says of its metric. */
   public enum State {
-    OK,
-    ALARM,
-    INSUFFICIENT_DATA
+    OK("OKActions"),
+    ALARM("AlarmActions"),
+    INSUFFICIENT_DATA("InsufficientDataActions");
+
+    /** The member with the actions for a transition to this state. */
+    final String actions;
+
+    State(String actions) {
+      this.actions = actions;
+    }
   }
 
   /** How a value is compared with the threshold. */
@@ -72,8 +78,13 @@ public record Alarm(Map<String, Object> members) {
           "ComparisonOperator",
           "TreatMissingData",
           "EvaluateLowSampleCountPercentile");
-  private static final List<String> ACTIONS =
-      List.of("OKActions", "AlarmActions", "InsufficientDataActions");
+  private static final List<String> STATE =
+      List.of(
+          "StateValue",
+          "StateReason",
+          "StateReasonData",
+          "StateUpdatedTimestamp",
+          "StateTransitionedTimestamp");
   private static final List<String> TIMES =
       List.of(
           "AlarmConfigurationUpdatedTimestamp",
@@ -97,7 +108,6 @@ public record Alarm(Map<String, Object> members) {
         throw new ServiceException(
             Kind.INVALID_COMBINATION, "Metrics and MetricName cannot be used together.");
       }
-      new MetricQueries(asked, "Metrics").checkForAlarm();
       members.put("Metrics", asked.members().get("Metrics"));
     } else {
       asked.text("MetricName");
@@ -112,33 +122,26 @@ public record Alarm(Map<String, Object> members) {
               .map(dimension ->
                   Map.of("Name", dimension.text("Name"), "Value", dimension.text("Value")))
               .toList());
-      members.put("Period", positive(asked, "Period"));
+      members.put("Period", asked.integer("Period"));
     }
-    comparison(asked.text("ComparisonOperator"));
-    for (String name : ACTIONS) {
-      members.put(name, asked.texts(name));
+    for (State state : State.values()) {
+      members.put(state.actions, asked.texts(state.actions));
     }
+    members.put("EvaluationWindow", asked.members().get("EvaluationWindow"));
     members.put("ActionsEnabled", asked.flag("ActionsEnabled", true));
-    members.put("EvaluationPeriods", positive(asked, "EvaluationPeriods"));
+    members.put("EvaluationPeriods", asked.integer("EvaluationPeriods"));
     if (asked.has("DatapointsToAlarm")) {
-      members.put("DatapointsToAlarm", positive(asked, "DatapointsToAlarm"));
+      members.put("DatapointsToAlarm", asked.integer("DatapointsToAlarm"));
     }
     members.put("Threshold", asked.number("Threshold"));
     members.put("AlarmArn", arn);
     members.put("AlarmConfigurationUpdatedTimestamp", now);
-    Alarm made = new Alarm(members);
-    return before == null
-        ? made.in(State.INSUFFICIENT_DATA, "Unchecked: Initial alarm creation", now)
-        : made.in(before.state(), before.reason(), now);
-  }
-
-  private static long positive(Parameters asked, String name) {
-    long value = asked.integer(name);
-    if (value < 1) {
-      throw new ServiceException(
-          Kind.INVALID_VALUE, "The parameter " + name + " must be at least 1, is " + value);
+    if (before == null) {
+      return new Alarm(members)
+          .in(State.INSUFFICIENT_DATA, "Unchecked: Initial alarm creation", null, now);
     }
-    return value;
+    STATE.forEach(name -> members.put(name, before.members.get(name)));
+    return new Alarm(members);
   }
 
   private static Comparison comparison(String name) {
@@ -162,12 +165,17 @@ public record Alarm(Map<String, Object> members) {
     return new Alarm(members);
   }
 
-  /** The same alarm in another state. */
-  Alarm in(State state, String reason, Instant now) {
+  /**
+   * The same alarm in another state.
+   *
+   * @param reasonData the reason as JSON; null for none
+   */
+  Alarm in(State state, String reason, @Nullable String reasonData, Instant now) {
     Map<String, Object> changed = new LinkedHashMap<>(members);
     boolean isNew = !state.name().equals(members.get("StateValue"));
     changed.put("StateValue", state.name());
     changed.put("StateReason", reason);
+    changed.put("StateReasonData", reasonData);
     changed.put("StateUpdatedTimestamp", now);
     if (isNew) {
       changed.put("StateTransitionedTimestamp", now);
@@ -199,6 +207,18 @@ public record Alarm(Map<String, Object> members) {
 
   String reason() {
     return parameters().text("StateReason");
+  }
+
+  /** The actions for a transition to {@code state}. */
+  List<String> actions(State state) {
+    return parameters().texts(state.actions);
+  }
+
+  /** Its members without those of its state. */
+  Map<String, Object> configuration() {
+    Map<String, Object> configuration = new LinkedHashMap<>(members);
+    STATE.forEach(configuration::remove);
+    return configuration;
   }
 
   Comparison comparison() {

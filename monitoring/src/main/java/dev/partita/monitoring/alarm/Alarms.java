@@ -5,17 +5,18 @@ import dev.partita.engine.router.ServerIdentity;
 import dev.partita.monitoring.alarm.Alarm.State;
 import dev.partita.monitoring.documents.Documents;
 import dev.partita.monitoring.documents.RecordFailures;
-import dev.partita.monitoring.series.Series;
+import dev.partita.monitoring.notification.NotificationSettings;
+import dev.partita.monitoring.notification.Notifications;
 import dev.partita.monitoring.series.SeriesReader;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceException.Kind;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,19 +26,33 @@ public final class Alarms {
   private static final Logger LOGGER = LoggerFactory.getLogger(Alarms.class);
   private static final String KIND = "alarm";
   private static final String TAGS = "alarm-tags";
-  private static final int PAGE_MAX = 100;
-  private static final int REASON_LENGTH_MAX = 1_023;
+  private static final int TAGS_MAX = 50;
 
   private final Documents documents;
   private final ServerIdentity identity;
   private final Clock clock;
+  private final Notifications notifications;
+  private final AlarmHistory history;
   private final RecordFailures failures = new RecordFailures();
 
-  /** The alarms in {@code documents}. */
+  /** The alarms in {@code documents}, whose actions notify nobody. */
   public Alarms(Documents documents, ServerIdentity identity, Clock clock) {
+    this(documents, identity, clock, new Notifications(NotificationSettings.NONE));
+  }
+
+  /** The alarms in {@code documents}, whose actions go to {@code notifications}. */
+  public Alarms(
+      Documents documents, ServerIdentity identity, Clock clock, Notifications notifications) {
     this.documents = documents;
     this.identity = identity;
     this.clock = clock;
+    this.notifications = notifications;
+    this.history = new AlarmHistory(documents, clock);
+  }
+
+  /** The account that owns the alarms. */
+  public String accountId() {
+    return identity.accountId();
   }
 
   private Instant now() {
@@ -60,25 +75,80 @@ public final class Alarms {
     return found == null ? null : Alarm.read(found);
   }
 
-  /** PutMetricAlarm. */
-  public void put(Parameters asked) {
+  /** PutMetricAlarm. As on AWS, an update keeps the state and the tags. */
+  public synchronized void put(Parameters asked) {
     String name = asked.text("AlarmName");
     Alarm before = find(name);
-    keep(Alarm.of(asked, before, arn(name), now()));
-    if (before == null && asked.has("Tags")) {
+    Alarm after = Alarm.of(asked, before, arn(name), now());
+    if (before != null) {
+      update(before, after);
+      return;
+    }
+    keep(after);
+    if (asked.has("Tags")) {
       changeTags(name, asked.structures("Tags"), List.of());
     }
+    addToHistory(
+        name, "created", Map.of("type", "Create", "createdAlarm", AlarmJson.configuration(after)));
   }
 
   private void keep(Alarm alarm) {
     documents.put(KIND, alarm.name(), alarm.members());
   }
 
+  private void update(Alarm before, Alarm after) {
+    keep(after);
+    addToHistory(
+        after.name(),
+        "updated",
+        Map.of(
+            "type", "Update",
+            "originalUpdatedFields", differences(before, after),
+            "updatedAlarm", AlarmJson.configuration(after)));
+  }
+
+  /** The members of {@code before} that {@code after} has changed. */
+  private static Map<String, Object> differences(Alarm before, Alarm after) {
+    Map<String, Object> next = AlarmJson.configuration(after);
+    Map<String, Object> changed = AlarmJson.configuration(before);
+    // As text, because a stored number may be read as another type.
+    changed
+        .entrySet()
+        .removeIf(member ->
+            String.valueOf(member.getValue()).equals(String.valueOf(next.get(member.getKey()))));
+    return changed;
+  }
+
+  private void addToHistory(String name, String change, Map<String, Object> data) {
+    history.add(name, "ConfigurationUpdate", "Alarm \"" + name + "\" " + change, data);
+  }
+
   /** DeleteAlarms. */
-  public void delete(List<String> names) {
+  public synchronized void delete(List<String> names) {
     for (String name : names) {
+      Alarm alarm;
+      try {
+        alarm = find(name);
+      } catch (ServiceException unreadable) {
+        alarm = new Alarm(Map.of("AlarmName", name));
+      }
       documents.delete(KIND, name);
       documents.delete(TAGS, name);
+      if (alarm != null) {
+        addToHistory(
+            name,
+            "deleted",
+            Map.of("type", "Delete", "deletedAlarm", AlarmJson.configuration(alarm)));
+      }
+    }
+  }
+
+  private synchronized void enableActions(List<String> names, boolean isEnabled) {
+    for (String name : names) {
+      Alarm alarm = find(name);
+      if (alarm != null && alarm.parameters().flag("ActionsEnabled", true) != isEnabled) {
+        update(alarm, alarm.with("ActionsEnabled", isEnabled));
+      }
     }
   }
 
@@ -100,20 +170,26 @@ public final class Alarms {
         yield Map.of();
       }
       case "EnableAlarmActions", "DisableAlarmActions" -> {
-        boolean isEnabled = operation.startsWith("Enable");
-        asked.texts("AlarmNames").stream()
-            .map(this::find)
-            .filter(Objects::nonNull)
-            .forEach(alarm -> keep(alarm.with("ActionsEnabled", isEnabled)));
+        enableActions(asked.texts("AlarmNames"), operation.startsWith("Enable"));
         yield Map.of();
       }
-      case "DescribeAlarms" -> describe(asked);
-      case "DescribeAlarmsForMetric" -> describeOfMetric(asked);
+      case "DescribeAlarms" ->
+          AlarmQueries.describe(
+              asked,
+              stream(
+                  Objects.requireNonNullElse(asked.optionalText("AlarmNamePrefix"), ""),
+                  Objects.requireNonNullElse(asked.optionalText("NextToken"), "")));
+      case "DescribeAlarmsForMetric" -> AlarmQueries.describeForMetric(asked, stream("", ""));
+      case "DescribeAlarmHistory" -> history.describe(asked);
       case "ListTagsForResource" -> listTags(tagged(asked));
       case "TagResource" -> changeTags(tagged(asked), asked.structures("Tags"), List.of());
       case "UntagResource" -> changeTags(tagged(asked), List.of(), asked.texts("TagKeys"));
       default -> null;
     };
+  }
+
+  private Stream<Alarm> stream(String prefix, String after) {
+    return documents.stream(KIND, prefix, after).map(Alarm::read);
   }
 
   /** The name of the alarm whose tags a request is about. */
@@ -143,65 +219,70 @@ public final class Alarms {
     Map<String, Object> tags = tags(name);
     added.forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
     removed.forEach(tags::remove);
+    if (!added.isEmpty() && tags.size() > TAGS_MAX) {
+      throw new ServiceException(Kind.INVALID_VALUE, "An alarm can have " + TAGS_MAX + " tags");
+    }
     documents.put(TAGS, name, tags);
     return Map.of();
   }
 
-  private void setState(Parameters asked) {
+  private synchronized void setState(Parameters asked) {
     Alarm alarm = find(asked.text("AlarmName"));
     if (alarm == null) {
       throw new ServiceException(Kind.NOT_FOUND, "Alarm not found");
     }
-    State state;
-    try {
-      state = State.valueOf(asked.text("StateValue"));
-    } catch (IllegalArgumentException unknown) {
-      throw new ServiceException(
-          Kind.INVALID_VALUE,
-          "The value of StateValue is not one of OK, ALARM, INSUFFICIENT_DATA.");
+    String data = asked.optionalText("StateReasonData");
+    if (data != null && !data.isEmpty() && !AlarmJson.isJson(data)) {
+      // AWS sends no message.
+      throw new ServiceException(Kind.INVALID_FORMAT, "");
     }
-    AlarmRules.checkLength("StateReason", asked.text("StateReason"), 0, REASON_LENGTH_MAX);
-    keep(alarm.in(state, asked.text("StateReason"), now()));
+    State state = State.valueOf(asked.text("StateValue"));
+    changeState(alarm, alarm.in(state, asked.text("StateReason"), data, now()));
   }
 
-  private Map<String, ?> describe(Parameters asked) {
-    List<String> names = asked.texts("AlarmNames");
-    String prefix = asked.has("AlarmNamePrefix") ? asked.text("AlarmNamePrefix") : "";
-    String after = asked.has("NextToken") ? asked.text("NextToken") : "";
-    long limit = Math.clamp(asked.integer("MaxRecords", PAGE_MAX), 1, PAGE_MAX);
-    List<Map<String, Object>> found = new ArrayList<>();
-    Map<String, Object> answer = new LinkedHashMap<>();
-    for (var all = documents.stream(KIND, prefix).iterator(); all.hasNext(); ) {
-      Parameters document = all.next();
-      Alarm alarm = Alarm.read(document);
-      boolean isWanted =
-          (names.isEmpty() || names.contains(alarm.name()))
-              && alarm.name().compareTo(after) > 0
-              && (!asked.has("StateValue") || asked.text("StateValue").equals(alarm.state().name()))
-              && (!asked.has("ActionPrefix")
-                  || document.texts("AlarmActions").stream()
-                      .anyMatch(action -> action.startsWith(asked.text("ActionPrefix"))));
-      if (isWanted && found.size() == limit) {
-        answer.put("NextToken", String.valueOf(found.getLast().get("AlarmName")));
-        break;
-      } else if (isWanted) {
-        found.add(alarm.members());
-      }
+  /** Stores a state, and records and announces it if it differs from the previous one. */
+  private void changeState(Alarm before, Alarm after) {
+    keep(after);
+    if (after.state() == before.state()) {
+      return;
     }
-    answer.put("MetricAlarms", found);
-    answer.put("CompositeAlarms", List.of());
-    return answer;
+    history.add(
+        after.name(),
+        "StateUpdate",
+        "Alarm updated from " + before.state() + " to " + after.state(),
+        Map.of("oldState", AlarmJson.state(before), "newState", AlarmJson.state(after)));
+    if (!after.name().startsWith("TargetTracking-")) {
+      LOGGER.info("alarm {} is in state {}: {}", after.name(), after.state(), after.reason());
+    }
+    // Scaling policies read the states of their alarms themselves.
+    List<String> actions =
+        after.actions(after.state()).stream()
+            .filter(action -> !action.contains(":scalingPolicy:"))
+            .toList();
+    if (!actions.isEmpty() && after.parameters().flag("ActionsEnabled", true)) {
+      String name = after.name();
+      notifications.send(
+          AlarmJson.notification(before, after, identity),
+          failure -> recordActions(name, actions, failure));
+    }
   }
 
-  private Map<String, ?> describeOfMetric(Parameters asked) {
-    Series series = Series.of(asked);
-    return Map.of(
-        "MetricAlarms",
-        documents.stream(KIND, "")
-            .filter(document ->
-                series != null && document.has("MetricName") && series.equals(Series.of(document)))
-            .map(document -> Alarm.read(document).members())
-            .toList());
+  private void recordActions(String name, List<String> actions, @Nullable String failure) {
+    if (failure != null) {
+      LOGGER.warn("failed to send the notification of alarm {}: {}", name, failure);
+    }
+    for (String action : actions) {
+      Map<String, Object> data = new LinkedHashMap<>();
+      data.put("actionState", failure == null ? "Succeeded" : "Failed");
+      data.put("notificationResource", action);
+      data.put("error", failure);
+      history.add(
+          name,
+          "Action",
+          (failure == null ? "Successfully executed action " : "Failed to execute action ")
+              + action,
+          data);
+    }
   }
 
   /** Looks at all alarms, and keeps those whose state has changed. */
@@ -220,15 +301,19 @@ public final class Alarms {
     } catch (ServiceException invalid) {
       String reason = "Failed to evaluate the alarm: " + RecordFailures.message(invalid);
       if (!reason.equals(before.reason())) {
-        keep(before.in(State.INSUFFICIENT_DATA, reason, now()));
+        changeStateIfCurrent(before, before.in(State.INSUFFICIENT_DATA, reason, null, now()));
       }
       throw invalid;
     }
     if (after.state() != before.state()) {
-      keep(after);
-      if (!before.name().startsWith("TargetTracking-")) {
-        LOGGER.info("alarm {} is in state {}: {}", after.name(), after.state(), after.reason());
-      }
+      changeStateIfCurrent(before, after);
+    }
+  }
+
+  /** An evaluation must not undo an update or a deletion that happened meanwhile. */
+  private synchronized void changeStateIfCurrent(Alarm before, Alarm after) {
+    if (before.equals(find(before.name()))) {
+      changeState(before, after);
     }
   }
 }

@@ -4,18 +4,24 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.expression.MetricQueries;
 import dev.partita.monitoring.insights.InsightReports;
+import dev.partita.monitoring.metric.MetricPoint;
+import dev.partita.monitoring.series.Aggregation;
+import dev.partita.monitoring.series.ExtendedStatistic;
 import dev.partita.monitoring.series.Series;
 import dev.partita.monitoring.series.SeriesReader;
-import dev.partita.monitoring.series.Statistic;
+import dev.partita.monitoring.validation.ServiceModel;
+import dev.partita.monitoring.wire.MapValue;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceException.Kind;
 import dev.partita.monitoring.wire.ServiceHandler;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** The operations of Amazon CloudWatch; docs/use/cloudwatch.md. */
@@ -28,6 +34,7 @@ public final class CloudWatch implements ServiceHandler.Service {
   private final Supplier<SeriesReader> readers;
   private final Alarms alarms;
   private final InsightReports insights;
+  private final ServiceModel model;
 
   /**
    * Reads metrics and keeps alarms.
@@ -43,26 +50,32 @@ public final class CloudWatch implements ServiceHandler.Service {
     this.readers = readers;
     this.alarms = alarms;
     this.insights = insights;
+    this.model = ServiceModel.cloudWatch(alarms.accountId());
   }
 
   @Override
-  public Map<String, ?> execute(String operation, Parameters parameters) {
+  public Map<String, ?> execute(String operation, Parameters request) {
+    Parameters parameters = model.validate(operation, request);
     SeriesReader reader = readers.get();
     return switch (operation) {
       case "GetMetricData" -> getMetricData(parameters, reader);
       case "GetMetricStatistics" -> getMetricStatistics(parameters, reader);
-      case "ListMetrics" -> new MetricList(catalog, reader).of(parameters);
+      case "ListMetrics" -> listMetrics(parameters, reader);
       default -> {
         Map<String, ?> answer = alarms.execute(operation, parameters);
-        answer = answer == null ? insights.execute(operation, parameters) : answer;
-        if (answer == null) {
-          throw new ServiceException(
-              Kind.UNKNOWN_OPERATION,
-              "Could not find operation " + operation + " for version 2010-08-01");
-        }
-        yield answer;
+        yield Objects.requireNonNull(
+            answer == null ? insights.execute(operation, parameters) : answer, operation);
       }
     };
+  }
+
+  private Map<String, ?> listMetrics(Parameters asked, SeriesReader reader) {
+    Map<String, Object> answer = new LinkedHashMap<>(new MetricList(catalog, reader).of(asked));
+    if (asked.flag("IncludeLinkedAccounts", false)
+        && answer.get("Metrics") instanceof List<?> all) {
+      answer.put("OwningAccounts", Collections.nCopies(all.size(), alarms.accountId()));
+    }
+    return answer;
   }
 
   /** A time in whole periods, as CloudWatch rounds it. */
@@ -86,7 +99,7 @@ public final class CloudWatch implements ServiceHandler.Service {
   }
 
   private static Map<String, ?> getMetricStatistics(Parameters asked, SeriesReader reader) {
-    Series series = Series.of(asked);
+    Series series = Series.of(asked, asked.optionalText("Unit"));
     Span span = Span.of(asked, asked.integer("Period"));
     if (span.datapoints() > DATAPOINTS_MAX) {
       throw new ServiceException(
@@ -95,29 +108,30 @@ public final class CloudWatch implements ServiceHandler.Service {
                   + " the datapoints requested by increasing Period, or decreasing the time range.")
               .formatted(span.datapoints(), DATAPOINTS_MAX));
     }
-    List<String> names = asked.texts("Statistics");
-    if (names.isEmpty() && asked.texts("ExtendedStatistics").isEmpty()) {
+    List<Aggregation> statistics =
+        asked.texts("Statistics").stream().map(Aggregation::parse).toList();
+    List<ExtendedStatistic> extended =
+        asked.texts("ExtendedStatistics").stream().map(ExtendedStatistic::parse).toList();
+    if (statistics.isEmpty() && extended.isEmpty()) {
       throw new ServiceException(
           Kind.MISSING, "Must specify either Statistics or ExtendedStatistics");
     }
-    List<Statistic> statistics = new ArrayList<>();
-    for (String name : names) {
-      Statistic statistic = Statistic.named(name);
-      if (statistic != null) {
-        statistics.add(statistic);
-      }
-    }
+    extended.forEach(statistic -> statistic.requireAvailableFor(series));
     List<Map<String, Object>> datapoints = new ArrayList<>();
-    if (series != null && !statistics.isEmpty()) {
+    if (series != null) {
       reader
           .read(series, span.from, span.to, span.period)
           .forEach((second, point) -> {
-            Map<String, Object> datapoint = new LinkedHashMap<>();
-            datapoint.put("Timestamp", Instant.ofEpochSecond(second));
-            statistics.forEach(
-                statistic -> datapoint.put(statistic.awsName(), statistic.of(point)));
-            datapoint.put("Unit", series.key().metric().unit());
-            datapoints.add(datapoint);
+            Map<String, Object> datapoint = values(statistics, point);
+            Map<String, Object> extendedValues = values(extended, point);
+            if (!extendedValues.isEmpty()) {
+              datapoint.put("ExtendedStatistics", new MapValue(extendedValues));
+            }
+            if (!datapoint.isEmpty()) {
+              datapoint.put("Timestamp", Instant.ofEpochSecond(second));
+              datapoint.put("Unit", series.key().metric().unit());
+              datapoints.add(datapoint);
+            }
           });
     }
     Map<String, Object> answer = new LinkedHashMap<>();
@@ -126,11 +140,26 @@ public final class CloudWatch implements ServiceHandler.Service {
     return answer;
   }
 
+  private static Map<String, Object> values(
+      List<? extends Aggregation> statistics, MetricPoint point) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    for (Aggregation statistic : statistics) {
+      double value = statistic.of(point);
+      if (!Double.isNaN(value)) {
+        values.put(statistic.awsName(), value);
+      }
+    }
+    return values;
+  }
+
   private static Map<String, ?> getMetricData(Parameters asked, SeriesReader reader) {
     MetricQueries queries = new MetricQueries(asked, "MetricDataQueries");
     Span span = Span.of(asked, MINUTE);
     boolean isAscending = "TimestampAscending".equals(asked.optionalText("ScanBy"));
     long room = Math.clamp(asked.integer("MaxDatapoints", DATA_MAX), 1, DATA_MAX);
+    if (asked.has("NextToken") && !asked.text("NextToken").matches("\\d{1,9}")) {
+      throw new ServiceException(Kind.INVALID_TOKEN, "The NextToken is not valid.");
+    }
     long token = asked.integer("NextToken", 0);
     long skipped = token;
     List<Map<String, Object>> results = new ArrayList<>();

@@ -8,7 +8,9 @@ import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceException.Kind;
 import dev.partita.monitoring.wire.TreeCodec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,9 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class Documents {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final long PAUSE_MILLIS = 50;
+  private static final int KEY_BYTES_MAX = 1_024;
 
   /** Greater than all characters of names. */
-  private static final String END = "\uffff";
+  private static final String END = Character.toString(Character.MAX_CODE_POINT);
 
   private final InternalTable records;
   private final RecordFailures failures = new RecordFailures();
@@ -91,7 +94,18 @@ public final class Documents {
 
   /** Like {@link #list}, in bounded memory. Unreadable documents are logged and skipped. */
   public Stream<Parameters> stream(String kind, String prefix) {
-    return records.stream(kind, prefix.isEmpty() ? " " : prefix, prefix + END)
+    return stream(kind, prefix, "");
+  }
+
+  /** Like {@link #stream(String, String)}, for the names that sort after {@code after}. */
+  public Stream<Parameters> stream(String kind, String prefix, String after) {
+    byte[] start = after.getBytes(StandardCharsets.UTF_8);
+    boolean isInRange =
+        after.startsWith(prefix) && !after.contains(END) && start.length <= KEY_BYTES_MAX;
+    String first = isInRange ? after : prefix;
+    return records.stream(kind, first.isEmpty() ? "\0" : first, prefix + END)
+        .filter(
+            kept -> Arrays.compareUnsigned(kept.key().getBytes(StandardCharsets.UTF_8), start) > 0)
         .mapMulti((kept, next) -> {
           Parameters document;
           try {

@@ -3,12 +3,13 @@ package dev.partita.monitoring.expression;
 import dev.partita.monitoring.expression.Value.Line;
 import dev.partita.monitoring.expression.Value.Many;
 import dev.partita.monitoring.expression.Value.Source;
+import dev.partita.monitoring.series.Aggregation;
 import dev.partita.monitoring.series.Series;
 import dev.partita.monitoring.series.SeriesSource;
-import dev.partita.monitoring.series.Statistic;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceException.Kind;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** Queries as GetMetricData and alarms have them: metrics, and expressions over them. */
 public final class MetricQueries {
   private static final long MINUTE = 60;
-  private static final int QUERIES_MAX = 500;
 
   /** Keeps a request below a hundred megabytes. */
   private static final long REQUEST_POINTS_MAX = 1_000_000;
@@ -34,6 +34,9 @@ public final class MetricQueries {
   private static final String METRIC = "MetricStat";
 
   private final Map<String, Query> queries = new LinkedHashMap<>();
+
+  /** Of the times in dynamic labels. */
+  private final ZoneOffset labelZone;
 
   /**
    * One of the queries.
@@ -73,11 +76,10 @@ public final class MetricQueries {
     List<Parameters> all = asked.structures(parameter);
     if (all.isEmpty()) {
       throw new ServiceException(Kind.MISSING, "The parameter " + parameter + " is required.");
-    } else if (all.size() > QUERIES_MAX) {
-      throw invalid(
-          "The collection %s must not have a size greater than %d."
-              .formatted(parameter, QUERIES_MAX));
     }
+    String zone =
+        asked.has("LabelOptions") ? asked.structure("LabelOptions").optionalText("Timezone") : null;
+    labelZone = zone == null ? ZoneOffset.UTC : ZoneOffset.of(zone);
     long shortest =
         all.stream()
             .filter(query -> query.has(METRIC))
@@ -130,10 +132,11 @@ public final class MetricQueries {
     if (query.has(METRIC)) {
       Parameters stat = query.structure(METRIC);
       Parameters metric = stat.structure("Metric");
-      Statistic.named(stat.text("Stat"));
+      Series series = Series.of(metric, stat.optionalText("Unit"));
+      Aggregation.parse(stat.text("Stat")).requireAvailableFor(series);
       long period = checkedPeriod(stat.integer("Period"));
       String name = label == null || label.contains("${") ? metric.text("MetricName") : label;
-      Source read = new Source(name, Series.of(metric), stat.text("Stat"), period);
+      Source read = new Source(name, series, stat.text("Stat"), period);
       return new Query(id, read, null, period, label, isReturned);
     }
     String expression = query.text(EXPRESSION);
@@ -198,12 +201,13 @@ public final class MetricQueries {
       if (query.isReturned) {
         Value value = evaluation.of(query);
         if (value instanceof Line line) {
-          results.add(new Result(query.id, Labels.ofOne(query, line), line.points()));
+          results.add(new Result(query.id, Labels.ofOne(query, line, labelZone), line.points()));
         } else if (value instanceof Many many
             && many.elements().stream().allMatch(Line.class::isInstance)) {
           for (Value element : many.elements()) {
             Line line = (Line) element;
-            results.add(new Result(query.id, Labels.ofSeveral(query, line), line.points()));
+            results.add(
+                new Result(query.id, Labels.ofSeveral(query, line, labelZone), line.points()));
           }
         } else {
           throw invalid(

@@ -5,16 +5,18 @@ import dev.partita.engine.metadata.InsightRule;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.system.SystemTable;
-import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import dev.partita.monitoring.documents.Documents;
 import dev.partita.monitoring.history.InternalTable;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceException.Kind;
+import dev.partita.monitoring.wire.TreeCodec;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -63,32 +65,34 @@ public final class InsightReports {
   private Map<String, ?> describe(Parameters asked) {
     String after = asked.has("NextToken") ? asked.text("NextToken") : "";
     long limit = Math.clamp(asked.integer("MaxResults", RULES_MAX), 1, RULES_MAX);
-    List<String> names =
+    List<InsightRule> found =
         rules().stream()
-            .map(InsightRule::name)
-            .sorted()
-            .filter(name -> name.compareTo(after) > 0)
+            .filter(rule -> rule.name().compareTo(after) > 0)
+            .sorted(Comparator.comparing(InsightRule::name))
             .limit(limit + 1)
             .toList();
     Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put(
-        "InsightRules",
-        names.stream()
-            .limit(limit)
-            .map(name -> {
-              Map<String, Object> rule = new LinkedHashMap<>();
-              rule.put("Name", name);
-              rule.put("State", "ENABLED");
-              rule.put("Schema", "{\"Name\":\"ServiceLogRule\",\"Version\":1}");
-              rule.put("Definition", "{}");
-              rule.put("ManagedRule", true);
-              return rule;
-            })
-            .toList());
-    if (names.size() > limit) {
-      answer.put("NextToken", names.get((int) limit - 1));
+    answer.put("InsightRules", found.stream().limit(limit).map(this::describeRule).toList());
+    if (found.size() > limit) {
+      answer.put("NextToken", found.get((int) limit - 1).name());
     }
     return answer;
+  }
+
+  private Map<String, Object> describeRule(InsightRule rule) {
+    Map<String, Object> definition = new LinkedHashMap<>();
+    definition.put("TableName", rule.table());
+    definition.put("IndexName", rule.index().isEmpty() ? null : rule.index());
+    definition.put("AggregateOn", "Sum");
+    String value = rule.kind().isOfThrottles() ? "ThrottleCount" : "ConsumedThroughputUnits";
+    definition.put("Contribution", new TreeMap<>(Map.of("Keys", labels(rule), "ValueOf", value)));
+    Map<String, Object> members = new LinkedHashMap<>();
+    members.put("Name", rule.name());
+    members.put("State", "ENABLED");
+    members.put("Schema", "{\"Name\":\"ServiceLogRule\",\"Version\":1}");
+    members.put("Definition", new String(TreeCodec.JSON.write(definition), StandardCharsets.UTF_8));
+    members.put("ManagedRule", true);
+    return members;
   }
 
   /** The values of a key, by the second with which each period begins. */
@@ -108,25 +112,31 @@ public final class InsightReports {
         rules().stream()
             .filter(candidate -> candidate.name().equals(name))
             .findFirst()
-            .orElseThrow(() ->
-                new ServiceException(
-                    Kind.NOT_FOUND, "The specified Insight Rule " + name + " does not exist."));
+            .orElseThrow(() -> new ServiceException(Kind.INVALID_VALUE, "RULE_NAME: " + name));
     long period = asked.integer("Period");
     long from = asked.time("StartTime").getEpochSecond();
     long to = asked.time("EndTime").getEpochSecond();
-    if (period < 1 || from >= to) {
+    if (from >= to) {
       throw new ServiceException(
-          Kind.INVALID_VALUE, "The parameters StartTime, EndTime and Period do not go together.");
+          Kind.INVALID_VALUE, "The parameter StartTime must be less than the parameter EndTime.");
     }
     long start = Math.floorDiv(from, period) * period;
     Map<List<String>, Contributor> contributors = new HashMap<>();
     HllUnion unique = new HllUnion(LOG_REGISTERS);
+    NavigableMap<Long, Totals> periods = new TreeMap<>();
     double sum = 0;
     for (InsightRecorder.Minute minute : minutes(rule, start, to)) {
       Parameters counted = new Parameters(minute.counted());
       long second = start + (minute.second() - start) / period * period;
       sum += counted.number("Sum");
-      unique.update(HllSketch.heapify(Base64.getDecoder().decode(counted.text("Unique"))));
+      HllSketch keysOfMinute =
+          HllSketch.heapify(Base64.getDecoder().decode(counted.text("Unique")));
+      unique.update(keysOfMinute);
+      if (asked.has("Metrics")) {
+        Totals totals = periods.computeIfAbsent(second, _ -> new Totals());
+        totals.sum += counted.number("Sum");
+        totals.unique.update(keysOfMinute);
+      }
       for (Parameters key : counted.structures("Contributors")) {
         contributors
             .computeIfAbsent(key.texts("Keys"), keys -> new Contributor(keys, new TreeMap<>()))
@@ -148,7 +158,7 @@ public final class InsightReports {
     answer.put("AggregateValue", sum);
     answer.put("ApproximateUniqueCount", Math.round(unique.getEstimate()));
     answer.put("Contributors", all.stream().limit(count).map(InsightReports::describe).toList());
-    answer.put("MetricDatapoints", asked.texts("Metrics").isEmpty() ? List.of() : most(all));
+    answer.put("MetricDatapoints", datapoints(asked.texts("Metrics"), periods, all));
     return answer;
   }
 
@@ -176,8 +186,17 @@ public final class InsightReports {
     }
     Index index = table.index(rule.index());
     KeySchema key = index == null ? table.keySchema() : index.key();
-    return (rule.kind().isOfItems() ? key.attributes() : key.partitionKeys())
-        .stream().map(KeyAttribute::name).toList();
+    List<String> labels = new ArrayList<>();
+    addLabels("PartitionKey", key.partitionKeys().size(), labels);
+    addLabels("SortKey", rule.kind().isOfItems() ? key.sortKeys().size() : 0, labels);
+    return labels;
+  }
+
+  /** The further attributes of a multi-attribute key are numbered. */
+  private static void addLabels(String label, int attributes, List<String> labels) {
+    for (int number = 1; number <= attributes; number++) {
+      labels.add(number == 1 ? label : label + number);
+    }
   }
 
   private static Map<String, Object> describe(Contributor contributor) {
@@ -197,21 +216,31 @@ public final class InsightReports {
     return members;
   }
 
-  /** What the first of all keys had in each period. */
-  private static List<Map<String, Object>> most(List<Contributor> all) {
-    NavigableMap<Long, Double> most = new TreeMap<>();
+  /** The totals of all keys in a period. */
+  private static final class Totals {
+    private final HllUnion unique = new HllUnion(LOG_REGISTERS);
+    private double sum;
+  }
+
+  private static List<Map<String, Object>> datapoints(
+      List<String> wanted, NavigableMap<Long, Totals> periods, List<Contributor> all) {
+    if (wanted.isEmpty()) {
+      return List.of();
+    }
+    Map<Long, Double> most = new HashMap<>();
     all.forEach(contributor ->
         contributor.values().forEach((second, value) -> most.merge(second, value, Math::max)));
     List<Map<String, Object>> datapoints = new ArrayList<>();
-    most.forEach((second, value) ->
-        datapoints.add(
-            Map.of(
-                "Timestamp",
-                Instant.ofEpochSecond(second),
-                "MaxContributorValue",
-                value,
-                "Maximum",
-                value)));
+    periods.forEach((second, totals) -> {
+      Map<String, Object> datapoint = new LinkedHashMap<>();
+      datapoint.put("UniqueContributors", Math.rint(totals.unique.getEstimate()));
+      datapoint.put("MaxContributorValue", most.get(second));
+      datapoint.put("Maximum", most.get(second));
+      datapoint.put("Sum", totals.sum);
+      datapoint.keySet().retainAll(wanted);
+      datapoint.put("Timestamp", Instant.ofEpochSecond(second));
+      datapoints.add(datapoint);
+    });
     return datapoints;
   }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** What auto scaling did in the last six weeks. */
 final class Activities {
   static final String KIND = "scaling-activity";
+
+  /** Activities that changed nothing. They are listed only on request. */
+  private static final String SKIPPED = "scaling-skipped";
+
   private static final long KEPT_SECONDS = Duration.ofDays(42).toSeconds();
 
   private final Documents documents;
@@ -33,11 +38,7 @@ final class Activities {
       ScalableResource resource, long units, String cause, @Nullable String failure, Instant now) {
     String kind = resource.access().name().toLowerCase(Locale.ROOT);
     Map<String, Object> activity = resource.members();
-    activity.put("ActivityId", UUID.randomUUID().toString());
     activity.put("Description", "Setting %s capacity units to %d.".formatted(kind, units));
-    activity.put("Cause", cause);
-    activity.put("StartTime", now);
-    activity.put("EndTime", now);
     activity.put("StatusCode", failure == null ? "Successful" : "Failed");
     activity.put(
         "StatusMessage",
@@ -46,11 +47,29 @@ final class Activities {
                 .formatted(kind, units)
             : "Failed to set %s capacity units to %d. Reason: Failed updating table: %s."
                 .formatted(kind, units, failure));
-    documents.put(
-        KIND,
-        key(now, String.valueOf(activity.get("ActivityId"))),
-        activity,
-        now.getEpochSecond() + KEPT_SECONDS);
+    put(KIND, activity, cause, now);
+  }
+
+  /** Records that a policy wanted to scale beyond the maximum or minimum of its target. */
+  void addSkipped(
+      ScalableResource resource, boolean isAtMax, long units, String cause, Instant now) {
+    String bound = isAtMax ? "Max" : "Min";
+    Map<String, Object> activity = resource.members();
+    activity.put("Description", "Attempting to scale due to alarm triggered");
+    activity.put("StatusCode", "Failed");
+    activity.put(
+        "NotScaledReasons",
+        List.of(Map.of("Code", "AlreadyAt" + bound + "Capacity", bound + "Capacity", units)));
+    put(SKIPPED, activity, cause, now);
+  }
+
+  private void put(String kind, Map<String, Object> activity, String cause, Instant now) {
+    String id = UUID.randomUUID().toString();
+    activity.put("ActivityId", id);
+    activity.put("Cause", cause);
+    activity.put("StartTime", now);
+    activity.put("EndTime", now);
+    documents.put(kind, key(now, id), activity, now.getEpochSecond() + KEPT_SECONDS);
   }
 
   /** They are kept in the order of time. */
@@ -61,16 +80,14 @@ final class Activities {
   /** DescribeScalingActivities: the latest first. */
   Map<String, ?> describe(Parameters asked) {
     List<Parameters> all = new ArrayList<>(documents.list(KIND, ""));
+    if (asked.flag("IncludeNotScaledActivities", false)) {
+      all.addAll(documents.list(SKIPPED, ""));
+      all.sort(Comparator.comparing(activity -> activity.time("StartTime")));
+    }
     Collections.reverse(all);
     List<Map<String, Object>> wanted =
         all.stream()
-            .filter(activity ->
-                (!asked.has("ResourceId")
-                        || asked.text("ResourceId").equals(activity.text("ResourceId")))
-                    && (!asked.has("ScalableDimension")
-                        || asked
-                            .text("ScalableDimension")
-                            .equals(activity.text("ScalableDimension"))))
+            .filter(activity -> ScalingService.isWanted(activity, asked, "ResourceId"))
             .map(Activities::members)
             .toList();
     return Pages.of("ScalingActivities", wanted, asked);

@@ -14,15 +14,20 @@ final class Pages {
   private Pages() {}
 
   static Map<String, ?> of(String name, List<Map<String, Object>> all, Parameters asked) {
+    return of(name, all, asked, PAGE_MAX);
+  }
+
+  static Map<String, ?> of(
+      String name, List<Map<String, Object>> all, Parameters asked, int pageMax) {
     long skipped = 0;
     if (asked.has("NextToken")) {
       String token = asked.text("NextToken");
       if (!token.matches("\\d{1,9}")) {
-        throw new ServiceException(Kind.INVALID_TOKEN, "Invalid token: " + token);
+        throw new ServiceException(Kind.INVALID_SCALING_TOKEN, "Invalid token: " + token);
       }
       skipped = Long.parseLong(token);
     }
-    long limit = Math.clamp(asked.integer("MaxResults", PAGE_MAX), 1, PAGE_MAX);
+    long limit = Math.min(asked.integer("MaxResults", pageMax), pageMax);
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put(name, all.stream().skip(skipped).limit(limit).toList());
     if (all.size() > skipped + limit) {

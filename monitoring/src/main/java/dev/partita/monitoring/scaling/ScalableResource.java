@@ -60,6 +60,11 @@ record ScalableResource(String id, String dimension) {
     return dimension.contains("Read") ? Access.READ : Access.WRITE;
   }
 
+  /** The predefined metric that its policy tracks. */
+  String metricType() {
+    return "DynamoDB" + (access() == Access.READ ? "Read" : "Write") + "CapacityUtilization";
+  }
+
   /** Names its documents. */
   String key() {
     return id + "|" + dimension;

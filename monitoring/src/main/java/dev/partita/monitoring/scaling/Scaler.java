@@ -15,6 +15,7 @@ import dev.partita.monitoring.wire.ServiceException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -46,6 +47,9 @@ public final class Scaler {
   private final ProvisionedUnits.TableUpdater updater;
   private final Clock clock;
   private final RecordFailures failures = new RecordFailures();
+
+  /** The alarms that hold targets at a bound, so that this is recorded once and not each minute. */
+  private final Map<ScalableResource, AlarmKind> atBound = new HashMap<>();
 
   /** The last minute that was looked at, in seconds since 1970; 0 for none. */
   private long lastMinute;
@@ -106,6 +110,7 @@ public final class Scaler {
             ? minute
             : Math.max(lastMinute + MINUTE, minute - MISSED_SECONDS_MAX);
     lastMinute = minute;
+    atBound.keySet().removeIf(resource -> catalog.find(resource.table()) == null);
     documents.stream(ScalingService.TARGET, "")
         .forEach(target ->
             failures.isolate(
@@ -184,7 +189,23 @@ public final class Scaler {
   }
 
   /** What a policy asks for. */
-  private record Wish(ScalingPolicy policy, AlarmKind alarm, long units) {}
+  private record Wish(ScalingPolicy policy, AlarmKind alarm, long units) {
+    String cause() {
+      return "monitor alarm %s in state ALARM triggered policy %s"
+          .formatted(policy.alarmName(alarm), policy.name());
+    }
+  }
+
+  private void recordBound(
+      ScalableResource resource, @Nullable Wish wish, long present, Parameters target) {
+    boolean isHigh = wish != null && wish.alarm == AlarmKind.HIGH;
+    if (wish == null || present != target.integer(isHigh ? "MaxCapacity" : "MinCapacity")) {
+      atBound.remove(resource);
+    } else if (atBound.put(resource, wish.alarm) != wish.alarm) {
+      activities.addSkipped(
+          resource, isHigh, present, wish.cause(), Instant.ofEpochMilli(clock.wallMillis()));
+    }
+  }
 
   private void track(ScalableResource resource, Parameters target, SeriesReader reader) {
     ProvisionedUnits units = ProvisionedUnits.of(catalog, resource);
@@ -208,13 +229,9 @@ public final class Scaler {
     for (Wish wish : wishes) {
       most = most == null || wish.units > most.units ? wish : most;
     }
+    recordBound(resource, most, present, target);
     if (most != null && mayChange(most, present, wishes, policies.size(), target, reader.now())) {
-      change(
-          resource,
-          units,
-          most.units,
-          "monitor alarm %s in state ALARM triggered policy %s"
-              .formatted(most.policy.alarmName(most.alarm), most.policy.name()));
+      change(resource, units, most.units, most.cause());
       Map<String, Object> changed = target.members();
       if (most.units > present) {
         changed.put(LAST_OUT, reader.now());

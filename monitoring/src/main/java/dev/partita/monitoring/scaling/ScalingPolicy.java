@@ -56,7 +56,7 @@ record ScalingPolicy(ScalableResource resource, Parameters document) {
   /** A copy with only what the scaler needs; throws if any of that is invalid. */
   ScalingPolicy validated() {
     double percent = configuration().number("TargetValue");
-    ScalingService.checkTarget(percent);
+    ScalingService.checkTarget(resource, percent);
     Map<String, Object> settings =
         Map.of(
             "TargetValue",
@@ -115,10 +115,15 @@ record ScalingPolicy(ScalableResource resource, Parameters document) {
     return names;
   }
 
+  /** AWS's threshold for targets up to the slack is unknown; zero would never scale in. */
+  private double lowShare() {
+    return target() > SLACK / PERCENT ? target() - SLACK / PERCENT : target() / 2;
+  }
+
   private double threshold(AlarmKind kind, long units) {
     return switch (kind) {
       case HIGH -> target() * MINUTE * units;
-      case LOW -> Math.max(0, target() - SLACK / PERCENT) * MINUTE * units;
+      case LOW -> lowShare() * MINUTE * units;
       case PROVISIONED_HIGH, PROVISIONED_LOW -> units;
     };
   }

@@ -1,10 +1,14 @@
 package dev.partita.monitoring.scaling;
 
 import dev.partita.base.Clock;
+import dev.partita.engine.metadata.GlobalIndex;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.ServerIdentity;
+import dev.partita.model.api.BillingMode;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.documents.Documents;
+import dev.partita.monitoring.validation.ServiceModel;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceException.Kind;
@@ -22,9 +26,16 @@ public final class ScalingService implements ServiceHandler.Service {
   static final String POLICY = "scaling-policy";
   static final String ACTION = "scaling-action";
   private static final String TAGS = "scaling-tags";
-  private static final double TARGET_LEAST = 20;
+  private static final double TARGET_LEAST = 10;
   private static final double TARGET_MOST = 90;
-  private static final int NAME_LENGTH_MAX = 256;
+  private static final int TAGS_MAX = 50;
+  private static final int ACTIONS_MAX = 200;
+  private static final int POLICY_PAGE_MAX = 10;
+
+  /** Nodes of older formats skip policies with targets below 20, and cron with L, W or #. */
+  private static final int WIDER_SETTINGS_FORMAT = 4;
+
+  private static final double OLDER_TARGET_LEAST = 20;
 
   private final TableCatalog catalog;
   private final Documents documents;
@@ -33,6 +44,7 @@ public final class ScalingService implements ServiceHandler.Service {
   private final Scaler scaler;
   private final ServerIdentity identity;
   private final Clock clock;
+  private final ServiceModel model;
 
   /** Keeps everything in {@code documents}; {@code scaler} carries it out. */
   public ScalingService(
@@ -49,12 +61,17 @@ public final class ScalingService implements ServiceHandler.Service {
     this.scaler = scaler;
     this.identity = identity;
     this.clock = clock;
+    this.model = ServiceModel.autoScaling(identity.accountId());
   }
 
   @Override
-  public Map<String, ?> execute(String operation, Parameters asked) {
+  public Map<String, ?> execute(String operation, Parameters request) {
+    Parameters asked = model.validate(operation, request);
     return switch (operation) {
-      case "RegisterScalableTarget" -> register(asked);
+      case "RegisterScalableTarget" -> {
+        checkScalable(ScalableResource.of(asked));
+        yield register(asked);
+      }
       case "DescribeScalableTargets" -> describeTargets(asked);
       case "DeregisterScalableTarget" -> deregister(ScalableResource.of(asked));
       case "PutScalingPolicy" -> putPolicy(asked);
@@ -69,16 +86,12 @@ public final class ScalingService implements ServiceHandler.Service {
                   .map(ScalingService::action)
                   .toList(),
               asked);
-      case "DeleteScheduledAction" -> {
-        documents.delete(ACTION, name(asked, "ScheduledActionName"));
-        yield Map.of();
-      }
+      case "DeleteScheduledAction" -> deleteAction(asked);
       case "DescribeScalingActivities" -> activities.describe(asked);
       case "ListTagsForResource" -> Map.of("Tags", tags(asked.text("ResourceARN")));
       case "TagResource" -> changeTags(asked, asked.structure("Tags").members(), List.of());
       case "UntagResource" -> changeTags(asked, Map.of(), asked.texts("TagKeys"));
-      default ->
-          throw new ServiceException(Kind.UNKNOWN_OPERATION, "Unknown operation " + operation);
+      default -> throw new IllegalStateException("no implementation of " + operation);
     };
   }
 
@@ -100,10 +113,11 @@ public final class ScalingService implements ServiceHandler.Service {
   }
 
   /** Whether a document has the resource and the names that a request wants. */
-  private static boolean isWanted(Parameters document, Parameters asked, String nameMember) {
+  static boolean isWanted(Parameters document, Parameters asked, String nameMember) {
     List<String> names = asked.texts(nameMember + "s");
     List<String> ids = asked.texts("ResourceIds");
-    return (names.isEmpty() || names.contains(document.text(nameMember)))
+    return asked.text("ServiceNamespace").equals(ScalableResource.NAMESPACE)
+        && (names.isEmpty() || names.contains(document.text(nameMember)))
         && (ids.isEmpty() || ids.contains(document.text("ResourceId")))
         && (!asked.has("ResourceId")
             || asked.text("ResourceId").equals(document.text("ResourceId")))
@@ -125,29 +139,60 @@ public final class ScalingService implements ServiceHandler.Service {
     }
   }
 
-  private static String checkedName(Parameters asked, String member) {
-    String name = asked.text(member);
-    if (name.isEmpty() || name.length() > NAME_LENGTH_MAX) {
-      throw new ServiceException(
-          Kind.VALIDATION, member + " must have 1 to " + NAME_LENGTH_MAX + " characters");
-    }
-    return name;
-  }
-
-  static void checkTarget(double percent) {
+  static void checkTarget(ScalableResource resource, double percent) {
     if (Double.isNaN(percent) || percent < TARGET_LEAST || percent > TARGET_MOST) {
       throw new ServiceException(
-          Kind.VALIDATION, "TargetValue must be between 20 and 90, is " + percent);
+          Kind.VALIDATION,
+          "For predefined metric type %s, target value must be between '%s' and '%s', but was '%s'."
+              .formatted(resource.metricType(), TARGET_LEAST, TARGET_MOST, percent));
     }
   }
 
-  private Map<String, ?> register(Parameters asked) {
-    ScalableResource resource = ScalableResource.of(asked);
-    Parameters before = documents.find(TARGET, resource.key());
-    if (catalog.find(resource.table()) == null) {
+  /** Like {@link #checkTarget}, for a value that all nodes must be able to use. */
+  void checkNewTarget(ScalableResource resource, double percent) {
+    checkTarget(resource, percent);
+    if (percent < OLDER_TARGET_LEAST) {
+      requireWiderSettings("A target value below 20");
+    }
+  }
+
+  private void requireWiderSettings(String setting) {
+    if (catalog.format() < WIDER_SETTINGS_FORMAT) {
+      throw new ServiceException(
+          Kind.VALIDATION,
+          setting + " needs format 4: upgrade all nodes and run partita cluster finalize");
+    }
+  }
+
+  private void checkScalable(ScalableResource resource) {
+    TableDescriptor table = catalog.find(resource.table());
+    String index = resource.index();
+    if (table == null) {
       throw new ServiceException(
           Kind.VALIDATION, "DynamoDB table does not exist: table/" + resource.table());
+    } else if (index != null && !(table.index(index) instanceof GlobalIndex)) {
+      throw new ServiceException(
+          Kind.VALIDATION, "DynamoDB index does not exist: " + resource.id());
+    } else if (table.settings().billingMode() != BillingMode.PROVISIONED) {
+      throw new ServiceException(
+          Kind.VALIDATION,
+          "Validation failed for scalable target. Reason: PAY_PER_REQUEST table mode is not"
+              + " scalable.");
     }
+  }
+
+  /** Creates or updates the target of an existing resource. */
+  Map<String, ?> register(Parameters asked) {
+    ScalableResource resource = ScalableResource.of(asked);
+    Parameters before = documents.find(TARGET, resource.key());
+    Map<String, Object> tags = asked.has("Tags") ? asked.structure("Tags").members() : Map.of();
+    if (before != null && !tags.isEmpty()) {
+      throw new ServiceException(
+          Kind.VALIDATION,
+          "The scalable target that you tried to tag already exists. To update tags on an existing"
+              + " scalable target, use the TagResource API.");
+    }
+    checkTagCount(tags, Kind.VALIDATION);
     Map<String, Object> target = before == null ? resource.members() : before.members();
     for (String member : List.of("MinCapacity", "MaxCapacity")) {
       if (asked.has(member)) {
@@ -183,8 +228,8 @@ public final class ScalingService implements ServiceHandler.Service {
     target.put("SuspendedState", suspended);
     documents.put(TARGET, resource.key(), target);
     String arn = String.valueOf(target.get("ScalableTargetARN"));
-    if (asked.has("Tags")) {
-      documents.put(TAGS, arn, asked.structure("Tags").members());
+    if (!tags.isEmpty()) {
+      documents.put(TAGS, arn, tags);
     }
     scaler.keepInRange(resource, bounds);
     return Map.of("ScalableTargetARN", arn);
@@ -217,13 +262,14 @@ public final class ScalingService implements ServiceHandler.Service {
   }
 
   private Map<String, ?> deregister(ScalableResource resource) {
-    target(resource);
+    Parameters target = target(resource);
     for (Parameters policy : documents.list(POLICY, resource.key() + "|")) {
       delete(ScalingPolicy.of(policy));
     }
     for (Parameters action : documents.list(ACTION, resource.key() + "|")) {
       documents.delete(ACTION, name(action, "ScheduledActionName"));
     }
+    documents.delete(TAGS, target.text("ScalableTargetARN"));
     documents.delete(TARGET, resource.key());
     return Map.of();
   }
@@ -237,10 +283,7 @@ public final class ScalingService implements ServiceHandler.Service {
           Kind.VALIDATION, "Policy type " + type + " is not supported for DynamoDB");
     }
     Parameters configuration = asked.structure("TargetTrackingScalingPolicyConfiguration");
-    String metric =
-        "DynamoDB"
-            + (resource.dimension().contains("Read") ? "Read" : "Write")
-            + "CapacityUtilization";
+    String metric = resource.metricType();
     if (!configuration.has("PredefinedMetricSpecification")
         || !configuration
             .structure("PredefinedMetricSpecification")
@@ -250,12 +293,15 @@ public final class ScalingService implements ServiceHandler.Service {
           Kind.VALIDATION,
           "A policy for " + resource.dimension() + " needs the predefined metric " + metric);
     }
-    checkTarget(configuration.number("TargetValue"));
-    checkCooldown(configuration.integer("ScaleInCooldown", 0));
-    checkCooldown(configuration.integer("ScaleOutCooldown", 0));
-    String name = checkedName(asked, "PolicyName");
+    checkNewTarget(resource, configuration.number("TargetValue"));
+    String name = asked.text("PolicyName");
     String key = name(asked, "PolicyName");
     Parameters before = documents.find(POLICY, key);
+    if (before == null && !documents.list(POLICY, resource.key() + "|").isEmpty()) {
+      throw new ServiceException(
+          Kind.VALIDATION,
+          "Only one TargetTrackingScaling policy for a given metric specification is allowed.");
+    }
     Map<String, Object> policy = resource.members();
     policy.put("PolicyName", name);
     policy.put("PolicyType", type);
@@ -283,13 +329,11 @@ public final class ScalingService implements ServiceHandler.Service {
     return Pages.of(
         "ScalingPolicies",
         documents.list(POLICY, "").stream()
-            .filter(policy ->
-                (asked.texts("PolicyNames").isEmpty()
-                        || asked.texts("PolicyNames").contains(policy.text("PolicyName")))
-                    && isWanted(policy, asked, "PolicyName"))
+            .filter(policy -> isWanted(policy, asked, "PolicyName"))
             .map(policy -> ScalingPolicy.of(policy).describe(alarms))
             .toList(),
-        asked);
+        asked,
+        POLICY_PAGE_MAX);
   }
 
   private Map<String, ?> deletePolicy(Parameters asked) {
@@ -312,11 +356,14 @@ public final class ScalingService implements ServiceHandler.Service {
   private Map<String, ?> putAction(Parameters asked) {
     ScalableResource resource = ScalableResource.of(asked);
     target(resource);
-    String name = checkedName(asked, "ScheduledActionName");
+    String name = asked.text("ScheduledActionName");
     Map<String, Object> action = resource.members();
     Parameters before = documents.find(ACTION, name(asked, "ScheduledActionName"));
     if (before != null) {
       action = before.members();
+    } else if (documents.stream(ACTION, resource.key() + "|").count() >= ACTIONS_MAX) {
+      throw new ServiceException(
+          Kind.LIMIT_EXCEEDED, "A scalable target can have " + ACTIONS_MAX + " scheduled actions");
     }
     action.put("ScheduledActionName", name);
     action.putIfAbsent(
@@ -341,8 +388,27 @@ public final class ScalingService implements ServiceHandler.Service {
       action.put("ScalableTargetAction", asked.structure("ScalableTargetAction").members());
     }
     action.putIfAbsent("CreationTime", now());
-    action.put("ScalableTargetAction", ScheduledAction.of(new Parameters(action)).bounds());
+    if (!action.containsKey("Schedule")) {
+      throw new ServiceException(Kind.VALIDATION, "A new scheduled action needs a Schedule");
+    }
+    ScheduledAction parsed = ScheduledAction.of(new Parameters(action));
+    if (parsed.schedule().hasRelativeDay()) {
+      requireWiderSettings("A cron expression with L, W or #");
+    }
+    action.put("ScalableTargetAction", parsed.bounds());
     documents.put(ACTION, name(asked, "ScheduledActionName"), action);
+    return Map.of();
+  }
+
+  private Map<String, ?> deleteAction(Parameters asked) {
+    String key = name(asked, "ScheduledActionName");
+    if (documents.find(ACTION, key) == null) {
+      throw new ServiceException(
+          Kind.OBJECT_NOT_FOUND,
+          "No scheduled action found for %s, scheduled action name: %s"
+              .formatted(ScalableResource.of(asked).text(), asked.text("ScheduledActionName")));
+    }
+    documents.delete(ACTION, key);
     return Map.of();
   }
 
@@ -378,7 +444,16 @@ public final class ScalingService implements ServiceHandler.Service {
     Map<String, Object> tags = tags(arn);
     tags.putAll(added);
     removed.forEach(tags::remove);
+    if (!added.isEmpty()) {
+      checkTagCount(tags, Kind.TOO_MANY_TAGS);
+    }
     documents.put(TAGS, arn, tags);
     return Map.of();
+  }
+
+  private static void checkTagCount(Map<String, Object> tags, Kind error) {
+    if (tags.size() > TAGS_MAX) {
+      throw new ServiceException(error, "A scalable target can have " + TAGS_MAX + " tags");
+    }
   }
 }

@@ -101,7 +101,7 @@ final class ScalingSettings {
         change.least != null ? change.least : bound(present, "MinCapacity"),
         change.most != null ? change.most : bound(present, "MaxCapacity"));
     if (change.policy != null) {
-      ScalingService.checkTarget(change.policy.tracking.target);
+      service.checkNewTarget(resource, change.policy.tracking.target);
       ScalingService.checkCooldown(
           Objects.requireNonNullElse(change.policy.tracking.inCooldown, 0));
       ScalingService.checkCooldown(
@@ -125,7 +125,7 @@ final class ScalingSettings {
       Map<String, Object> target = resource.members();
       target.put("MinCapacity", change.least);
       target.put("MaxCapacity", change.most);
-      service.execute("RegisterScalableTarget", new Parameters(target));
+      service.register(new Parameters(target));
     }
     if (change.policy != null) {
       put(resource, change.policy);
@@ -133,9 +133,7 @@ final class ScalingSettings {
   }
 
   private void put(ScalableResource resource, Policy policy) {
-    String metric =
-        "DynamoDB%sCapacityUtilization"
-            .formatted(resource.dimension().contains("Read") ? "Read" : "Write");
+    String metric = resource.metricType();
     String name = policy.name == null ? metric + ":" + resource.id() : policy.name;
     for (Parameters present : documents.list(ScalingService.POLICY, resource.key() + "|")) {
       if (!present.text("PolicyName").equals(name)) {

@@ -234,4 +234,20 @@ class MetricQueriesTest {
     }
     assertEquals(1, run("SUM(METRICS('" + "x".repeat(2_000) + "'))").size());
   }
+
+  @Test
+  void timesInLabelsHaveTheRequestedZone() {
+    Map<String, Object> query =
+        Map.of("Id", "e1", "Expression", "a", "Label", "${MAX_TIME} ${FIRST_TIME}");
+    Map<String, Object> request =
+        Map.of(
+            "Queries", List.of(metric("a", "A"), query),
+            "LabelOptions", Map.of("Timezone", "+0130"));
+    assertEquals(
+        "1970-01-01T01:34:00+01:30 1970-01-01T01:30:00+01:30",
+        new MetricQueries(new Parameters(request), "Queries")
+            .run(SOURCE, 0, 6 * MINUTE)
+            .getFirst()
+            .label());
+  }
 }
