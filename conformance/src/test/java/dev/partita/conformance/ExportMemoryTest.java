@@ -18,7 +18,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ExportDescription;
 import software.amazon.awssdk.services.dynamodb.model.ExportStatus;
 
-/** An export with the heap of {@code --memory 512M}. */
+/** An export with the heap of {@code --memory 256M}. */
 @Tag("slow")
 class ExportMemoryTest {
   @Test
@@ -29,7 +29,8 @@ class ExportMemoryTest {
             ServerProcess.start(
                 directory.resolve("data"),
                 // Unlike other variables, it overrides the command line.
-                Map.of("_JAVA_OPTIONS", "-Xmx192m"),
+                Map.of("_JAVA_OPTIONS", "-Xmx96m"),
+                "--memory=256M",
                 "--object-store=" + store);
         DynamoDbClient client = SdkClients.of(server.address())) {
       String table = Tables.withPartitionKey(client);
