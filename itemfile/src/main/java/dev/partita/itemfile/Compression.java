@@ -38,6 +38,11 @@ public enum Compression {
     if ((magic & 0xFFFF) == GZIPInputStream.GZIP_MAGIC) {
       return GZIP;
     }
-    return magic == ZstdFrames.MAGIC || ZstdFrames.isSkippable(magic) ? ZSTD : NONE;
+    return magic == ZstdFrames.MAGIC || isSkippableFrame(magic) ? ZSTD : NONE;
+  }
+
+  /** Not in {@link ZstdFrames}, so that detection does not load the zstd library. */
+  static boolean isSkippableFrame(int magic) {
+    return (magic & ~0xF) == ZstdFrames.SKIPPABLE_MAGIC;
   }
 }

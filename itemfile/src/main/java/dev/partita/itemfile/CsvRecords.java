@@ -1,18 +1,12 @@
 package dev.partita.itemfile;
 
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.CsvRecord;
-import de.siegmar.fastcsv.reader.CsvRecordHandler;
-import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import dev.partita.model.AttributeType;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.NumberRuleException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,33 +16,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads CSV. Rows without any value are skipped. */
 final class CsvRecords extends RecordReader {
-  private final Iterator<CsvRecord> rows;
+  private final CsvRows rows;
   private final Map<String, AttributeType> types;
   private final @Nullable List<String> givenHeader;
   private @Nullable List<String> header;
 
   CsvRecords(
-      InputStream in,
+      TextReader in,
       char delimiter,
       @Nullable List<String> header,
       Map<String, AttributeType> types) {
     super(in);
     this.givenHeader = header;
     this.types = types;
-    this.rows =
-        CsvReader.builder()
-            .fieldSeparator(delimiter)
-            .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-            .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-            .allowUnclosedQuote(false)
-            .maxBufferSize(VALUE_CHARS_MAX)
-            .build(
-                CsvRecordHandler.builder()
-                    .maxFieldSize(VALUE_CHARS_MAX)
-                    .maxRecordSize(VALUE_CHARS_MAX)
-                    .build(),
-                text)
-            .iterator();
+    this.rows = new CsvRows(text, delimiter, VALUE_CHARS_MAX, /* padded= */ false);
   }
 
   @Override
@@ -74,28 +55,11 @@ final class CsvRecords extends RecordReader {
     return fields == null ? null : record(header, fields);
   }
 
-  @Override
-  String describe(Exception failure) {
-    Throwable cause = failure.getCause();
-    return super.describe(failure)
-        + (cause == null
-            ? ""
-            : ": " + String.valueOf(cause.getMessage()).lines().findFirst().orElse(""));
-  }
-
-  private @Nullable List<String> nextRow() {
-    while (rows.hasNext()) {
-      List<String> fields = rows.next().getFields();
-      if (fields.size() == 1
-          && fields.getFirst().isBlank()
-          && header != null
-          && header.size() > 1) {
-        continue;
-      }
-      for (String field : fields) {
-        if (!field.isEmpty()) {
-          return fields;
-        }
+  private @Nullable List<String> nextRow() throws IOException {
+    for (List<String> fields = rows.next(); fields != null; fields = rows.next()) {
+      boolean blank = fields.size() == 1 && fields.getFirst().isBlank();
+      if (!blank || header == null || header.size() == 1) {
+        return fields;
       }
     }
     return null;

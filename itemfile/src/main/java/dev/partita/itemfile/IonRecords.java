@@ -9,7 +9,6 @@ import dev.partita.model.DecimalNumber;
 import dev.partita.model.ItemSizes;
 import dev.partita.protocol.json.ValueRules;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,7 +27,7 @@ final class IonRecords extends RecordReader {
   private @Nullable IonReader opened;
   private RecordBuilder record = new RecordBuilder();
 
-  IonRecords(InputStream in, boolean conditions) {
+  IonRecords(TextReader in, boolean conditions) {
     super(in);
     this.conditions = conditions;
   }

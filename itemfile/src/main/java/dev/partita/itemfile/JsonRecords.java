@@ -10,7 +10,6 @@ import dev.partita.model.AttributeValue;
 import dev.partita.model.ItemSizes;
 import dev.partita.protocol.json.ValueRules;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -36,7 +35,7 @@ final class JsonRecords extends RecordReader {
   private final boolean conditions;
   private RecordBuilder record = new RecordBuilder();
 
-  JsonRecords(InputStream in, boolean conditions) throws IOException {
+  JsonRecords(TextReader in, boolean conditions) throws IOException {
     super(in);
     this.parser = JSON.createParser(text);
     this.conditions = conditions;

@@ -9,7 +9,8 @@ public final class MalformedFileException extends IOException {
 
   private final boolean decompression;
 
-  MalformedFileException(String message) {
+  /** Creates the exception; a long message is abbreviated. */
+  public MalformedFileException(String message) {
     this(message, false);
   }
 

@@ -19,8 +19,12 @@ public abstract class RecordReader implements Closeable {
 
   final TextInput text;
 
-  RecordReader(InputStream in) {
+  RecordReader(TextReader in) {
     text = new TextInput(in);
+  }
+
+  private static TextReader unnamed(InputStream in) {
+    return new TextReader(in, "", null);
   }
 
   /**
@@ -29,12 +33,17 @@ public abstract class RecordReader implements Closeable {
    * @param conditions whether records may have a condition expression
    */
   public static RecordReader json(InputStream in, boolean conditions) throws IOException {
-    return new JsonRecords(in, conditions);
+    return new JsonRecords(unnamed(in), conditions);
   }
 
   /** Like {@link #json}, for Ion text. */
   public static RecordReader ion(InputStream in, boolean conditions) {
-    return new IonRecords(in, conditions);
+    return new IonRecords(unnamed(in), conditions);
+  }
+
+  /** Reads Ion text without conditions. */
+  public static RecordReader ion(TextReader in) {
+    return new IonRecords(in, false);
   }
 
   /**
@@ -49,7 +58,7 @@ public abstract class RecordReader implements Closeable {
       char delimiter,
       @Nullable List<String> header,
       Map<String, AttributeType> types) {
-    return new CsvRecords(in, delimiter, header, types);
+    return new CsvRecords(unnamed(in), delimiter, header, types);
   }
 
   /**

@@ -13,7 +13,7 @@ import java.io.InputStream;
 final class ZstdFrames extends BlockInput {
   static final int MAGIC = 0xFD2FB528;
 
-  private static final int SKIPPABLE_MAGIC = 0x184D2A50;
+  static final int SKIPPABLE_MAGIC = 0x184D2A50;
   private static final long WINDOW_BYTES_MAX = 8 << 20;
   private static final int BLOCK_BYTES_MAX = 128 << 10;
   private static final int HEADER_BYTES_MAX = 18;
@@ -32,10 +32,6 @@ final class ZstdFrames extends BlockInput {
 
   static InputStream decompress(BufferedInputStream in) {
     return new ZstdInputStream(new ZstdFrames(in));
-  }
-
-  static boolean isSkippable(int magic) {
-    return (magic & ~0xF) == SKIPPABLE_MAGIC;
   }
 
   @Override
@@ -61,7 +57,7 @@ final class ZstdFrames extends BlockInput {
 
   private void checkFrame() throws IOException {
     int magic = (int) littleEndian(4);
-    if (isSkippable(magic)) {
+    if (Compression.isSkippableFrame(magic)) {
       in.skipNBytes(littleEndian(4));
       return;
     }
