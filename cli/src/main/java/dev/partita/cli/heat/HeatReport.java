@@ -2,6 +2,7 @@ package dev.partita.cli.heat;
 
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Columns;
+import dev.partita.cli.text.Printable;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class HeatReport {
   /** More do not fit into a window. */
   private static final int PARTITIONS_MAX = 24;
+
+  /** A key with a smaller share of its partition's units is not hot. */
+  private static final double KEY_SHARE_MIN = 0.01;
 
   private static final int BAR_MAX = 10;
   private static final int HASH_DIGITS = 4;
@@ -60,18 +64,20 @@ final class HeatReport {
     for (Map<String, Object> change : objects(heat, "AutoScaling")) {
       text.append(
           "%s auto scaling, %s: %s\n"
-              .formatted(time(change), change.get("Resource"), change.get("Description")));
+              .formatted(
+                  time(change), shown(change.get("Resource")), shown(change.get("Description"))));
     }
     if (heat.get("SilentNodes") instanceof List<?> silent) {
       text.append("\nNo response from node ").append(silent).append('\n');
     }
     if (heat.get("Advice") instanceof List<?> advice) {
-      advice.forEach(line -> text.append('\n').append(surroundings.bold("> " + line)).append('\n'));
+      advice.forEach(
+          line -> text.append('\n').append(surroundings.bold("> " + shown(line))).append('\n'));
     }
   }
 
   private void addResource(String name, Map<String, Object> resource) {
-    text.append(surroundings.bold(name))
+    text.append(surroundings.bold(shown(name)))
         .append("  writes ")
         .append(units(resource, "WriteUnits"))
         .append("  reads ")
@@ -97,6 +103,10 @@ final class HeatReport {
     if (!splits.isEmpty()) {
       text.append("  last split: ").append(time(splits.getLast())).append('\n');
     }
+  }
+
+  private static String shown(@Nullable Object text) {
+    return Printable.line(String.valueOf(text));
   }
 
   private static String time(Map<String, Object> event) {
@@ -186,11 +196,12 @@ final class HeatReport {
     return String.join(
         "  ",
         objects(partition, "HottestKeys").stream()
+            .filter(key -> all > 0 && number(key, "Units") / all >= KEY_SHARE_MIN)
             .map(key ->
                 String.format(
                     Locale.ROOT,
                     "%s %.0f%%",
-                    String.valueOf(key.get("Key")),
+                    shown(key.get("Key")),
                     100 * number(key, "Units") / all))
             .toList());
   }

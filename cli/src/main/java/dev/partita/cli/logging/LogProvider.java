@@ -5,11 +5,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
+import org.slf4j.simple.SimpleLoggerFactory;
 import org.slf4j.simple.SimpleServiceProvider;
 
-/** slf4j-simple, with Ratis's loggers wrapped in {@link RateLimitedLogger}. */
+/** slf4j-simple with {@link EscapingLogger}s; Ratis's are wrapped in {@link RateLimitedLogger}. */
 public final class LogProvider extends SimpleServiceProvider {
   private final Map<String, Logger> limited = new ConcurrentHashMap<>();
+  private final ILoggerFactory escaping =
+      new SimpleLoggerFactory() {
+        @Override
+        protected Logger createLogger(String name) {
+          return new EscapingLogger(name);
+        }
+      };
 
   /** Called by SLF4J. */
   public LogProvider() {}
@@ -26,7 +34,7 @@ public final class LogProvider extends SimpleServiceProvider {
   }
 
   private Logger logger(String name) {
-    Logger logger = super.getLoggerFactory().getLogger(name);
+    Logger logger = escaping.getLogger(name);
     // An operator who raises Ratis's level wants every line.
     return name.startsWith("org.apache.ratis") && !logger.isInfoEnabled()
         ? limited.computeIfAbsent(

@@ -1,4 +1,4 @@
-/** The program's logging: slf4j-simple, with a rate limit for Apache Ratis. */
+/** The program's logging: slf4j-simple, with escaped messages and a rate limit for Apache Ratis. */
 @NullMarked
 package dev.partita.cli.logging;
 

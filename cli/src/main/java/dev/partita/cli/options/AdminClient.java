@@ -1,5 +1,6 @@
 package dev.partita.cli.options;
 
+import dev.partita.cli.text.Printable;
 import dev.partita.client.Unreachable;
 import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.admin.AdminException;
@@ -94,7 +95,7 @@ public final class AdminClient {
   private static String error(int status, byte[] body) {
     try {
       if (AdminJson.read(body).get("Error") instanceof String error) {
-        return error;
+        return Printable.line(error);
       }
     } catch (AdminException isNone) {
       // The response of another program.

@@ -1,5 +1,6 @@
 package dev.partita.cli.options;
 
+import dev.partita.cli.text.Printable;
 import java.io.Console;
 import java.util.Map;
 
@@ -58,8 +59,9 @@ public record Surroundings(
     return hasColours() ? "\u001b[2m" + text + "\u001b[0m" : text;
   }
 
-  /** Formats an error for standard error. */
+  /** Formats an error for standard error, with its control characters escaped. */
   public String alarming(String text) {
-    return colours && terminalError ? "\u001b[31m" + text + "\u001b[0m" : text;
+    String shown = Printable.line(text);
+    return colours && terminalError ? "\u001b[31m" + shown + "\u001b[0m" : shown;
   }
 }

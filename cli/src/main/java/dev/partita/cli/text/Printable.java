@@ -1,0 +1,32 @@
+package dev.partita.cli.text;
+
+/** Escapes users' text for terminals and logs. */
+public final class Printable {
+  private Printable() {}
+
+  /**
+   * Replaces the characters that could end a line, control a terminal or reorder the text with
+   * their escapes in JSON. Applying it again changes nothing.
+   */
+  public static String line(String text) {
+    StringBuilder shown = new StringBuilder(text.length());
+    for (int index = 0; index < text.length(); index++) {
+      char next = text.charAt(index);
+      if (next == '\n') {
+        shown.append("\\n");
+      } else if (next == '\t') {
+        shown.append("\\t");
+      } else if (Character.isISOControl(next) || isLayoutControl(next)) {
+        shown.append("\\u%04x".formatted((int) next));
+      } else {
+        shown.append(next);
+      }
+    }
+    return shown.toString();
+  }
+
+  /** Line and paragraph separators, and bidirectional embeddings, overrides and isolates. */
+  private static boolean isLayoutControl(char next) {
+    return (next >= 0x2028 && next <= 0x202E) || (next >= 0x2066 && next <= 0x2069);
+  }
+}
