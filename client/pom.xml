@@ -13,6 +13,8 @@
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-base</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>auth</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>profiles</artifactId></dependency>
   </dependencies>
 </project>

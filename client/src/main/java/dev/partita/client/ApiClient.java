@@ -3,6 +3,7 @@ package dev.partita.client;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -78,6 +79,8 @@ public final class ApiClient {
       }
     } catch (IOException e) {
       throw Unreachable.explain(endpoint.address(), e);
+    } catch (UncheckedIOException noKeys) {
+      throw new IOException(noKeys.getMessage(), noKeys);
     }
   }
 

@@ -21,6 +21,10 @@ public record Endpoint(URI address, String region, Optional<Credentials> credent
     require(
         scheme.equals("http") || scheme.equals("https"),
         "an endpoint begins with http:// or https://: " + address);
+    require(
+        address.getHost() != null || !String.valueOf(address.getAuthority()).contains("_"),
+        "a host name must not contain an underscore; use an alias without one, or the IP address: "
+            + address);
     require(address.getHost() != null, "the endpoint has no host: " + address);
     require(path.isEmpty() || path.equals("/"), "the endpoint has a path: " + address);
     require(region.matches("[A-Za-z0-9-]{1,64}"), "not a region: " + region);

@@ -3,6 +3,7 @@ package dev.partita.client;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -22,6 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record JsonTree(@Nullable Object value) {
   private static final JsonFactory JSON = new JsonFactory();
+
+  /** Unwraps a tree, so that trees can be members and elements of other trees. */
+  public JsonTree {
+    if (value instanceof JsonTree tree) {
+      value = tree.value;
+    }
+  }
 
   /**
    * Parses one JSON value.
@@ -47,6 +55,18 @@ public record JsonTree(@Nullable Object value) {
       }
     }
     return values;
+  }
+
+  /** Reads the value at the parser's current token. */
+  public static JsonTree read(JsonParser parser) throws IOException {
+    return new JsonTree(parser.currentToken() == null ? null : value(parser));
+  }
+
+  /** Why a text is not JSON, without Jackson's references to its own settings. */
+  public static String reason(JsonProcessingException failure) {
+    return String.valueOf(failure.getOriginalMessage())
+        .replaceAll(
+            ", from `[^`]*`|Source: REDACTED[^;]*; |: enable `.*| \\(not recognized .*", "");
   }
 
   private static @Nullable Object value(JsonParser parser) throws IOException {

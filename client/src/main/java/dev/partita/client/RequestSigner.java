@@ -21,6 +21,7 @@ public sealed interface RequestSigner {
    * Returns all headers of the request; Host may be among them.
    *
    * @param target the value of X-Amz-Target
+   * @throws java.io.UncheckedIOException if expired keys cannot be renewed
    */
   Map<String, List<String>> sign(String target, byte[] body);
 
@@ -28,8 +29,10 @@ public sealed interface RequestSigner {
   static RequestSigner of(Endpoint endpoint) {
     return endpoint
         .credentials()
-        .<RequestSigner>map(
-            credentials -> new Signed(endpoint.address(), endpoint.region(), identity(credentials)))
+        .<RequestSigner>map(credentials ->
+            credentials.renewal().isPresent()
+                ? new Renewing(endpoint.address(), endpoint.region(), credentials)
+                : new Signed(endpoint.address(), endpoint.region(), identity(credentials)))
         .orElseGet(() -> new Unsigned(endpoint.region()));
   }
 
@@ -65,6 +68,14 @@ public sealed interface RequestSigner {
                   .putProperty(AwsV4HttpSigner.REGION_NAME, region))
           .request()
           .headers();
+    }
+  }
+
+  /** Signs each request with the keys that are valid then. */
+  record Renewing(URI endpoint, String region, Credentials credentials) implements RequestSigner {
+    @Override
+    public Map<String, List<String>> sign(String target, byte[] body) {
+      return new Signed(endpoint, region, identity(credentials.current())).sign(target, body);
     }
   }
 

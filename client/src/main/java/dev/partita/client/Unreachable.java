@@ -23,7 +23,8 @@ public final class Unreachable {
   private static String reason(URI address, Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
-        return "unknown host " + address.getHost() + " (" + address + ")";
+        String host = address.getHost() == null ? address.getAuthority() : address.getHost();
+        return "unknown host " + host + " (" + address + ")";
       }
       if (cause instanceof SSLException && isPlain(cause)) {
         return address + " does not use TLS; try http:// instead of https://";

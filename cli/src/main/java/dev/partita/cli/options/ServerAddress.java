@@ -14,6 +14,10 @@ public final class ServerAddress {
 
   private ServerAddress() {}
 
+  static boolean isSet(Map<String, String> environment) {
+    return VARIABLES.stream().anyMatch(name -> !environment.getOrDefault(name, "").isBlank());
+  }
+
   /** The address in the first variable that is set, or the default. */
   public static String of(Map<String, String> environment) {
     for (String variable : VARIABLES) {

@@ -1,0 +1,120 @@
+package dev.partita.client;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileSupplier;
+
+/**
+ * A profile in AWS's shared configuration files. Only what the profile names is contacted: there is
+ * no fallback to the instance metadata service.
+ */
+public final class AwsProfile {
+  private final ProfileFileSupplier files;
+  private final Profile profile;
+
+  private AwsProfile(ProfileFileSupplier files, Profile profile) {
+    this.files = files;
+    this.profile = profile;
+  }
+
+  /**
+   * Looks for a profile in the files that these variables name, or in {@code ~/.aws}.
+   *
+   * @throws IOException if a file is invalid
+   */
+  public static Optional<AwsProfile> find(String name, Map<String, String> environment)
+      throws IOException {
+    String home = environment.getOrDefault("HOME", environment.getOrDefault("USERPROFILE", ""));
+    List<ProfileFileSupplier> found = new ArrayList<>();
+    try {
+      for (boolean keys : new boolean[] {true, false}) {
+        String given = environment.get(keys ? "AWS_SHARED_CREDENTIALS_FILE" : "AWS_CONFIG_FILE");
+        if (given == null && home.isEmpty()) {
+          continue;
+        }
+        String usual = keys ? "~/.aws/credentials" : "~/.aws/config";
+        String path = given == null ? usual : given;
+        Path file = Path.of(path.startsWith("~/") ? home + path.substring(1) : path);
+        if (Files.isRegularFile(file)) {
+          found.add(
+              ProfileFileSupplier.reloadWhenModified(
+                  file, keys ? ProfileFile.Type.CREDENTIALS : ProfileFile.Type.CONFIGURATION));
+        }
+      }
+      if (found.isEmpty()) {
+        return Optional.empty();
+      }
+      ProfileFileSupplier files =
+          ProfileFileSupplier.aggregate(found.toArray(ProfileFileSupplier[]::new));
+      return files.get().profile(name).map(profile -> new AwsProfile(files, profile));
+    } catch (RuntimeException invalid) {
+      throw new IOException("failed to read the AWS profiles: " + invalid.getMessage(), invalid);
+    }
+  }
+
+  /** A setting of the profile, such as {@code region}. */
+  public Optional<String> setting(String name) {
+    return profile.property(name);
+  }
+
+  /**
+   * The profile's keys. They are renewed before they expire, and when the files change.
+   *
+   * @param region for STS, if the profile assumes a role
+   */
+  public Credentials credentials(String region) throws IOException {
+    if (setting("role_arn").isPresent()) {
+      // Without a region, the SDK would ask the instance metadata service for one.
+      System.getProperties().putIfAbsent("aws.region", region);
+    }
+    try {
+      AwsCredentialsProvider provider =
+          ProfileCredentialsProvider.builder()
+              .profileFile(files)
+              .profileName(profile.name())
+              .build();
+      Credentials first = resolve(provider);
+      return new Credentials(
+          first.accessKeyId(),
+          first.secretAccessKey(),
+          first.sessionToken(),
+          Optional.of(() -> resolve(provider)));
+    } catch (UncheckedIOException failed) {
+      throw new IOException(failed.getMessage(), failed);
+    }
+  }
+
+  private Credentials resolve(AwsCredentialsProvider provider) {
+    try {
+      AwsCredentials keys = provider.resolveCredentials();
+      return new Credentials(
+          keys.accessKeyId(),
+          keys.secretAccessKey(),
+          keys instanceof AwsSessionCredentials session
+              ? Optional.of(session.sessionToken())
+              : Optional.empty());
+    } catch (RuntimeException failed) {
+      boolean sso = setting("sso_session").or(() -> setting("sso_start_url")).isPresent();
+      String reason =
+          sso
+              ? "for single sign-on, use a profile with credential_process = aws configure"
+                  + " export-credentials --profile "
+                  + profile.name()
+              : failed.getMessage();
+      String message = "failed to get the keys of AWS profile " + profile.name() + ": " + reason;
+      throw new UncheckedIOException(message, new IOException(failed));
+    }
+  }
+}
