@@ -33,6 +33,10 @@ final class ShardReader {
   private Position start;
   private Optional<String> iterator;
   private Optional<String> readUpTo = Optional.empty();
+
+  /** Whether reading began at the oldest record, so that old ones must be told by their time. */
+  private boolean filtersByTime;
+
   private boolean atEnd;
   private boolean gone;
   private long lastSaveNanos;
@@ -197,7 +201,8 @@ final class ShardReader {
 
   private boolean isWanted(StreamRecord record) {
     boolean early =
-        start instanceof Position.Latest(Instant since)
+        filtersByTime
+            && start instanceof Position.Latest(Instant since)
             && record.createdAt().isBefore(since.truncatedTo(ChronoUnit.SECONDS));
     return !early && batching.events().contains(record.eventName());
   }
@@ -215,6 +220,7 @@ final class ShardReader {
     while (true) {
       try {
         if (iterator.isEmpty()) {
+          filtersByTime |= readUpTo.isEmpty();
           iterator = parts.client().iterator(streamArn, shardId, iteratorStart());
           if (iterator.isEmpty()) {
             return RecordsPage.END;

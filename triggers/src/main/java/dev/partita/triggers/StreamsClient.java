@@ -6,10 +6,14 @@ import dev.partita.client.Backoff;
 import dev.partita.client.RequestSigner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +49,7 @@ final class StreamsClient implements AutoCloseable {
   private final RandomSource random;
   private final Pause pause;
   private final BoundedHttp http = new BoundedHttp();
+  private volatile Optional<String> lastDate = Optional.empty();
 
   StreamsClient(TriggerSettings.Source source, RandomSource random, Pause pause) {
     this.endpoint = source.endpoint();
@@ -64,6 +69,15 @@ final class StreamsClient implements AutoCloseable {
 
     /** After this record. */
     record After(String sequenceNumber) implements IteratorStart {}
+  }
+
+  /** The time of the last response by the server's clock; empty if it has no Date header. */
+  Optional<Instant> serverTime() {
+    try {
+      return lastDate.map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
+    } catch (DateTimeParseException invalid) {
+      return Optional.empty();
+    }
   }
 
   /** The newest stream of a table; empty if it never had one. */
@@ -161,6 +175,8 @@ final class StreamsClient implements AutoCloseable {
         unreachable = false;
       } catch (IOException e) {
         failure = e;
+      } catch (UncheckedIOException noKeys) {
+        failure = new IOException(noKeys.getMessage(), noKeys);
       }
       Duration delay = backoff.next();
       // Occasional throttling is normal, an unreachable endpoint is not: warn about it at once.
@@ -192,6 +208,7 @@ final class StreamsClient implements AutoCloseable {
       }
     }
     HttpResponse<byte[]> response = http.send(request.build(), TIMEOUT, ANSWER_BYTES_MAX);
+    lastDate = response.headers().firstValue("Date");
     if (response.statusCode() != 200) {
       throw StreamsAnswers.error(response.statusCode(), response.body());
     }

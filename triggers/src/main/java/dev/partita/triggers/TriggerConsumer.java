@@ -242,7 +242,8 @@ public final class TriggerConsumer {
         if (shard.closed()) {
           positions.put(shard.id(), new Position.Finished());
         } else {
-          Instant since = Instant.ofEpochMilli(clock.wallMillis());
+          Instant since =
+              parts.client().serverTime().orElse(Instant.ofEpochMilli(clock.wallMillis()));
           parts
               .client()
               .iterator(streamArn, shard.id(), new IteratorStart.Latest())

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.base.Clock;
+import dev.partita.base.RandomSource;
 import dev.partita.triggers.TriggerSettings.Start;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -145,6 +147,50 @@ class TriggerConsumerTest extends TriggerConsumerFixture {
       consumer.end();
     }
     assertEquals(expected, handler.sequenceNumbers());
+  }
+
+  @Test
+  void latestLosesNothingIfTheClientsClockIsFast() throws Exception {
+    Clock fast =
+        new Clock() {
+          @Override
+          public long wallMillis() {
+            return Clock.SYSTEM.wallMillis() + 3_600_000;
+          }
+
+          @Override
+          public long monotonicNanos() {
+            return Clock.SYSTEM.monotonicNanos();
+          }
+        };
+    streams.shard("a", null);
+    TriggerConsumer first =
+        new TriggerConsumer(settings(Start.LATEST), handler, fast, RandomSource.SYSTEM, Pause.REAL);
+    try (RunningConsumer consumer = RunningConsumer.start(first)) {
+      awaitIteratorRequests(1);
+      consumer.stop();
+      consumer.end();
+    }
+    List<String> expected = fill("a", 1);
+    try (RunningConsumer consumer = RunningConsumer.start(settings(Start.LATEST), handler)) {
+      handler.awaitRecords(1);
+      consumer.stop();
+      consumer.end();
+    }
+    assertEquals(expected, handler.sequenceNumbers());
+  }
+
+  @Test
+  void aLatestIteratorIsTrustedWhateverTheTimeOfItsRecords() throws Exception {
+    streams.shard("a", null);
+    try (RunningConsumer consumer = RunningConsumer.start(settings(Start.LATEST), handler)) {
+      awaitIteratorRequests(1);
+      String late = streams.change("a", EventName.INSERT, "key", 0, Instant.now().minusSeconds(60));
+      handler.awaitRecords(1);
+      consumer.stop();
+      consumer.end();
+      assertEquals(List.of(late), handler.sequenceNumbers());
+    }
   }
 
   @Test
