@@ -1,5 +1,6 @@
 package dev.partita.cli.sql;
 
+import dev.partita.cli.text.Printable;
 import dev.partita.model.partiql.SqlKeywords;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -63,7 +64,9 @@ final class NameCompleter implements Completer {
     try {
       String typed = line.word().substring(0, line.wordCursor());
       for (String name : fitting(line.line(), line.cursor(), typed)) {
-        candidates.add(new Candidate(name, name, null, null, null, null, !name.endsWith("(")));
+        if (Printable.line(name).equals(name)) {
+          candidates.add(new Candidate(name, name, null, null, null, null, !name.endsWith("(")));
+        }
       }
     } catch (IOException unreachable) {
       // Suggest nothing; running the statement will show the error.

@@ -1,5 +1,6 @@
 package dev.partita.cli.sql;
 
+import dev.partita.cli.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -40,7 +41,7 @@ final class PromptCommand {
       String table = words[1].replace("\"", "");
       List<String> description = names.description(table);
       (description.isEmpty() ? List.of("there is no table " + table) : description)
-          .forEach(out::println);
+          .forEach(row -> out.println(Printable.line(row)));
     }
   }
 }

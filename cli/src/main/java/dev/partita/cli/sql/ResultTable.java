@@ -1,6 +1,7 @@
 package dev.partita.cli.sql;
 
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.text.Printable;
 import dev.partita.cli.text.TextWidth;
 import dev.partita.client.JsonTree;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class ResultTable {
     }
     List<Integer> widths = new ArrayList<>();
     for (String name : names) {
-      int width = TextWidth.of(ValueText.printable(name));
+      int width = TextWidth.of(Printable.line(name));
       for (Map<String, JsonTree> row : rows) {
         width = Math.max(width, TextWidth.of(cell(row, name)));
       }
@@ -97,8 +98,7 @@ final class ResultTable {
     for (int column = 0; column < names.size(); column++) {
       String gap = column == 0 ? "" : GAP;
       int width = widths.get(column);
-      head.append(gap)
-          .append(TextWidth.padded(ValueText.printable(names.get(column)), width, false));
+      head.append(gap).append(TextWidth.padded(Printable.line(names.get(column)), width, false));
       rule.append(gap).append("-".repeat(width));
     }
     lines.add(surroundings.bold(head.toString().stripTrailing()));
@@ -118,13 +118,13 @@ final class ResultTable {
   }
 
   private List<String> records(List<Map<String, JsonTree>> rows, List<String> names) {
-    int width = names.stream().mapToInt(TextWidth::of).max().orElse(0);
+    int width = names.stream().map(Printable::line).mapToInt(TextWidth::of).max().orElse(0);
     List<String> lines = new ArrayList<>();
     for (Map<String, JsonTree> row : rows) {
       lines.add(surroundings.faint("-".repeat(Math.min(widthMax, width + CUT_COLUMN_MIN))));
       for (String name : names) {
         if (row.containsKey(name)) {
-          String shown = ValueText.printable(name);
+          String shown = Printable.line(name);
           lines.add(
               surroundings.bold(TextWidth.padded(shown, width, false)) + GAP + cell(row, name));
         }

@@ -1,6 +1,7 @@
 package dev.partita.cli.sql;
 
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.text.Printable;
 import dev.partita.client.ApiClient;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class Script {
 
   private boolean show(List<JsonTree> items, List<String> keys, boolean isLast) throws IOException {
     if (json) {
-      items.forEach(item -> out.println(item.json()));
+      items.forEach(item -> out.println(Printable.line(item.json())));
     } else {
       table.lines(items, keys).forEach(out::println);
     }

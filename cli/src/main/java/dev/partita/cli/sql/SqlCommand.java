@@ -1,15 +1,16 @@
 package dev.partita.cli.sql;
 
+import dev.partita.cli.options.EncodingOption;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.client.ApiClient;
+import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;
-import java.io.BufferedReader;
+import dev.partita.itemfile.TextReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +42,9 @@ public final class SqlCommand implements Callable<Integer> {
   /** AWS accepts statements of up to 8,192 characters. */
   private static final int STATEMENT_CHARACTERS_MAX = 1 << 16;
 
+  /** A line may have many statements. */
+  private static final int LINE_CHARACTERS_MAX = 16 << 20;
+
   private final Map<String, String> environment;
   private final Surroundings surroundings;
   private final InputStream in;
@@ -58,6 +62,8 @@ public final class SqlCommand implements Callable<Integer> {
       description = "One item per line, in the API's JSON, as partita import accepts it.")
   private boolean json;
 
+  @Mixin private final EncodingOption encoding = new EncodingOption();
+
   @Mixin private ServerOptions server;
 
   /** Creates the command for these environment variables and streams. */
@@ -72,7 +78,9 @@ public final class SqlCommand implements Callable<Integer> {
   public Integer call() {
     CommandSpec command = Objects.requireNonNull(spec, "not parsed");
     Endpoint endpoint;
+    Charset charset;
     try {
+      charset = encoding.read();
       endpoint = server.read();
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
@@ -87,9 +95,9 @@ public final class SqlCommand implements Callable<Integer> {
       }
       Script script = new Script(client, surroundings, json, out, err);
       if (commands.isEmpty()) {
-        runInput(script);
+        runInput(script, TextReader.open(in, "standard input", charset));
       } else {
-        for (String text : commands) {
+        for (String text : ProcessArguments.recover(commands, charset)) {
           script.runAll(text);
         }
       }
@@ -102,18 +110,19 @@ public final class SqlCommand implements Callable<Integer> {
   }
 
   /** Runs each statement as soon as it is complete. The last one needs no semicolon. */
-  private void runInput(Script script) throws IOException {
-    BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+  private static void runInput(Script script, TextReader input) throws IOException {
     StringBuilder text = new StringBuilder();
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+    long number = 0;
+    for (String line = input.readLine(LINE_CHARACTERS_MAX);
+        line != null;
+        line = input.readLine(LINE_CHARACTERS_MAX)) {
+      number++;
       text.append(line).append('\n');
       if (line.indexOf(';') >= 0) {
         StatementReader.Statements read = StatementReader.read(text.toString());
-        for (String statement : read.statements()) {
-          script.run(statement);
-        }
+        runAt(number, script, read.statements());
         text.setLength(0);
-        text.append(read.rest()).append('\n');
+        text.append(read.remainder());
       }
       if (text.length() > STATEMENT_CHARACTERS_MAX) {
         throw new IOException(
@@ -122,6 +131,18 @@ public final class SqlCommand implements Callable<Integer> {
                 + " characters; is a quotation mark or a semicolon missing?");
       }
     }
-    script.runAll(text.toString());
+    StatementReader.Statements last = StatementReader.read(text.toString());
+    runAt(number, script, last.isOpen() ? List.of(last.rest()) : List.of());
+  }
+
+  private static void runAt(long line, Script script, List<String> statements) throws IOException {
+    try {
+      for (String statement : statements) {
+        script.run(statement);
+      }
+    } catch (ApiException refused) {
+      throw new IOException(
+          refused.getMessage() + " (in the statement that ends in line " + line + ")", refused);
+    }
   }
 }

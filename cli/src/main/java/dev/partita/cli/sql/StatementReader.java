@@ -11,12 +11,17 @@ final class StatementReader {
    * The statements in a text.
    *
    * @param statements the complete ones, without their semicolons; none is blank
-   * @param rest the text after the last semicolon
+   * @param remainder the text after the last semicolon, which may end inside a literal
    */
-  record Statements(List<String> statements, String rest) {
+  record Statements(List<String> statements, String remainder) {
+    /** The remainder as a statement of its own. */
+    String rest() {
+      return remainder.strip();
+    }
+
     /** Whether a statement has begun but not ended. Comments do not count. */
     boolean isOpen() {
-      return !isBlank(rest);
+      return !isBlank(remainder);
     }
   }
 
@@ -36,7 +41,7 @@ final class StatementReader {
         next = tokenEnd(text, next);
       }
     }
-    return new Statements(statements, text.substring(start).strip());
+    return new Statements(statements, text.substring(start));
   }
 
   /** Whether a statement only reads. */

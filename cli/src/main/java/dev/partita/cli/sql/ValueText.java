@@ -1,5 +1,6 @@
 package dev.partita.cli.sql;
 
+import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ final class ValueText {
 
   /** Formats a value in the API's JSON, such as {@code {"S": "a"}}. A string has no quotes. */
   static String of(JsonTree value) {
-    return printable(value.get("S").isThere() ? value.get("S").text() : literal(value));
+    return Printable.line(value.get("S").isThere() ? value.get("S").text() : literal(value));
   }
 
   /** Whether the value is a number, which is aligned to the right. */
@@ -52,30 +53,5 @@ final class ValueText {
 
   private static String quoted(String text) {
     return "'" + text.replace("'", "''") + "'";
-  }
-
-  /**
-   * Replaces line breaks and other control characters, which the terminal could treat as commands.
-   */
-  static String printable(String text) {
-    if (text.chars().noneMatch(Character::isISOControl)) {
-      return text;
-    }
-    StringBuilder shown = new StringBuilder();
-    text.chars()
-        .forEach(c -> {
-          switch (c) {
-            case '\n' -> shown.append("\\n");
-            case '\t' -> shown.append("\\t");
-            default -> {
-              if (Character.isISOControl(c)) {
-                shown.append("\\u%04x".formatted(c));
-              } else {
-                shown.append((char) c);
-              }
-            }
-          }
-        });
-    return shown.toString();
   }
 }
