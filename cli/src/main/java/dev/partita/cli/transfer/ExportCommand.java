@@ -4,15 +4,17 @@ import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.transfer.items.ItemWriter;
+import dev.partita.cli.transfer.items.TargetTable;
 import dev.partita.client.ApiClient;
 import dev.partita.client.JsonTree;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -26,10 +28,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code partita export}: writes the items of a table as lines of JSON. */
+/** {@code partita export}: writes the items of a table as JSON or CSV. */
 @Command(
     name = "export",
-    description = "Writes the items of a table, one per line: {\"Item\": {...}}.",
+    description = "Writes the items of a table, as JSON or CSV.",
     sortOptions = false,
     mixinStandardHelpOptions = true,
     footer = {
@@ -38,6 +40,8 @@ import picocli.CommandLine.Spec;
       "Exit code: 0, 1 for a failure, 2 for wrong options."
     })
 public final class ExportCommand implements Callable<Integer> {
+  private static final int BUFFER_BYTES = 1 << 16;
+
   private final Surroundings surroundings;
   private final OutputStream standardOut;
 
@@ -60,6 +64,14 @@ public final class ExportCommand implements Callable<Integer> {
           "Also writes the table's description to this file, for partita import" + " --schema.")
   private @Nullable Path schema;
 
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description =
+          "lines (default): {\"Item\": {...}} on each line. plain-json: lines of JSON without"
+              + " types. csv. typed-csv: with types in the header, for partita import.")
+  private String format = "lines";
+
   @Mixin private final ParallelOption parallel = new ParallelOption();
 
   @Mixin private ServerOptions server;
@@ -80,6 +92,9 @@ public final class ExportCommand implements Callable<Integer> {
     int requests;
     try {
       requests = parallel.read();
+      if (!format.matches("lines|plain-json|csv|typed-csv")) {
+        throw new IllegalArgumentException("--format must be lines, plain-json, csv or typed-csv");
+      }
       client = new PatientClient(new ApiClient(server.read()), RandomSource.SYSTEM);
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
@@ -87,24 +102,42 @@ public final class ExportCommand implements Callable<Integer> {
     TransferProgress progress = new TransferProgress(err, surroundings, Clock.SYSTEM);
     try {
       if (schema != null) {
-        Files.writeString(schema, description(client));
+        byte[] description = description(client).getBytes(StandardCharsets.UTF_8);
+        DurableFile.write(schema, out -> out.write(description));
       }
-      Path target = file;
-      if (target == null) {
-        new TableExport(client, table, requests, progress, standardOut).run();
+      DurableFile.Content items =
+          out -> {
+            OutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
+            try (ItemWriter writer = writer(buffered, client)) {
+              new TableExport(client, table, requests, progress, writer).run();
+            }
+            buffered.flush();
+          };
+      if (file == null) {
+        items.writeTo(standardOut);
       } else {
-        Path unfinished = Path.of(target + ".part");
-        try (OutputStream out = Files.newOutputStream(unfinished)) {
-          new TableExport(client, table, requests, progress, out).run();
-        }
-        Files.move(unfinished, target, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.write(file, items);
       }
       progress.say("partita export: " + progress);
       return 0;
     } catch (IOException failed) {
-      progress.say(surroundings.alarming("partita export: " + failed.getMessage()));
+      progress.say(surroundings.alarming("partita export: " + FileErrors.message(failed)));
       return 1;
     }
+  }
+
+  private ItemWriter writer(OutputStream out, PatientClient client)
+      throws IOException, InterruptedException {
+    if (!format.endsWith("csv")) {
+      return format.equals("lines") ? ItemWriter.lines(out) : ItemWriter.plainJson(out);
+    }
+    // The temporary directory is often too small for a table.
+    Path scratch =
+        file == null || (Files.exists(file) && !Files.isRegularFile(file))
+            ? Path.of(System.getProperty("java.io.tmpdir"))
+            : DurableFile.directory(file.toFile().getCanonicalFile().toPath());
+    TargetTable keys = TargetTable.of(table, client.describe(table));
+    return ItemWriter.csv(out, keys, format.equals("typed-csv"), scratch);
   }
 
   /** The output of describe-table and describe-time-to-live in one object. */

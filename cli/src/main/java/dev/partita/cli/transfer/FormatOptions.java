@@ -1,15 +1,11 @@
 package dev.partita.cli.transfer;
 
-import dev.partita.client.JsonTree;
-import dev.partita.itemfile.RecordReader;
-import dev.partita.model.AttributeType;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.List;
+import dev.partita.cli.transfer.items.ItemFile;
+import dev.partita.cli.transfer.items.ItemFile.Format;
+import dev.partita.cli.transfer.items.ValueType;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -19,58 +15,45 @@ final class FormatOptions {
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "lines (default): one JSON item per line. json, ion, csv: the formats of ImportTable;"
-              + " --from-line then counts records.")
-  private String format = "lines";
+          "auto (default) detects it. lines: JSON. With json, ion or csv, --from-line counts"
+              + " records.")
+  private String format = "auto";
 
   @Option(
       names = "--delimiter",
       paramLabel = "CHARACTER",
-      description = "For csv: one of , ; : | tab space. Default: a comma.")
+      description = "For CSV: one of , ; : | tab space. Default: detected among , ; | tab.")
   private @Nullable String delimiter;
 
+  @Option(
+      names = "--types",
+      paramLabel = "COLUMN=TYPE",
+      split = ",",
+      description =
+          "For CSV, such as price=N,paid=BOOL. Types: S N B BOOL NULL M L SS NS BS. Default: keys"
+              + " as in the table, other columns S.")
+  private Map<String, ValueType> types = new LinkedHashMap<>();
+
   /** Throws IllegalArgumentException if an option is invalid. */
-  void check() {
-    if (!List.of("lines", "json", "ion", "csv").contains(format)) {
-      throw new IllegalArgumentException("--format must be lines, json, ion or csv");
+  ItemFile.Options read() {
+    if (!format.matches("auto|lines|json|ion|csv")) {
+      throw new IllegalArgumentException("--format must be auto, lines, json, ion or csv");
     }
-    if (delimiter != null && !format.equals("csv")) {
-      throw new IllegalArgumentException("--delimiter requires --format csv");
+    if ((delimiter != null || !types.isEmpty()) && !format.matches("auto|csv")) {
+      throw new IllegalArgumentException("--delimiter and --types are only for CSV");
     }
-    var _ = separator();
+    return new ItemFile.Options(
+        Format.valueOf(format.toUpperCase(Locale.ROOT)),
+        delimiter == null ? null : separator(delimiter),
+        types);
   }
 
-  private char separator() {
-    String given = Objects.requireNonNullElse(delimiter, ",");
+  private static Character separator(String given) {
     return switch (given) {
       case "tab", "\\t" -> '\t';
       case "space" -> ' ';
       case ",", ";", ":", "|", "\t", " " -> given.charAt(0);
       default -> throw new IllegalArgumentException("--delimiter must be one of , ; : | tab space");
     };
-  }
-
-  /** Reads uncompressed content for a table. */
-  ItemSource open(InputStream in, PatientClient client, String table)
-      throws IOException, InterruptedException {
-    return switch (format) {
-      case "json" -> new RecordSource(RecordReader.json(in, false));
-      case "ion" -> new RecordSource(RecordReader.ion(in, false));
-      case "csv" ->
-          new RecordSource(RecordReader.csv(in, separator(), null, keyTypes(client, table)));
-      default -> new LineReader(in);
-    };
-  }
-
-  private static Map<String, AttributeType> keyTypes(PatientClient client, String table)
-      throws IOException, InterruptedException {
-    String request = new JsonTree(Map.of("TableName", table)).json();
-    JsonTree description = client.send("DescribeTable", request.getBytes(StandardCharsets.UTF_8));
-    Map<String, AttributeType> types = new HashMap<>();
-    for (JsonTree key : description.get("Table").get("AttributeDefinitions").elements()) {
-      types.put(
-          key.get("AttributeName").text(), AttributeType.valueOf(key.get("AttributeType").text()));
-    }
-    return types;
   }
 }

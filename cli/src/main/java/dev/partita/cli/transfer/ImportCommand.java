@@ -2,20 +2,27 @@ package dev.partita.cli.transfer;
 
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
+import dev.partita.cli.options.EncodingOption;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.text.Printable;
+import dev.partita.cli.transfer.schema.SchemaFile;
+import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiClient;
-import dev.partita.itemfile.Compression;
+import dev.partita.itemfile.TextReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,20 +32,21 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code partita import}: writes lines of JSON to a table, and creates tables. */
+/** {@code partita import}: writes the items of files to a table, and creates tables. */
 @Command(
     name = "import",
-    description = "Writes items to a table, from files with one item per line; creates tables.",
+    description = "Writes items to a table, from JSON, CSV or Ion; creates tables.",
     sortOptions = false,
     mixinStandardHelpOptions = true,
     footer = {
       "",
-      "A line is {\"pk\": {\"S\": \"a\"}, ...} or {\"Item\": {...}}, as partita export and",
-      "AWS's own export write it; files may be compressed with gzip or zstd. Items replace",
-      "those with their key. Of several lines with one key any may win.",
+      "The format is detected: typed or plain JSON as lines or an array, the output of",
+      "scan or query, batch-write requests, NoSQL Workbench models, dynamodump",
+      "directories, CSV, TSV and Ion; also with gzip or zstd. Items replace those with",
+      "their key. Of several records with one key any may win.",
       "",
       "Examples:  partita import shop shop.jsonl",
-      "           partita import shop shop.csv --format csv",
+      "           partita import shop shop.csv --types price=N",
       "           aws dynamodb describe-table --table-name shop >shop.json",
       "           partita import --schema shop.json",
       "",
@@ -56,22 +64,37 @@ public final class ImportCommand implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "FILE",
-      description = "One after the other. Default: standard input.")
+      description = "Files or directories, one after the other. Default: standard input.")
   private List<Path> files = List.of();
 
   @Option(
       names = "--schema",
       paramLabel = "FILE",
       description =
-          "First creates the tables described in this file, the output of describe-table for one"
-              + " or more tables. Existing tables are not changed.")
+          "First creates the missing tables of this file: the output of describe-table, the input"
+              + " or output of create-table, a CloudFormation, SAM or serverless template, or a"
+              + " Workbench model.")
   private @Nullable Path schema;
+
+  @Option(
+      names = "--parameter",
+      paramLabel = "NAME=VALUE",
+      description = "The value of a parameter or variable in the template; may be repeated.")
+  private Map<String, String> parameters = new LinkedHashMap<>();
 
   @Option(
       names = "--from-line",
       paramLabel = "N",
       description = "Continues a file where an earlier import ended.")
   private long fromLine = 1;
+
+  @Option(
+      names = "--from-record",
+      paramLabel = "N",
+      description = "Likewise, for a file with several records on a line.")
+  private long fromRecord = 1;
+
+  @Mixin private final EncodingOption encoding = new EncodingOption();
 
   @Mixin private final FormatOptions format = new FormatOptions();
 
@@ -99,17 +122,19 @@ public final class ImportCommand implements Callable<Integer> {
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
     }
+    Consumer<String> report = line -> err.println(Printable.line("partita import: " + line));
     try {
-      if (schema != null) {
-        new TableMaker(client, line -> err.println("partita import: " + line))
-            .make(TableSchema.readAll(Files.readAllBytes(schema)));
-      }
       String target = table;
-      return target == null || importAll(client, target, err) ? 0 : 1;
-    } catch (NoSuchFileException missing) {
-      err.println(surroundings.alarming("partita import: no such file: " + missing.getFile()));
+      List<Path> schemaFiles = new ArrayList<>();
+      List<Path> itemFiles = target == null ? List.of() : itemFiles(target, schemaFiles);
+      new TableMaker(client, report).make(schemas(schemaFiles, report));
+      return target == null || importAll(client, target, itemFiles, err) ? 0 : 1;
+    } catch (TableImport.StoppedException stopped) {
+      err.println(
+          surroundings.alarming(
+              "partita import: " + stopped.getMessage() + "; " + stopped.advice()));
     } catch (IOException failed) {
-      err.println(surroundings.alarming("partita import: " + failed.getMessage()));
+      err.println(surroundings.alarming("partita import: " + FileErrors.message(failed)));
     }
     return 1;
   }
@@ -122,27 +147,71 @@ public final class ImportCommand implements Callable<Integer> {
       throw new IllegalArgumentException("give a FILE, or lines on standard input");
     }
     parallel.read();
-    format.check();
-    if (fromLine < 1 || (fromLine > 1 && files.size() > 1)) {
+    format.read();
+    encoding.read();
+    if (!parameters.isEmpty() && schema == null) {
+      throw new IllegalArgumentException("--parameter requires --schema");
+    }
+    boolean several = files.size() > 1 || files.stream().anyMatch(Files::isDirectory);
+    if (fromLine < 1 || (fromLine > 1 && several)) {
       throw new IllegalArgumentException("--from-line is a line of a single file, from 1");
+    }
+    if (fromRecord < 1 || (fromRecord > 1 && several)) {
+      throw new IllegalArgumentException("--from-record is a record of a single file, from 1");
     }
   }
 
-  /** Imports all files. Returns whether every line was written. */
-  private boolean importAll(PatientClient client, String target, PrintWriter err)
+  /** Expands directories, and adds the schema files in them to {@code schemaFiles}. */
+  private List<Path> itemFiles(String target, List<Path> schemaFiles) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path given : files) {
+      if (!Files.exists(given)) {
+        throw new NoSuchFileException(given.toString());
+      }
+      if (Files.isDirectory(given)) {
+        Path directory = DumpDirectory.ofTable(given, target);
+        found.addAll(DumpDirectory.items(directory));
+        schemaFiles.addAll(DumpDirectory.schemas(directory));
+      } else {
+        found.add(given);
+      }
+    }
+    return found;
+  }
+
+  /** The tables of {@code --schema}, or else the target's from the schema in its directory. */
+  private List<TableSchema> schemas(List<Path> inDirectories, Consumer<String> report)
+      throws IOException {
+    Path given = schema;
+    List<Path> sources = inDirectories;
+    if (given != null) {
+      sources = Files.isDirectory(given) ? DumpDirectory.schemas(given) : List.of(given);
+    }
+    List<TableSchema> tables = new ArrayList<>();
+    for (Path source : sources) {
+      tables.addAll(SchemaFile.read(source, encoding.read(), parameters, report));
+    }
+    if (given == null) {
+      tables.removeIf(defined -> !defined.name().equals(table));
+    } else if (tables.isEmpty()) {
+      throw new IOException(given + " defines no table");
+    }
+    return tables;
+  }
+
+  /** Imports all files. Returns whether every record was written. */
+  private boolean importAll(
+      PatientClient client, String target, List<Path> itemFiles, PrintWriter err)
       throws IOException, InterruptedException {
     TransferProgress progress = new TransferProgress(err, surroundings, Clock.SYSTEM);
     TableImport items = new TableImport(client, target, parallel.read(), progress);
+    TableImport.Start start = new TableImport.Start(fromLine, fromRecord);
     if (files.isEmpty()) {
-      items.run(
-          format.open(Compression.detectAndDecompress(in), client, target),
-          "standard input",
-          fromLine);
+      items.run(TextReader.open(in, "standard input", encoding.read()), format.read(), start);
     }
-    for (Path file : files) {
-      try (InputStream raw = Files.newInputStream(file);
-          InputStream content = Compression.detectAndDecompress(raw)) {
-        items.run(format.open(content, client, target), file.toString(), fromLine);
+    for (Path file : itemFiles) {
+      try (TextReader text = TextReader.open(file, encoding.read())) {
+        items.run(text, format.read(), start);
       }
     }
     long failed = items.failedLines();

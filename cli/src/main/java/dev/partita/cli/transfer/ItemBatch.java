@@ -27,6 +27,10 @@ final class ItemBatch {
     bytes += line.item().length;
   }
 
+  int bytes() {
+    return bytes;
+  }
+
   List<ItemLine> lines() {
     return lines;
   }

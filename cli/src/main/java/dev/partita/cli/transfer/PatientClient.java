@@ -7,7 +7,9 @@ import dev.partita.client.ApiException;
 import dev.partita.client.Backoff;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -66,6 +68,15 @@ final class PatientClient {
       }
       next = left;
     }
+  }
+
+  /** The member {@code Table} of DescribeTable's response. */
+  JsonTree describe(String table) throws IOException, InterruptedException {
+    return send("DescribeTable", new JsonTree(Map.of("TableName", table))).get("Table");
+  }
+
+  JsonTree send(String operation, JsonTree request) throws IOException, InterruptedException {
+    return send(operation, request.json().getBytes(StandardCharsets.UTF_8));
   }
 
   /** Sends one request and returns its response. */

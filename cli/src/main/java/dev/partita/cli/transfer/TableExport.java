@@ -1,11 +1,9 @@
 package dev.partita.cli.transfer;
 
+import dev.partita.cli.transfer.items.ItemWriter;
 import dev.partita.client.JsonTree;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,34 +13,25 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/**
- * Writes the items of a table as lines, in no particular order. Reads several segments
- * concurrently.
- */
+/** Writes the items of a table in no particular order. Reads several segments concurrently. */
 final class TableExport {
-  private static final int BUFFER_BYTES = 1 << 16;
-
   private final PatientClient client;
   private final String table;
   private final int parallel;
   private final TransferProgress progress;
-  private final OutputStream out;
+  private final ItemWriter out;
 
   TableExport(
-      PatientClient client,
-      String table,
-      int parallel,
-      TransferProgress progress,
-      OutputStream out) {
+      PatientClient client, String table, int parallel, TransferProgress progress, ItemWriter out) {
     this.client = client;
     this.table = table;
     this.parallel = parallel;
     this.progress = progress;
-    this.out = new BufferedOutputStream(out, BUFFER_BYTES);
+    this.out = out;
   }
 
   /**
-   * Writes all items, each as {@code {"Item": ...}}, a format that AWS's own import accepts too.
+   * Writes all items.
    *
    * @throws IOException if reading or writing fails
    */
@@ -67,7 +56,7 @@ final class TableExport {
     } finally {
       threads.shutdownNow();
     }
-    out.flush();
+    out.finish();
   }
 
   private void writeSegment(int segment) throws IOException, InterruptedException {
@@ -80,8 +69,7 @@ final class TableExport {
     }
     JsonTree last;
     do {
-      JsonTree page =
-          client.send("Scan", new JsonTree(request).json().getBytes(StandardCharsets.UTF_8));
+      JsonTree page = client.send("Scan", new JsonTree(request));
       write(page.get("Items").elements());
       last = page.get("LastEvaluatedKey");
       request.put("ExclusiveStartKey", last);
@@ -91,11 +79,7 @@ final class TableExport {
   private void write(List<JsonTree> items) throws IOException {
     long bytes = 0;
     for (JsonTree item : items) {
-      byte[] line = ("{\"Item\":" + item.json() + "}\n").getBytes(StandardCharsets.UTF_8);
-      synchronized (out) {
-        out.write(line);
-      }
-      bytes += line.length;
+      bytes += out.write(item);
     }
     progress.add(items.size(), bytes);
   }

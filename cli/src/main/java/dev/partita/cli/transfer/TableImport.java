@@ -1,8 +1,17 @@
 package dev.partita.cli.transfer;
 
+import dev.partita.cli.text.Printable;
+import dev.partita.cli.transfer.items.ItemFile;
+import dev.partita.cli.transfer.items.ItemSink;
+import dev.partita.cli.transfer.items.Position;
+import dev.partita.cli.transfer.items.TargetTable;
 import dev.partita.client.ApiException;
+import dev.partita.client.JsonTree;
+import dev.partita.itemfile.MalformedFileException;
+import dev.partita.itemfile.TextReader;
+import dev.partita.itemfile.UndecodableTextException;
 import java.io.IOException;
-import java.util.Optional;
+import java.io.InterruptedIOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -10,9 +19,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the lines of files to a table, several batches concurrently. */
+/** Writes the items of files to a table, several batches concurrently. */
 final class TableImport {
-  /** After more failed lines than this, the import stops: it is probably the wrong file. */
+  /** After more failed records than this, the import stops: it is probably the wrong file. */
   static final int FAILED_LINES_MAX = 1_000;
 
   private final PatientClient client;
@@ -21,6 +30,7 @@ final class TableImport {
   private final TransferProgress progress;
   private final AtomicLong failedLines = new AtomicLong();
   private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+  private @Nullable TargetTable target;
 
   TableImport(PatientClient client, String table, int parallel, TransferProgress progress) {
     this.client = client;
@@ -29,122 +39,222 @@ final class TableImport {
     this.progress = progress;
   }
 
-  /** The number of lines reported as failed so far. */
+  /** The first line and the first record to import, both from 1. */
+  record Start(long line, long record) {
+    static final Start BEGINNING = new Start(1, 1);
+
+    boolean includes(Position position) {
+      return position.record() >= record
+          && (position.line() == 0 ? position.record() : position.line()) >= line;
+    }
+  }
+
+  /** The import of a file cannot continue. */
+  static final class StoppedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private final String advice;
+
+    private StoppedException(String reason, String advice, Exception cause) {
+      super(reason, cause);
+      this.advice = advice;
+    }
+
+    /** How far the file is imported, and the option with which to resume. */
+    String advice() {
+      return advice;
+    }
+  }
+
+  /** The number of records reported as failed so far. */
   long failedLines() {
     return failedLines.get();
   }
 
-  /**
-   * Imports one file.
-   *
-   * @param file for messages
-   * @param fromLine the first line to import, from 1
-   * @throws IOException if the import cannot continue; the message contains the line at which to
-   *     resume
-   */
-  void run(ItemSource lines, String file, long fromLine) throws IOException, InterruptedException {
-    String name = file + ", " + lines.unit();
-    LinesDone done = new LinesDone(fromLine - 1);
-    // A batch waits here until another has finished, which limits the batches in memory.
-    Semaphore free = new Semaphore(parallel);
+  /** Imports one file. */
+  void run(TextReader text, ItemFile.Options options, Start start)
+      throws StoppedException, InterruptedException {
+    ResumePoint resume = new ResumePoint();
+    IOException unreadable = null;
     try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
-      ItemBatch batch = new ItemBatch();
-      while (lines.advance()) {
-        Optional<ItemLine> line = lines.number() < fromLine ? Optional.empty() : parse(name, lines);
-        if (line.isPresent()) {
-          if (batch.isFullFor(line.get())) {
-            send(batch, name, done, free, threads);
-            batch = new ItemBatch();
-          }
-          batch.add(line.get());
-        }
-        if (failure.get() != null) {
-          break;
-        }
+      Batches batches = new Batches(text.name(), start, resume, threads);
+      try {
+        ItemFile.read(text, target(), options, batches);
+      } catch (IOException failed) {
+        unreadable = failed;
       }
-      if (!batch.lines().isEmpty()) {
-        send(batch, name, done, free, threads);
-      }
-    } catch (IOException unreadable) {
-      failure.compareAndSet(null, unreadable);
+      batches.flush();
     }
+    // Only now, so that the items before the unreadable part are written.
+    failure.compareAndSet(null, unreadable);
     Exception failed = failure.get();
     if (failed != null) {
-      throw new IOException(
-          "%s; %s is imported up to %s %d; continue with --from-line %d"
-              .formatted(failed.getMessage(), file, lines.unit(), done.upTo(), done.upTo() + 1),
-          failed);
+      throw stopped(failed, text.name(), resume.position(), options.format(), start);
     }
   }
 
-  private Optional<ItemLine> parse(String name, ItemSource source) {
-    try {
-      return Optional.of(source.item());
-    } catch (IOException isNone) {
-      String reason = String.valueOf(isNone.getMessage()).lines().findFirst().orElse("");
-      fail(name, source.number(), "no item: " + reason);
-      return Optional.empty();
+  private static StoppedException stopped(
+      Exception failed, String file, @Nullable Position at, ItemFile.Format format, Start start) {
+    boolean malformed = failed instanceof MalformedFileException;
+    boolean isFilesFault = malformed || failed instanceof UndecodableTextException;
+    String reason = (malformed ? file + ": " : "") + failed.getMessage();
+    if (at == null && isFilesFault) {
+      return new StoppedException(reason, "nothing was imported from this file", failed);
     }
+    boolean byLine = at == null ? start.record == 1 : at.line() > 0 && !at.sharesLine();
+    long next;
+    if (at == null) {
+      next = byLine ? start.line : start.record;
+    } else {
+      next = byLine ? at.line() : at.record();
+    }
+    String advice =
+        "%s is imported up to %s %d; %scontinue with --from-%s %d"
+            .formatted(
+                file,
+                byLine && format.countsLines() ? "line" : "record",
+                next - 1,
+                isFilesFault ? "correct it and " : "",
+                byLine || !format.countsLines() ? "line" : "record",
+                next);
+    return new StoppedException(reason, advice, failed);
   }
 
-  private void fail(String name, long number, String reason) {
-    progress.say(name + " " + number + ": " + reason);
-    if (failedLines.incrementAndGet() == FAILED_LINES_MAX) {
-      failure.compareAndSet(
-          null, new IOException("gave up after " + FAILED_LINES_MAX + " failed lines"));
-    }
-  }
-
-  private void send(
-      ItemBatch batch, String name, LinesDone done, Semaphore free, ExecutorService threads)
-      throws InterruptedException {
-    free.acquire();
-    if (failure.get() != null) {
-      return;
-    }
-    done.begin(batch);
-    threads.execute(() -> {
+  private TargetTable target() throws IOException, InterruptedException {
+    if (target == null) {
+      JsonTree description = new JsonTree(null);
       try {
-        put(batch, name);
-        done.end(batch);
-      } catch (IOException | RuntimeException failed) {
-        failure.compareAndSet(null, failed);
-      } catch (InterruptedException ended) {
-        Thread.currentThread().interrupt();
-      } finally {
-        free.release();
+        description = client.describe(table);
+      } catch (ApiException refused) {
+        // Writing typed JSON needs no other permission than that for the writes.
+        if (!refused.type().equals("AccessDeniedException")) {
+          throw refused;
+        }
       }
-    });
+      target = TargetTable.of(table, description);
+    }
+    return target;
   }
 
-  private void put(ItemBatch batch, String name) throws IOException, InterruptedException {
-    long bytes = 0;
-    for (ItemLine line : batch.lines()) {
-      bytes += line.item().length;
+  /** Collects the items of one file into batches and sends them. */
+  private final class Batches implements ItemSink {
+    private final String file;
+    private final Start start;
+    private final ResumePoint resume;
+    private final ExecutorService threads;
+
+    /** A batch waits here until another has finished, which limits the batches in memory. */
+    private final Semaphore free = new Semaphore(parallel);
+
+    private ItemBatch batch = new ItemBatch();
+
+    Batches(String file, Start start, ResumePoint resume, ExecutorService threads) {
+      this.file = file;
+      this.start = start;
+      this.resume = resume;
+      this.threads = threads;
     }
-    try {
-      client.sendAll("BatchWriteItem", batch.request(table), ItemBatch::rest);
-      progress.add(batch.lines().size(), bytes);
-    } catch (ApiException refused) {
-      if (!refused.type().equals("ValidationException")) {
-        throw refused;
+
+    @Override
+    public void item(Position position, byte[] json) throws IOException {
+      if (!accepts(position)) {
+        return;
       }
-      // One line is invalid, or two have the same key: write each separately, in order.
-      for (ItemLine line : batch.lines()) {
-        putAlone(line, name);
+      ItemLine line = new ItemLine(position, json);
+      if (batch.isFullFor(line)) {
+        try {
+          flush();
+        } catch (InterruptedException interrupted) {
+          Thread.currentThread().interrupt();
+          throw new InterruptedIOException("interrupted");
+        }
+      }
+      batch.add(line);
+      if (batch.lines().size() == 1) {
+        resume.begin(batch);
+      }
+    }
+
+    @Override
+    public void invalid(Position position, String reason) throws IOException {
+      if (accepts(position)) {
+        fail(position, "no item: " + reason);
+      }
+    }
+
+    @Override
+    public void note(String text) {
+      progress.say(Printable.line(file + ": " + text));
+    }
+
+    private boolean accepts(Position position) throws IOException {
+      if (failure.get() != null) {
+        throw new IOException("the import has failed");
+      }
+      boolean included = start.includes(position);
+      if (included) {
+        resume.read(position);
+      }
+      return included;
+    }
+
+    private void fail(Position position, String reason) {
+      progress.say(Printable.line(file + ", " + position.text() + ": " + reason));
+      if (failedLines.incrementAndGet() == FAILED_LINES_MAX) {
+        failure.compareAndSet(
+            null, new IOException("gave up after " + FAILED_LINES_MAX + " failed lines"));
+      }
+    }
+
+    void flush() throws InterruptedException {
+      ItemBatch full = batch;
+      batch = new ItemBatch();
+      if (full.lines().isEmpty()) {
+        return;
+      }
+      free.acquire();
+      threads.execute(() -> {
+        try {
+          if (failure.get() == null) {
+            put(full);
+            resume.end(full);
+          }
+        } catch (IOException | RuntimeException | InterruptedException failed) {
+          failure.compareAndSet(null, failed);
+        } finally {
+          free.release();
+        }
+      });
+    }
+
+    private void put(ItemBatch full) throws IOException, InterruptedException {
+      try {
+        client.sendAll("BatchWriteItem", full.request(table), ItemBatch::rest);
+        progress.add(full.lines().size(), full.bytes());
+      } catch (ApiException refused) {
+        requireInvalidItem(refused);
+        // One item is invalid, or two have the same key: write each separately, in order.
+        for (ItemLine line : full.lines()) {
+          putAlone(line);
+        }
+      }
+    }
+
+    private void putAlone(ItemLine line) throws IOException, InterruptedException {
+      try {
+        client.send("PutItem", ItemBatch.single(table, line));
+        progress.add(1, line.item().length);
+      } catch (ApiException refused) {
+        requireInvalidItem(refused);
+        fail(line.position(), String.valueOf(refused.getMessage()));
       }
     }
   }
 
-  private void putAlone(ItemLine line, String name) throws IOException, InterruptedException {
-    try {
-      client.send("PutItem", ItemBatch.single(table, line));
-      progress.add(1, line.item().length);
-    } catch (ApiException refused) {
-      if (!refused.type().equals("ValidationException")) {
-        throw refused;
-      }
-      fail(name, line.number(), String.valueOf(refused.getMessage()));
+  private static void requireInvalidItem(ApiException refused) throws ApiException {
+    if (!refused.type().equals("ValidationException")
+        && !refused.type().equals("SerializationException")) {
+      throw refused;
     }
   }
 }

@@ -1,9 +1,10 @@
 package dev.partita.cli.transfer;
 
+import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +12,12 @@ import java.util.function.Consumer;
 
 /** Creates tables from their schemas and waits until they can be used. */
 final class TableMaker {
-  private static final long POLL_MILLIS = 200;
+  private static final long POLL_MILLIS_MAX = 200;
+
+  /** AWS may not know a new table at first. This is about five minutes. */
+  private static final int UNKNOWN_POLLS_MAX = 1_500;
+
+  private static final String EXPIRY = "UpdateTimeToLive";
 
   private final PatientClient client;
   private final Consumer<String> report;
@@ -29,49 +35,89 @@ final class TableMaker {
   /** Creates the missing tables. Existing ones are not changed. */
   void make(List<TableSchema> schemas) throws IOException, InterruptedException {
     for (TableSchema schema : schemas) {
-      if (isThere(schema)) {
+      if (!exists(schema.name()) && create(schema.request())) {
+        configure(schema);
+      } else {
         report.accept("table " + schema.name() + " already exists");
-        continue;
       }
-      send("CreateTable", schema.request());
-      while (!isActive(schema)) {
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      }
-      if (!schema.expiryAttribute().isEmpty()) {
-        Map<String, Object> expiry =
-            Map.of("AttributeName", schema.expiryAttribute(), "Enabled", true);
-        send(
-            "UpdateTimeToLive",
-            new JsonTree(Map.of("TableName", schema.name(), "TimeToLiveSpecification", expiry)));
-      }
-      String without =
-          schema.leftOut().isEmpty() ? "" : ", without " + String.join(", ", schema.leftOut());
-      report.accept("table " + schema.name() + " made" + without);
     }
   }
 
-  private boolean isThere(TableSchema schema) throws IOException, InterruptedException {
+  boolean exists(String table) throws IOException, InterruptedException {
+    return find(table).isThere();
+  }
+
+  /** Sends CreateTable. Returns false if someone else has created the table meanwhile. */
+  boolean create(JsonTree request) throws IOException, InterruptedException {
     try {
-      describe(schema);
+      client.send("CreateTable", request);
       return true;
     } catch (ApiException refused) {
-      if (refused.type().equals("ResourceNotFoundException")) {
+      if (refused.type().equals("ResourceInUseException")) {
         return false;
+      }
+      throw new IOException(
+          "failed to create table %s: %s"
+              .formatted(request.get("TableName").text(), refused.getMessage()),
+          refused);
+    }
+  }
+
+  /** Applies the settings that CreateTable lacks. May be repeated. */
+  void configure(TableSchema schema) throws IOException, InterruptedException {
+    awaitActive(schema.name());
+    List<String> skipped = new ArrayList<>(schema.skipped());
+    for (Map.Entry<String, JsonTree> update : schema.updates().entrySet()) {
+      String operation = update.getKey();
+      try {
+        client.send(operation, update.getValue());
+      } catch (ApiException refused) {
+        if (!operation.equals(EXPIRY)) {
+          skipped.add(operation.replaceFirst("^Update", "") + " (" + refused.getMessage() + ")");
+        } else if (!expires(schema.name())) {
+          throw new IOException(
+              "table %s was made, but without time to live: %s"
+                  .formatted(schema.name(), refused.getMessage()),
+              refused);
+        }
+      }
+    }
+    String without = skipped.isEmpty() ? "" : ", without " + String.join(", ", skipped);
+    report.accept("table " + schema.name() + " made" + without);
+  }
+
+  private boolean expires(String table) throws IOException, InterruptedException {
+    return client
+        .send("DescribeTimeToLive", new JsonTree(Map.of("TableName", table)))
+        .get("TimeToLiveDescription")
+        .get("TimeToLiveStatus")
+        .text()
+        .startsWith("ENABL");
+  }
+
+  private void awaitActive(String table) throws IOException, InterruptedException {
+    int unknown = 0;
+    long pauseMillis = 5;
+    for (JsonTree found = find(table);
+        !found.get("TableStatus").is("ACTIVE");
+        found = find(table)) {
+      if (!found.isThere() && ++unknown > UNKNOWN_POLLS_MAX) {
+        throw new IOException("table " + table + " was created, but does not appear");
+      }
+      TimeUnit.MILLISECONDS.sleep(pauseMillis);
+      pauseMillis = Math.min(POLL_MILLIS_MAX, 2 * pauseMillis);
+    }
+  }
+
+  /** The description of a table; without a value if it does not exist. */
+  JsonTree find(String table) throws IOException, InterruptedException {
+    try {
+      return client.describe(table);
+    } catch (ApiException refused) {
+      if (refused.type().equals("ResourceNotFoundException")) {
+        return new JsonTree(null);
       }
       throw refused;
     }
-  }
-
-  private boolean isActive(TableSchema schema) throws IOException, InterruptedException {
-    return describe(schema).get("TableStatus").is("ACTIVE");
-  }
-
-  private JsonTree describe(TableSchema schema) throws IOException, InterruptedException {
-    return send("DescribeTable", new JsonTree(Map.of("TableName", schema.name()))).get("Table");
-  }
-
-  private JsonTree send(String operation, JsonTree request)
-      throws IOException, InterruptedException {
-    return client.send(operation, request.json().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiClient;
 import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;
+import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
@@ -70,6 +73,17 @@ class PatientClientTest {
     String all = "{\"all\":1}";
     String left = "{\"RequestItems\":{\"t\":[{\"PutRequest\":{}}]}}";
     assertEquals(List.of(all, all, all, left), received);
+  }
+
+  @Test
+  void aNewTableThatIsNotKnownYetStillGetsItsTimeToLive() throws Exception {
+    String unknown = "400 {\"__type\":\"x#ResourceNotFoundException\"}";
+    String active = "200 {\"Table\":{\"TableStatus\":\"ACTIVE\"}}";
+    answers.addAll(List.of(unknown, "200 {}", unknown, active, "200 {}"));
+    Map<String, JsonTree> updates = Map.of("UpdateTimeToLive", new JsonTree("expiry"));
+    new TableMaker(client, _ -> {})
+        .make(List.of(new TableSchema("t", new JsonTree("create"), updates, List.of())));
+    assertEquals("\"expiry\"", received.getLast());
   }
 
   @Test

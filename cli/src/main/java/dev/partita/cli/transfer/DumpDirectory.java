@@ -1,0 +1,61 @@
+package dev.partita.cli.transfer;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds the files in a directory of dynamodump, {@code TABLE/schema.json} and {@code TABLE/data/*},
+ * or in any other directory of item files.
+ */
+final class DumpDirectory {
+  private static final String SCHEMA = "schema.json";
+
+  private DumpDirectory() {}
+
+  /** The entries by name, without hidden ones. */
+  static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.filter(entry -> !name(entry).startsWith(".")).sorted().toList();
+    }
+  }
+
+  static String name(Path file) {
+    return String.valueOf(file.getFileName());
+  }
+
+  /** The schema files of a table's directory, or of a directory of those. */
+  static List<Path> schemas(Path directory) throws IOException {
+    if (Files.exists(directory.resolve(SCHEMA))) {
+      return List.of(directory.resolve(SCHEMA));
+    }
+    return list(directory).stream().map(sub -> sub.resolve(SCHEMA)).filter(Files::exists).toList();
+  }
+
+  /** The subdirectory for a table if there is one, else the directory itself. */
+  static Path ofTable(Path directory, String table) throws IOException {
+    return list(directory).stream()
+        .filter(entry -> Files.isDirectory(entry) && name(entry).equals(table))
+        .findFirst()
+        .orElse(directory);
+  }
+
+  /** The item files in a table's directory. */
+  static List<Path> items(Path directory) throws IOException {
+    Path data = directory.resolve("data");
+    List<Path> files = new ArrayList<>();
+    for (Path entry : list(Files.isDirectory(data) ? data : directory)) {
+      if (Files.isDirectory(entry)) {
+        throw new IOException(
+            directory + " must have the files of one table, but has the directory " + name(entry));
+      }
+      if (!name(entry).equals(SCHEMA)) {
+        files.add(entry);
+      }
+    }
+    return files;
+  }
+}

@@ -1,0 +1,22 @@
+package dev.partita.cli.transfer;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+
+/** Adds the cause to those exceptions of the JDK whose message is only a path. */
+final class FileErrors {
+  private FileErrors() {}
+
+  static String message(IOException failure) {
+    String cause =
+        switch (failure) {
+          case NoSuchFileException _ -> "no such file: ";
+          case AccessDeniedException _ -> "permission denied: ";
+          case NotDirectoryException _ -> "not a directory: ";
+          default -> "";
+        };
+    return cause + failure.getMessage();
+  }
+}

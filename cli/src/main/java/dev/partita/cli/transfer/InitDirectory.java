@@ -1,0 +1,219 @@
+package dev.partita.cli.transfer;
+
+import dev.partita.base.Clock;
+import dev.partita.base.RandomSource;
+import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.text.Printable;
+import dev.partita.cli.transfer.items.ItemFile;
+import dev.partita.cli.transfer.schema.SchemaFile;
+import dev.partita.cli.transfer.schema.TableSchema;
+import dev.partita.client.ApiClient;
+import dev.partita.client.Endpoint;
+import dev.partita.client.JsonTree;
+import dev.partita.itemfile.TextReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The directory of {@code partita start --init}: schemas and items for tables that are missing.
+ *
+ * <p>A table is created with the tag {@value #UNFINISHED_TAG}, which is removed after its last
+ * item. So a table is never without the tag while it is incomplete, whenever the process dies, and
+ * the next run fills it again.
+ */
+public final class InitDirectory {
+  static final String UNFINISHED_TAG = "partita:init";
+
+  private static final int PARALLEL = 2;
+  private static final Pattern FILE_NAME =
+      Pattern.compile(
+          "(?i)(.+?)\\.(json|jsonl|ndjson|csv|tsv|ion|yaml|yml|template)(\\.gz|\\.zst)?");
+
+  private final Map<String, TableSchema> schemas = new LinkedHashMap<>();
+  private final Map<String, List<Path>> items = new LinkedHashMap<>();
+  private final List<String> notes = new ArrayList<>();
+
+  private InitDirectory() {}
+
+  /**
+   * Reads the schemas and assigns the item files to tables. Needs no server.
+   *
+   * @throws IOException if a file is unreadable or invalid; the message is for the user
+   */
+  public static InitDirectory read(Path directory) throws IOException {
+    InitDirectory init = new InitDirectory();
+    try {
+      Map<Path, String> named = new LinkedHashMap<>();
+      for (Path entry : DumpDirectory.list(directory)) {
+        if (Files.isDirectory(entry)) {
+          init.addDirectory(entry);
+        } else {
+          init.addFile(entry, named);
+        }
+      }
+      named.forEach((file, name) -> init.itemsOf(init.tableFor(name)).add(file));
+    } catch (IOException failed) {
+      throw new IOException(FileErrors.message(failed), failed);
+    }
+    if (init.schemas.isEmpty() && init.items.isEmpty()) {
+      init.notes.add(directory + " has no tables");
+    }
+    return init;
+  }
+
+  private void addDirectory(Path directory) throws IOException {
+    List<Path> files = DumpDirectory.items(directory);
+    String table = DumpDirectory.name(directory);
+    for (Path schema : DumpDirectory.schemas(directory)) {
+      List<TableSchema> defined = addSchemas(schema);
+      table = defined.size() == 1 ? defined.getFirst().name() : table;
+    }
+    if (!files.isEmpty()) {
+      itemsOf(table).addAll(files);
+    }
+  }
+
+  /** Puts files whose name says which table they are for into {@code named}. */
+  private void addFile(Path file, Map<Path, String> named) throws IOException {
+    Matcher name = FILE_NAME.matcher(DumpDirectory.name(file));
+    if (!name.matches()) {
+      notes.add("skipped " + file + ": neither a schema nor items, by its extension");
+      return;
+    }
+    if (name.group(2).matches("(?i)yaml|yml|template")) {
+      addSchemas(file);
+      return;
+    }
+    boolean isSchema = false;
+    Set<String> tables = Set.of();
+    if (name.group(2).matches("(?i).*json.*")) {
+      try (TextReader text = TextReader.open(file, null)) {
+        isSchema = name.group(1).matches("(.+\\.)?schema") || SchemaFile.definesTables(text.peek());
+        tables = ItemFile.namedTables(text);
+      }
+    }
+    tables.forEach(table -> itemsOf(table).add(file));
+    if (isSchema) {
+      addSchemas(file);
+    } else if (tables.isEmpty()) {
+      named.put(file, name.group(1));
+    }
+  }
+
+  private List<TableSchema> addSchemas(Path file) throws IOException {
+    List<TableSchema> defined = SchemaFile.read(file, null, Map.of(), notes::add);
+    for (TableSchema schema : defined) {
+      if (schemas.put(schema.name(), schema) != null) {
+        throw new IOException(file + ": table " + schema.name() + " is defined twice");
+      }
+    }
+    return defined;
+  }
+
+  /** The table for a file such as {@code orders.csv} or {@code orders.2026.csv}. */
+  private String tableFor(String name) {
+    return schemas.keySet().stream()
+        .filter(table -> name.equals(table) || name.startsWith(table + "."))
+        .max(Comparator.comparingInt(String::length))
+        .orElse(name);
+  }
+
+  private List<Path> itemsOf(String table) {
+    return items.computeIfAbsent(table, _ -> new ArrayList<>());
+  }
+
+  /**
+   * Creates and fills the tables that are missing or unfinished.
+   *
+   * @param endpoint of the server
+   * @param out receives a line for each table and each failed record
+   * @throws IOException if a table is left unfinished; the message is for the user
+   */
+  public void apply(URI endpoint, PrintWriter out) throws IOException, InterruptedException {
+    ApiClient once = new ApiClient(new Endpoint(endpoint, "us-east-1", Optional.empty()));
+    PatientClient client = new PatientClient(once, RandomSource.SYSTEM);
+    Consumer<String> report = line -> out.println(Printable.line("init: " + line));
+    TableMaker maker = new TableMaker(client, report);
+    notes.forEach(report);
+    for (Map.Entry<String, List<Path>> files : items.entrySet()) {
+      String table = files.getKey();
+      if (schemas.containsKey(table)) {
+        continue;
+      }
+      if (!table.matches("[\\w.-]{3,255}") || !maker.exists(table)) {
+        throw new IOException(
+            "%s has items for table %s, which no schema defines; the tables are %s"
+                .formatted(files.getValue().getFirst(), table, schemas.keySet()));
+      }
+      report.accept("table " + table + " already exists");
+    }
+    for (TableSchema schema : schemas.values()) {
+      String table = schema.name();
+      boolean created = !maker.exists(table) && maker.create(unfinished(schema));
+      JsonTree arn = client.describe(table).get("TableArn");
+      if (!created && !isUnfinished(client, arn)) {
+        report.accept("table " + table + " already exists");
+        continue;
+      }
+      maker.configure(schema);
+      report.accept("table " + table + " filled: " + fill(client, table, out));
+      client.send(
+          "UntagResource",
+          new JsonTree(Map.of("ResourceArn", arn, "TagKeys", List.of(UNFINISHED_TAG))));
+    }
+    out.flush();
+  }
+
+  private static JsonTree unfinished(TableSchema schema) {
+    List<Object> tags = new ArrayList<>(schema.request().get("Tags").elements());
+    tags.add(Map.of("Key", UNFINISHED_TAG, "Value", "unfinished"));
+    Map<String, Object> request = new LinkedHashMap<>(schema.request().members());
+    request.put("Tags", tags);
+    return new JsonTree(request);
+  }
+
+  private static boolean isUnfinished(PatientClient client, JsonTree arn)
+      throws IOException, InterruptedException {
+    JsonTree page = new JsonTree(null);
+    do {
+      Map<String, Object> request = Map.of("ResourceArn", arn, "NextToken", page.get("NextToken"));
+      page = client.send("ListTagsOfResource", new JsonTree(request));
+      if (page.get("Tags").elements().stream().anyMatch(tag -> tag.get("Key").is(UNFINISHED_TAG))) {
+        return true;
+      }
+    } while (page.get("NextToken").isThere());
+    return false;
+  }
+
+  private TransferProgress fill(PatientClient client, String table, PrintWriter out)
+      throws IOException, InterruptedException {
+    TransferProgress progress = new TransferProgress(out, Surroundings.NONE, Clock.SYSTEM);
+    TableImport writer = new TableImport(client, table, PARALLEL, progress);
+    String consequence =
+        "; table " + table + " is unfinished and is filled again at the next start";
+    for (Path file : items.getOrDefault(table, List.of())) {
+      try (TextReader text = TextReader.open(file, null)) {
+        writer.run(text, ItemFile.Options.DETECT, TableImport.Start.BEGINNING);
+      } catch (IOException failed) {
+        throw new IOException(FileErrors.message(failed) + consequence, failed);
+      }
+    }
+    if (writer.failedLines() > 0) {
+      throw new IOException(writer.failedLines() + " records failed" + consequence);
+    }
+    return progress;
+  }
+}

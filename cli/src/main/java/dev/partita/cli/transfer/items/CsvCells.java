@@ -1,0 +1,139 @@
+package dev.partita.cli.transfer.items;
+
+import dev.partita.cli.transfer.items.JsonScanner.SyntaxException;
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Converts between attribute values and the cells of CSV. */
+final class CsvCells {
+  /** The signs with which spreadsheets start a formula, also in their full-width forms. */
+  private static final String FORMULA_SIGNS = "=+-@\uFF1D\uFF0B\uFF0D\uFF20";
+
+  private static final Pattern NUMBER =
+      Pattern.compile("[+-]?([0-9]++\\.?[0-9]*+|\\.[0-9]++)([eE][+-]?[0-9]++)?");
+
+  private CsvCells() {}
+
+  /**
+   * Puts an apostrophe before text that a spreadsheet would evaluate.
+   *
+   * @param reversible whether {@link #unguarded} must restore any text, even the empty one
+   */
+  static String guarded(String text, boolean reversible) {
+    return isFormula(text) || (reversible && needsGuard(text)) ? "'" + text : text;
+  }
+
+  static String unguarded(String cell) {
+    return cell.startsWith("'") && needsGuard(cell) ? cell.substring(1) : cell;
+  }
+
+  private static boolean needsGuard(String text) {
+    int start = 0;
+    while (text.startsWith("'", start)) {
+      start++;
+    }
+    return start == text.length() || isFormula(text.substring(start));
+  }
+
+  private static boolean isFormula(String text) {
+    String stripped = text.stripLeading();
+    return text.startsWith("\t")
+        || text.startsWith("\r")
+        || (!stripped.isEmpty() && FORMULA_SIGNS.indexOf(stripped.charAt(0)) >= 0);
+  }
+
+  /**
+   * The cell for a value.
+   *
+   * @param typed whether the header names the type, so that the value can be restored exactly
+   */
+  static String cell(JsonTree value, boolean typed) {
+    ValueType type = PlainJson.typeOf(value);
+    JsonTree content = value.get(type.name());
+    return switch (type) {
+      case S, B -> guarded(content.text(), typed);
+      case N, BOOL -> content.text();
+      case NULL -> typed ? "true" : "";
+      case M, L, SS, NS, BS -> (typed ? content : PlainJson.plain(value)).json();
+    };
+  }
+
+  /**
+   * The value of a cell.
+   *
+   * @throws IOException if the cell is invalid for the type
+   */
+  static JsonTree value(String cell, ValueType type) throws IOException {
+    String stripped = cell.strip();
+    Object content =
+        switch (type) {
+          case S -> cell;
+          case B -> stripped;
+          case N -> number(stripped);
+          case BOOL -> truth(stripped);
+          case NULL -> stripped.equalsIgnoreCase("null") || truth(stripped);
+          case M -> map(parse(stripped));
+          case L -> list(array(stripped));
+          case SS, NS, BS -> set(stripped);
+        };
+    return PlainJson.value(type, content);
+  }
+
+  private static String number(String text) throws SyntaxException {
+    if (!NUMBER.matcher(text).matches()) {
+      throw new SyntaxException(
+          excerpt(text) + " is not a number; write it with a decimal point and no separators");
+    }
+    return text;
+  }
+
+  private static boolean truth(String text) throws SyntaxException {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw new SyntaxException(excerpt(text) + " is neither true nor false");
+    };
+  }
+
+  private static Object map(JsonTree map) throws SyntaxException {
+    if (!(map.value() instanceof Map<?, ?>)) {
+      throw new SyntaxException("a map must be a JSON object");
+    }
+    return PlainJson.areTyped(map.members().values()) ? map : PlainJson.typedMembers(map);
+  }
+
+  private static List<JsonTree> list(List<JsonTree> elements) {
+    return PlainJson.areTyped(elements)
+        ? elements
+        : elements.stream().map(PlainJson::typed).toList();
+  }
+
+  /** The AWS console writes sets in braces. */
+  private static List<JsonTree> set(String text) throws IOException {
+    boolean braces = text.startsWith("{") && text.endsWith("}");
+    return array(braces ? "[" + text.substring(1, text.length() - 1) + "]" : text).stream()
+        .map(member ->
+            member.value() instanceof BigDecimal number ? new JsonTree(number.toString()) : member)
+        .toList();
+  }
+
+  private static List<JsonTree> array(String text) throws IOException {
+    if (!text.startsWith("[")) {
+      throw new SyntaxException(excerpt(text) + " is not a JSON array");
+    }
+    return parse(text).elements();
+  }
+
+  private static JsonTree parse(String text) throws IOException {
+    return JsonScanner.parse(text.toCharArray(), 0, text.length());
+  }
+
+  static String excerpt(String text) {
+    return "'" + (text.length() > 80 ? text.substring(0, 80) + "..." : text) + "'";
+  }
+}

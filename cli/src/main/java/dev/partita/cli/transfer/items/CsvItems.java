@@ -1,0 +1,116 @@
+package dev.partita.cli.transfer.items;
+
+import dev.partita.cli.transfer.items.JsonScanner.SyntaxException;
+import dev.partita.client.JsonTree;
+import dev.partita.itemfile.CsvRows;
+import dev.partita.itemfile.MalformedFileException;
+import dev.partita.itemfile.TextReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads items from CSV as spreadsheets and the AWS console save it. */
+final class CsvItems {
+  private final CsvHeader header;
+  private final List<ValueType> types = new ArrayList<>();
+
+  private CsvItems(CsvHeader header, TargetTable target, Map<String, ValueType> given)
+      throws MalformedFileException {
+    this.header = header;
+    for (String name : given.keySet()) {
+      header.require(name, "--types");
+    }
+    for (CsvHeader.Column column : header.columns()) {
+      ValueType declared = column.type();
+      types.add(
+          given.getOrDefault(
+              column.name(),
+              declared != null
+                  ? declared
+                  : target.types().getOrDefault(column.name(), ValueType.S)));
+    }
+  }
+
+  static void read(TextReader text, TargetTable target, ItemFile.Options options, Records records)
+      throws IOException {
+    String start = text.peek();
+    text.requireDecodable();
+    if (target.keys().isEmpty()) {
+      throw new MalformedFileException("reading CSV requires permission for DescribeTable");
+    }
+    CsvHeader header = CsvHeader.find(start, target, options.delimiter());
+    CsvItems items = new CsvItems(header, target, options.types());
+    boolean hasTitle = false;
+    for (int line = 1; line < header.line(); line++) {
+      String skipped = text.readLine(Records.SIZE_MAX);
+      hasTitle |= skipped != null && !skipped.isBlank();
+    }
+    if (hasTitle) {
+      records.sink().note("skipped the lines above the header in line " + header.line());
+    }
+    items.readRows(text, records);
+  }
+
+  private void readRows(TextReader text, Records records) throws IOException {
+    CsvRows rows = new CsvRows(text, header.delimiter(), Records.SIZE_MAX, header.padded());
+    rows.next();
+    // The parser also counts the LF of a CRLF that ended the last line of the title.
+    long linesAbove = header.line() - rows.line();
+    for (List<String> row = next(rows, linesAbove); !row.isEmpty(); row = next(rows, linesAbove)) {
+      if (row.size() == 1 && row.getFirst().isBlank() && types.size() > 1) {
+        continue;
+      }
+      Position position = records.next(linesAbove + rows.line());
+      JsonTree item;
+      try {
+        item = item(row);
+      } catch (SyntaxException invalid) {
+        records.sink().invalid(position, String.valueOf(invalid.getMessage()));
+        continue;
+      }
+      records.item(position, item);
+    }
+  }
+
+  private static List<String> next(CsvRows rows, long linesAbove) throws IOException {
+    try {
+      List<String> row = rows.next();
+      return row == null ? List.of() : row;
+    } catch (MalformedFileException broken) {
+      throw new MalformedFileException(
+          "the row after line %d has a misplaced or unclosed quote, or is larger than 8 MiB"
+              .formatted(linesAbove + rows.line()));
+    }
+  }
+
+  private JsonTree item(List<String> row) throws IOException {
+    if (row.size() != types.size()) {
+      throw new SyntaxException(
+          "the row has %d fields, but the header has %d; check the delimiter and quotes"
+              .formatted(row.size(), types.size()));
+    }
+    Map<String, JsonTree> item = new LinkedHashMap<>();
+    for (int index = 0; index < row.size(); index++) {
+      String name = header.columns().get(index).name();
+      String cell = header.padded() ? row.get(index).replaceFirst("^ ", "") : row.get(index);
+      if (cell.isEmpty()) {
+        continue;
+      }
+      if (name.isEmpty()) {
+        throw new SyntaxException("column " + (index + 1) + " has a value, but no name");
+      }
+      JsonTree value;
+      try {
+        value = CsvCells.value(header.typed() ? CsvCells.unguarded(cell) : cell, types.get(index));
+      } catch (SyntaxException invalid) {
+        throw new SyntaxException("column " + name + ": " + invalid.getMessage());
+      }
+      if (item.put(name, value) != null) {
+        throw new SyntaxException("two columns have a value for " + name);
+      }
+    }
+    return new JsonTree(item);
+  }
+}

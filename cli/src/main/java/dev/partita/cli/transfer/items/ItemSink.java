@@ -1,0 +1,15 @@
+package dev.partita.cli.transfer.items;
+
+import java.io.IOException;
+
+/** Receives the records of a file in order. An exception ends the reading. */
+public interface ItemSink {
+  /** Receives an item in the API's JSON, as UTF-8. */
+  void item(Position position, byte[] json) throws IOException;
+
+  /** Receives a record that is not an item. */
+  void invalid(Position position, String reason) throws IOException;
+
+  /** Receives a remark about content that was skipped on purpose. */
+  void note(String text);
+}

@@ -1,0 +1,97 @@
+package dev.partita.cli.transfer.schema;
+
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * Converts YAML to JSON trees, with CloudFormation's short tags in their long form. Scalars stay
+ * strings, so that the attribute type {@code N} is not a boolean. No tag constructs an object.
+ */
+final class YamlDocuments {
+  /** Aliases can expand a small file without bound. */
+  private static final int NODES_MAX = 500_000;
+
+  private static final int DEPTH_MAX = 100;
+
+  private int nodes;
+
+  private YamlDocuments() {}
+
+  static List<JsonTree> parse(String text) throws IOException {
+    LoaderOptions options = new LoaderOptions();
+    options.setMaxAliasesForCollections(NODES_MAX);
+    options.setNestingDepthLimit(DEPTH_MAX);
+    YamlDocuments converter = new YamlDocuments();
+    List<JsonTree> documents = new ArrayList<>();
+    try {
+      for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
+        documents.add(new JsonTree(converter.value(document, 0)));
+      }
+    } catch (MarkedYAMLException invalid) {
+      throw new IOException(
+          "line %d: invalid YAML: %s"
+              .formatted(invalid.getProblemMark().getLine() + 1, invalid.getProblem()),
+          invalid);
+    } catch (YAMLException invalid) {
+      throw new IOException("invalid YAML: " + invalid.getMessage(), invalid);
+    }
+    return documents;
+  }
+
+  private @Nullable Object value(Node node, int depth) throws IOException {
+    if (++nodes > NODES_MAX || depth > DEPTH_MAX) {
+      throw new IOException("the YAML is too large or too deep once its aliases are expanded");
+    }
+    Object value =
+        switch (node) {
+          case ScalarNode scalar -> Tag.NULL.equals(node.getTag()) ? null : scalar.getValue();
+          case SequenceNode sequence -> {
+            List<@Nullable Object> elements = new ArrayList<>();
+            for (Node element : sequence.getValue()) {
+              elements.add(value(element, depth + 1));
+            }
+            yield elements;
+          }
+          case MappingNode mapping -> mapping(mapping, depth);
+          default -> null;
+        };
+    String tag = node.getTag().getValue();
+    if (value == null || !tag.startsWith("!") || tag.length() == 1) {
+      return value;
+    }
+    String function = tag.substring(1);
+    boolean bare = function.equals("Ref") || function.equals("Condition");
+    return Map.of(bare ? function : "Fn::" + function, value);
+  }
+
+  private Object mapping(MappingNode mapping, int depth) throws IOException {
+    Map<String, @Nullable Object> members = new LinkedHashMap<>();
+    for (NodeTuple member : mapping.getValue()) {
+      JsonTree value = new JsonTree(value(member.getValueNode(), depth + 1));
+      if (Tag.MERGE.equals(member.getKeyNode().getTag())) {
+        for (JsonTree merged : value.elements().isEmpty() ? List.of(value) : value.elements()) {
+          merged.members().forEach((name, part) -> members.putIfAbsent(name, part.value()));
+        }
+      } else {
+        members.put(new JsonTree(value(member.getKeyNode(), depth + 1)).text(), value.value());
+      }
+    }
+    return members;
+  }
+}

@@ -1,0 +1,304 @@
+package dev.partita.cli.transfer;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.sql.SqlCommand;
+import dev.partita.client.ApiClient;
+import dev.partita.client.Endpoint;
+import dev.partita.client.JsonTree;
+import dev.partita.server.Node;
+import dev.partita.server.NodeConfiguration;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Runs import, export, sql and the init directory against one server in this process. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class TransferTest {
+  private static final String SCHEMA =
+      "{'TableName':'%s','KeySchema':[{'AttributeName':'id','KeyType':'HASH'}],"
+          + "'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}],"
+          + "'BillingMode':'PAY_PER_REQUEST'%s}";
+  private static final List<String> PIECES =
+      List.of("=", "+", "-", "@", "'", "\"", ",", ";", "\t", "\r\n", " ", "é", "😀", "a", "{", "1");
+
+  private Node node;
+  private ApiClient api;
+  private StringWriter output = new StringWriter();
+
+  @TempDir private Path directory;
+
+  @BeforeAll
+  void start() throws IOException {
+    node = Node.start(NodeConfiguration.builder().port(0).dataDirectory(null).build());
+    URI address = URI.create("http://127.0.0.1:" + node.address().getPort());
+    api = new ApiClient(new Endpoint(address, "us-east-1", Optional.empty()));
+  }
+
+  @AfterAll
+  void stop() {
+    node.close();
+  }
+
+  private Map<String, String> environment() {
+    return Map.of("AWS_ENDPOINT_URL", api.endpoint().address().toString());
+  }
+
+  private void run(int exitCode, Object command, Object... words) {
+    output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
+    String[] arguments = List.of(words).stream().map(String::valueOf).toArray(String[]::new);
+    int result = new CommandLine(command).setOut(out).setErr(out).execute(arguments);
+    assertEquals(exitCode, result, output.toString());
+  }
+
+  private void imports(int exitCode, Object... words) {
+    InputStream none = InputStream.nullInputStream();
+    run(exitCode, new ImportCommand(environment(), Surroundings.NONE, none), words);
+  }
+
+  private void exports(int exitCode, Object... words) {
+    OutputStream none = OutputStream.nullOutputStream();
+    run(exitCode, new ExportCommand(environment(), Surroundings.NONE, none), words);
+  }
+
+  private void sql(int exitCode, byte[] input, Object... words) {
+    InputStream in = new ByteArrayInputStream(input);
+    run(exitCode, new SqlCommand(environment(), Surroundings.NONE, in), words);
+  }
+
+  private void assertPrinted(String text) {
+    assertTrue(output.toString().contains(text), output.toString());
+  }
+
+  private Path write(String name, String text) throws IOException {
+    Path file = directory.resolve(name);
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, text.replace('\'', '"'));
+  }
+
+  private String create(String table) throws IOException {
+    imports(0, "--schema", write("created.json", SCHEMA.formatted(table, "")));
+    return table;
+  }
+
+  private JsonTree call(String operation, String table) throws IOException {
+    return api.call(operation, new JsonTree(Map.of("TableName", table)).json());
+  }
+
+  private Map<String, JsonTree> items(String table) throws IOException {
+    Map<String, JsonTree> items = new HashMap<>();
+    for (JsonTree item : call("Scan", table).get("Items").elements()) {
+      items.put(item.get("id").get("S").text(), item);
+    }
+    return items;
+  }
+
+  private static String text(Random random) {
+    StringBuilder text = new StringBuilder();
+    for (int left = random.nextInt(4); left > 0; left--) {
+      text.append(PIECES.get(random.nextInt(PIECES.size())));
+    }
+    return text.toString();
+  }
+
+  /** A typed value; {@code kinds} is 6 for those that plain JSON has, 10 for all. */
+  private static Object value(Random random, int kinds, int depth) {
+    String number =
+        random.nextLong() + "" + random.nextInt(1 << 30) + "E" + random.nextInt(-99, 90);
+    String binary = Base64.getEncoder().encodeToString(text(random).getBytes(UTF_8));
+    return switch (random.nextInt(depth > 2 ? 4 : kinds)) {
+      case 0 -> Map.of("S", text(random));
+      case 1 -> Map.of("N", number);
+      case 2 -> Map.of("BOOL", random.nextBoolean());
+      case 3 -> Map.of("NULL", true);
+      case 4 -> Map.of("M", Map.of("S", value(random, kinds, depth + 1)));
+      case 5 ->
+          Map.of(
+              "L",
+              IntStream.range(0, random.nextInt(3))
+                  .mapToObj(_ -> value(random, kinds, depth + 1))
+                  .toList());
+      case 6 -> Map.of("B", binary);
+      case 7 -> Map.of("SS", List.of(text(random), "other"));
+      case 8 -> Map.of("NS", List.of(number));
+      default -> Map.of("BS", List.of(binary));
+    };
+  }
+
+  @Test
+  void randomItemsSurviveExportAndImport() throws IOException {
+    long seed = Long.getLong("partita.seed", 1);
+    Random random = new Random(seed);
+    for (String format : List.of("lines", "plain-json", "typed-csv")) {
+      List<String> lines = new ArrayList<>();
+      for (int number = 0; number < 300; number++) {
+        Map<String, Object> item =
+            new HashMap<>(Map.of("id", Map.of("S", text(random) + number + "#")));
+        for (String name : List.of("Item", "Items", "n (N)", text(random) + "x")) {
+          item.put(name, value(random, format.equals("plain-json") ? 6 : 10, 0));
+        }
+        lines.add(new JsonTree(item).json());
+      }
+      imports(0, create("from-" + format), Files.write(directory.resolve("source"), lines));
+      Path file = directory.resolve("exported");
+      exports(0, "from-" + format, file, "--format", format);
+      imports(0, create("to-" + format), file);
+      Map<String, JsonTree> copy = items("to-" + format);
+      assertTrue(copy.size() > 250, "seed " + seed);
+      items("from-" + format).forEach((id, item) -> assertEquals(item, copy.remove(id), format));
+      assertEquals(Map.of(), copy, "seed " + seed);
+    }
+  }
+
+  @Test
+  void noCellIsAFormula() throws IOException {
+    String item = "{'id':'=1+1','@a':' -2','n':-3,'s':'x;=1','m':{'k':[1]},'z':null}";
+    imports(0, create("formulas"), write("formulas.json", item));
+    Path file = directory.resolve("formulas.csv");
+    exports(0, "formulas", file, "--format", "csv");
+    assertEquals(
+        """
+        "id","'@a","m","n","s","z"\r
+        "'=1+1","' -2","{""k"":[1]}","-3","x;=1",\r
+        """,
+        Files.readString(file));
+  }
+
+  @Test
+  void aFailedExportLeavesTheLastOne() throws IOException {
+    Path file = write("exports/last.jsonl", "old");
+    exports(1, "missing", file);
+    assertEquals("old", Files.readString(file));
+    assertEquals(List.of(file), DumpDirectory.list(directory.resolve("exports")));
+  }
+
+  @Test
+  void refusedItemsAreReportedByLineAndEscaped() throws IOException {
+    Path file =
+        write(
+            "bad.jsonl",
+            "{'id':{'S':'a'}}\n{'id':{'S':'b'},'n':{'N':5}}\n"
+                + "{'id':{'S':'c'},'n':{'N':'\\u001b[31m'}}\n{'id':{'S':'d'}}");
+    imports(1, create("refused"), file);
+    assertPrinted("line 2: SerializationException");
+    assertPrinted("line 3: ValidationException");
+    assertFalse(output.toString().contains("\u001b"));
+    assertEquals(Set.of("a", "d"), items("refused").keySet());
+  }
+
+  @Test
+  void aTruncatedArrayIsResumedByRecord() throws IOException {
+    imports(1, create("resumed"), write("array.json", "[{'id':'a'},{'id':'b'},{'id"));
+    assertPrinted("continue with --from-record 2");
+    assertEquals(Set.of("a", "b"), items("resumed").keySet());
+    Path whole = write("array.json", "[{'id':'x'},{'id':'b'},{'id':'c'}]");
+    imports(0, "resumed", whole, "--from-record", 2);
+    assertEquals(Set.of("a", "b", "c"), items("resumed").keySet());
+    imports(0, "resumed", write("rows", "id\n\ny\nd"), "--format", "csv", "--from-line", 2);
+    assertEquals(Set.of("a", "b", "c", "d"), items("resumed").keySet());
+  }
+
+  @Test
+  void aDumpDirectoryBringsItsTable() throws IOException {
+    write("dump/dumped/schema.json", "{'Table':" + SCHEMA.formatted("dumped", "") + "}");
+    write("dump/dumped/data/0001.json", "{'Items':[{'id':{'S':'a'}}]}");
+    write("dump/dumped/data/0002.json", "{'Items':[{'id':{'S':'b'}}]}");
+    imports(0, "dumped", directory.resolve("dump"));
+    assertEquals(Set.of("a", "b"), items("dumped").keySet());
+  }
+
+  private void init() throws IOException, InterruptedException {
+    output = new StringWriter();
+    InitDirectory.read(directory).apply(api.endpoint().address(), new PrintWriter(output, true));
+  }
+
+  @Test
+  void initFillsMissingAndUnfinishedTablesOnly() throws Exception {
+    String expiry = ",'TimeToLiveSpecification':{'AttributeName':'until','Enabled':true}";
+    write("tables.json", SCHEMA.formatted("first", "") + SCHEMA.formatted("second", expiry));
+    write("seed.json", "{'first':[{'PutRequest':{'Item':{'id':{'S':'a'}}}}]}");
+    write("first.more.csv", "id\nb");
+    write("second.jsonl", "{'id':'a'}\n{'id':");
+    write("README.md", "");
+    assertThrows(IOException.class, this::init);
+    assertPrinted("README.md");
+    assertEquals(Set.of("a"), items("second").keySet());
+
+    write("first.more.csv", "id\nc");
+    write("second.jsonl", "{'id':'a'}\n{'id':'b'}");
+    init();
+    write("second.jsonl", "{'id':'c'}");
+    init();
+    assertEquals(Set.of("a", "b"), items("first").keySet());
+    assertEquals(Set.of("a", "b"), items("second").keySet());
+    JsonTree described = call("DescribeTimeToLive", "second").get("TimeToLiveDescription");
+    assertEquals("until", described.get("AttributeName").text());
+
+    write("frist.csv", "id\nd");
+    String message = assertThrows(IOException.class, this::init).getMessage();
+    assertTrue(message.contains("table frist, which no schema defines"), message);
+  }
+
+  @Test
+  void initReadsAWorkbenchModel() throws Exception {
+    write(
+        "model.json",
+        """
+        {'DataModel':[{'TableName':'modelled','BillingMode':'PROVISIONED',
+          'KeyAttributes':{'PartitionKey':{'AttributeName':'id','AttributeType':'S'}},
+          'GlobalSecondaryIndexes':[{'IndexName':'byPrice','Projection':{'ProjectionType':'ALL'},
+            'KeyAttributes':{'PartitionKey':{'AttributeName':'price','AttributeType':'N'}}}],
+          'ProvisionedCapacitySettings':{'AutoScalingRead':{},
+            'ProvisionedThroughput':{'ReadCapacityUnits':5,'WriteCapacityUnits':5}},
+          'TableData':[{'id':{'S':'a'}}]}]}
+        """);
+    init();
+    assertPrinted("table modelled made, without AutoScalingRead");
+    assertEquals(Set.of("a"), items("modelled").keySet());
+    JsonTree table = call("DescribeTable", "modelled").get("Table");
+    assertEquals(1, table.get("GlobalSecondaryIndexes").elements().size());
+  }
+
+  @Test
+  void sqlStoresTheTextThatItWasGiven() throws IOException {
+    String insert = "INSERT INTO " + create("notes") + " VALUE {'id': '%s'};\r\n";
+    sql(0, insert.formatted("one; two  \r\nthree").getBytes(UTF_16));
+    sql(1, ("\n" + insert.formatted("Café")).getBytes(ISO_8859_1));
+    assertPrinted("standard input, line 2: invalid UTF-8");
+    sql(0, insert.formatted("Café").getBytes(ISO_8859_1), "--encoding", "windows-1252");
+    sql(1, new byte[0], "-c", insert.formatted("Caf" + (char) 0xFFFD));
+    assertEquals(Set.of("one; two  \nthree", "Café"), items("notes").keySet());
+    sql(1, "\nINSERT INTO notes VALUE {'id': 'a', 's': <<'\u001b', '\u001b'>>};".getBytes(UTF_8));
+    assertPrinted("line 2");
+    assertFalse(output.toString().contains("\u001b"));
+  }
+}

@@ -1,0 +1,242 @@
+package dev.partita.cli.transfer.items;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.cli.transfer.items.ItemFile.Format;
+import dev.partita.cli.transfer.items.ItemFile.Options;
+import dev.partita.client.JsonTree;
+import dev.partita.itemfile.MalformedFileException;
+import dev.partita.itemfile.TextReader;
+import dev.partita.itemfile.UndecodableTextException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Files are written with single quotes. A and B stand for typed items, a and b for plain ones. */
+class ItemFileTest {
+  private static final String A = "{'id':{'S':'é'},'n':{'N':'1.5'}}";
+  private static final String B = "{'id':{'S':'b'},'n':{'N':'2'}}";
+
+  private static final List<String> FORMS =
+      List.of(
+          "<A>\n\n<B>\n",
+          "<a>\n<b>",
+          "<A><b>",
+          "[\n<A>,\n<B>,\n]",
+          "[<a>,<b>]",
+          "[<A>]\n[<B>]",
+          "{\n 'Item':\n <A>\n}\n{'Item':<B>,'ConsumedCapacity':null}",
+          "{'Count':2,'Items':[<A>,<B>],'LastEvaluatedKey':{'id':{'S':'b'}}}",
+          "{'Items':[<a>]}{'Items':[]}{'Items':[<b>]}",
+          "{'live':[{'PutRequest':{'Item':<A>}},\n{'PutRequest':{'Item':<B>}}]}",
+          "{'RequestItems':{'other':[{'PutRequest':{'Item':<B>}}],'teas':[{'PutRequest':{'Item':<A>}},{'PutRequest':{'Item':<B>}}]}}",
+          "{'DataModel':[{'TableName':'other','TableData':[<B>]},{'TableData':[<A>],'TableFacets':[{'TableData':[<B>]}],'TableName':'teas'}]}",
+          "$ion_1_0 {Item:{id:'é',n:1.5}}\n$ion_1_0 {Item:{id:'b',n:2.}}",
+          "id,n\né,1.5\nb,2",
+          "'id (S)','n (N)'\n'é','1.5'\n'b','2'\n",
+          "Teas, 'by id\n\nid;n\né;1.5\n;\n  \nb;2\n",
+          "sep=|\nid|n|\né|1.5|\nb|2|\n",
+          "\tid\tn\n\té\t1.5\n\tb\t2\n",
+          "id, 'n'\né, 1.5\nb, '2'\n");
+
+  private final List<String> items = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
+  private TargetTable table =
+      new TargetTable("teas", List.of("id"), Map.of("id", ValueType.S, "n", ValueType.N));
+
+  private static String expand(String file) {
+    return file.replace("<A>", A)
+        .replace("<B>", B)
+        .replace("<a>", "{'id':'é','n':1.5}")
+        .replace("<b>", "{'id':'b','n':2}")
+        .replace('\'', '"');
+  }
+
+  private void read(String file) throws IOException {
+    read(expand(file).getBytes(UTF_8), Options.DETECT);
+  }
+
+  private void read(byte[] file, Options options) throws IOException {
+    items.clear();
+    problems.clear();
+    ItemSink sink =
+        new ItemSink() {
+          @Override
+          public void item(Position position, byte[] json) throws IOException {
+            items.add(JsonTree.parse(json).json().replace('"', '\''));
+          }
+
+          @Override
+          public void invalid(Position position, String reason) {
+            problems.add(position.text() + ": " + reason);
+          }
+
+          @Override
+          public void note(String text) {}
+        };
+    ItemFile.read(TextReader.open(new ByteArrayInputStream(file), "f", null), table, options, sink);
+  }
+
+  private void assertOneProblem(String start) {
+    assertEquals(1, problems.size(), problems.toString());
+    assertTrue(problems.getFirst().startsWith(start), problems.toString());
+  }
+
+  @Test
+  void everyFormGivesTheSameItems() throws IOException {
+    for (String form : FORMS) {
+      for (String end : List.of("\n", "\r\n", "\r")) {
+        read(expand(form).replace("\n", end).getBytes(UTF_16), Options.DETECT);
+        assertEquals(List.of(A, B), items, form);
+        assertEquals(List.of(), problems, form);
+      }
+    }
+  }
+
+  @Test
+  void aBadRecordIsReportedWithItsLineAndTheRestIsRead() throws IOException {
+    for (String bad :
+        List.of(
+            "{'id':{'S':'x'}",
+            "{'id':",
+            "{'id':'x",
+            "{'id':'x' 'n':1}",
+            "{'id':'\\ud800'}",
+            "{'id':'x','n':1e99999999999}",
+            "{'id':'x','n':NaN}",
+            "{'n':1}",
+            "7",
+            "{'DeleteRequest':{'Key':<A>}}",
+            "{'Item':<A>,'ConditionExpression':'x'}",
+            "{'id':'x','l':" + "[".repeat(300),
+            "{'id':'" + "x".repeat(9 << 20) + "'}")) {
+      for (String form : List.of("\n<A>\n%s\n<B>", "[\n <A>,\n %s,\n <B>\n]")) {
+        read(form.formatted(bad));
+        assertEquals(List.of(A, B), items, problems.toString());
+        assertOneProblem("line 3: ");
+      }
+    }
+    read("[\n {\n  'id': oops',\n  'l': [\n   <B>\n  ]\n },\n <A>\n]");
+    assertEquals(List.of(A), items);
+    assertOneProblem("line 2: ");
+    assertTrue(problems.getFirst().endsWith("skipped up to line 7"), problems.toString());
+    read("[<A>,{'n':1},<B>]");
+    assertOneProblem("line 1, record 2: the key id is missing");
+    read("a log line\n<A>");
+    assertEquals(List.of(A), items);
+    assertOneProblem("line 1: expected a JSON object");
+  }
+
+  @Test
+  void aBadRowIsReportedWithItsLine() throws IOException {
+    for (String bad : List.of("x;1,5", "x", "x;1;2")) {
+      read("Title\r\nid;n\r\né;1.5\r\n\r\n" + bad + "\r\nb;2");
+      assertEquals(List.of(A, B), items);
+      assertOneProblem("line 5: ");
+    }
+  }
+
+  @Test
+  void undecodableBytesAreNeverStored() throws IOException {
+    read(expand("<B>\n<A>\n<B>").getBytes(ISO_8859_1), Options.DETECT);
+    assertEquals(List.of(B, B), items);
+    assertOneProblem("line 2: invalid UTF-8");
+    byte[] csv = "id\nb\né".getBytes(ISO_8859_1);
+    assertEquals(
+        3, assertThrows(UndecodableTextException.class, () -> read(csv, Options.DETECT)).line());
+    assertEquals(List.of(), items);
+  }
+
+  @Test
+  void anUnclearFileGetsOneMessageBeforeAnyItem() {
+    Map<String, String> causes =
+        Map.of(
+            "ID,n\na,1", "a column for the key id",
+            "id,n,n\na,1,2", "the column 'n' twice",
+            "id,a;id\n1,2", "give --delimiter",
+            "{'pk':'a'}\n{'pk':'b'}", "no record has the key id of table teas; line 1 has [pk]",
+            "{'Table':{}}", "--schema",
+            "{'x':[{'PutRequest':{}}],'y':[{'PutRequest':{}}]}", "[x, y], but none for teas",
+            "PK\3\4", "save it as CSV");
+    causes.forEach((file, cause) -> {
+      String message = assertThrows(MalformedFileException.class, () -> read(file)).getMessage();
+      assertTrue(message.contains(cause), message);
+      assertEquals(List.of(), items);
+      assertEquals(List.of(), problems);
+    });
+  }
+
+  @Test
+  void aTruncatedFileFailsAfterItsCompleteItems() {
+    for (String file : List.of("[<A>,", "{'Items':[<A>]", "[<A>,{'id':'x")) {
+      assertThrows(MalformedFileException.class, () -> read(file), file);
+      assertEquals(List.of(A), items);
+    }
+  }
+
+  @Test
+  void attributesThatLookLikeContainersOrTypesStayAttributes() throws IOException {
+    read("{'Items':[{'id':'x'}],'Item':{'S':'y'},'id':'a'}");
+    assertEquals(
+        List.of(
+            "{'Items':{'L':[{'M':{'id':{'S':'x'}}}]},'Item':{'M':{'S':{'S':'y'}}},'id':{'S':'a'}}"),
+        items);
+    read("id,force (N),zip\na,1,007");
+    assertEquals(List.of("{'id':{'S':'a'},'force (N)':{'S':'1'},'zip':{'S':'007'}}"), items);
+    table = new TargetTable("teas", List.of("Item"), Map.of("Item", ValueType.B));
+    read("{'Item':{'B':'AQ=='}}{'Item':{'Item':{'B':'AQ=='}}}{'Item':'AQ=='}");
+    assertEquals(List.of("{'Item':{'B':'AQ=='}}"), items.stream().distinct().toList());
+    assertEquals(3, items.size());
+  }
+
+  @Test
+  void anOptionGivesColumnsTheirTypes() throws IOException {
+    Options options =
+        new Options(
+            Format.AUTO, null, Map.of("b", ValueType.BOOL, "s", ValueType.NS, "m", ValueType.M));
+    read(expand("id;b;s;m\na;TRUE;{ 1, 2 };'{''k'':null}'").getBytes(UTF_8), options);
+    assertEquals(
+        List.of(
+            "{'id':{'S':'a'},'b':{'BOOL':true},'s':{'NS':['1','2']},'m':{'M':{'k':{'NULL':true}}}}"),
+        items);
+    assertThrows(MalformedFileException.class, () -> read("id\na".getBytes(UTF_8), options));
+    assertThrows(MalformedFileException.class, () -> read(expand(A).getBytes(UTF_8), options));
+  }
+
+  @Test
+  void containersMayBeLargerThanARecord() throws IOException {
+    String item = "{'id':'a','text':'" + "x".repeat(400_000) + "'},";
+    read("{'Items':[" + item.repeat(25) + "<A>],'Count':26}");
+    assertEquals(26, items.size());
+    assertEquals(A, items.getLast());
+  }
+
+  @Test
+  void damagedFilesAreReadOrRefusedAsMalformed() throws IOException {
+    long seed = Long.getLong("partita.seed", 1);
+    Random random = new Random(seed);
+    int refused = 0;
+    for (int round = 0; round < 3000; round++) {
+      byte[] file = expand(FORMS.get(round % FORMS.size())).getBytes(UTF_8);
+      for (int damage = random.nextInt(3); damage >= 0; damage--) {
+        file[random.nextInt(file.length)] = (byte) "{}[]\",:\n\\ ;x\0é".charAt(random.nextInt(14));
+      }
+      try {
+        read(file, Options.DETECT);
+        assertTrue(items.stream().allMatch(item -> item.indexOf(0xFFFD) < 0), "seed " + seed);
+      } catch (MalformedFileException | UndecodableTextException _) {
+        refused++;
+      }
+    }
+    assertTrue(refused > 0 && refused < 3000, "seed " + seed + ": " + refused);
+  }
+}

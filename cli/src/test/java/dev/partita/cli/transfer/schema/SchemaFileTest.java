@@ -1,0 +1,210 @@
+package dev.partita.cli.transfer.schema;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SchemaFileTest {
+  private static final String KEYS =
+      "'TableName':'teas','KeySchema':[{'AttributeName':'n','KeyType':'HASH'}],"
+          + "'AttributeDefinitions':[{'AttributeName':'n','AttributeType':'N'}]";
+
+  private static final String TEMPLATE =
+      """
+      Parameters:
+        Stage: {Type: String, Default: dev}
+      Mappings:
+        Sizes: {dev: {Units: 2}, prod: {Units: 50}}
+      Conditions:
+        IsProd: !Equals [!Ref Stage, prod]
+      Resources:
+        Key: {Type: AWS::KMS::Key}
+        Teas:
+          Type: AWS::DynamoDB::Table
+          DeletionPolicy: Retain
+          Properties: &table
+            TableName: !Sub ${Stage}-teas
+            KeySchema: [{AttributeName: n, KeyType: HASH}]
+            AttributeDefinitions: [{AttributeName: n, AttributeType: N}]
+            ProvisionedThroughput:
+              ReadCapacityUnits: !FindInMap [Sizes, !Ref Stage, Units]
+              WriteCapacityUnits: "1"
+            DeletionProtectionEnabled: !If [IsProd, true, !Ref AWS::NoValue]
+            SSESpecification: {SSEEnabled: true, KMSMasterKeyId: !GetAtt Key.Arn}
+            StreamSpecification: {StreamViewType: NEW_IMAGE, ResourcePolicy: {}}
+            TimeToLiveSpecification: {AttributeName: expires, Enabled: true}
+        Audit:
+          Type: AWS::DynamoDB::Table
+          Condition: IsProd
+          Properties:
+            <<: *table
+            TableName: !Join ["-", [!Ref Stage, audit]]
+      """;
+
+  private final List<String> notes = new ArrayList<>();
+
+  @TempDir private Path directory;
+
+  private List<TableSchema> read(String text, Map<String, String> parameters) throws IOException {
+    String file = text.matches("(?s)[{\\[].*") ? text.replace('\'', '"') : text;
+    Path saved = Files.writeString(directory.resolve("schema"), file, StandardCharsets.UTF_16);
+    return SchemaFile.read(saved, null, parameters, notes::add);
+  }
+
+  private TableSchema one(String text) throws IOException {
+    List<TableSchema> tables = read(text, Map.of());
+    assertEquals(1, tables.size());
+    return tables.getFirst();
+  }
+
+  private static void assertJson(String expected, JsonTree actual) throws IOException {
+    assertEquals(
+        JsonTree.parse(expected.replace('\'', '"').getBytes(StandardCharsets.UTF_8)),
+        JsonTree.parse(actual.json().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void everySourceGivesTheSameTable() throws IOException {
+    for (String source :
+        List.of(
+            "{<K>,'BillingMode':'PAY_PER_REQUEST'}",
+            "[{'TableDescription':{<K>,'TableStatus':'CREATING','ProvisionedThroughput':{'ReadCapacityUnits':0,'WriteCapacityUnits':0}}}]",
+            "{'Table':{<K>,'BillingModeSummary':{'BillingMode':'PAY_PER_REQUEST'},'WarmThroughput':{'ReadUnitsPerSecond':12000,'WriteUnitsPerSecond':4000,'Status':'ACTIVE'}}}",
+            "{'Resources':{'T':{'Type':'AWS::DynamoDB::Table','Properties':{<K>}}}}",
+            "{'DataModel':[{'TableName':'teas','KeyAttributes':{'PartitionKey':{'AttributeName':'n','AttributeType':'N'}},'TableData':[]}]}",
+            "Resources:\r\n  teas:\r\n    Type: AWS::Serverless::SimpleTable\r\n    Properties:\r\n      PrimaryKey: {Name: n, Type: Number}")) {
+      TableSchema table = one(source.replace("<K>", KEYS));
+      assertJson("{" + KEYS + ",'BillingMode':'PAY_PER_REQUEST'}", table.request());
+      assertEquals(List.of(), table.skipped(), source);
+    }
+  }
+
+  @Test
+  void settingsAreAppliedOrNamed() throws IOException {
+    String settings =
+        KEYS
+            + ",'BillingMode':'PAY_PER_REQUEST','TableClass':'STANDARD_INFREQUENT_ACCESS',"
+            + "'SSESpecification':{'Enabled':true,'SSEType':'KMS'},"
+            + "'Tags':[{'Key':'a','Value':'b'}],"
+            + "'WarmThroughput':{'ReadUnitsPerSecond':15000,'WriteUnitsPerSecond':4000}";
+    TableSchema table = one("{" + settings + ",'ResourcePolicy':'{}','Colour':1}");
+    assertJson("{" + settings + "}", table.request());
+    assertEquals(List.of("ResourcePolicy", "Colour"), table.skipped());
+    TableSchema global =
+        one(
+            "{'Resources':{'T':{'Type':'AWS::DynamoDB::GlobalTable','Properties':{"
+                + KEYS
+                + ",'BillingMode':'PROVISIONED','Replicas':[]}}}}");
+    assertEquals(List.of("Replicas", "BillingMode (the table is on demand)"), global.skipped());
+  }
+
+  @Test
+  void aTemplateIsEvaluated() throws IOException {
+    TableSchema table = one(TEMPLATE);
+    assertJson(
+        "{"
+            + KEYS.replace("teas", "dev-teas")
+            + ",'BillingMode':'PROVISIONED',"
+            + "'ProvisionedThroughput':{'ReadCapacityUnits':2,'WriteCapacityUnits':1},"
+            + "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_IMAGE'}}",
+        table.request());
+    assertJson(
+        "{'UpdateTimeToLive':{'TableName':'dev-teas',"
+            + "'TimeToLiveSpecification':{'AttributeName':'expires','Enabled':true}}}",
+        new JsonTree(table.updates()));
+    assertEquals(
+        List.of(
+            "SSESpecification (unresolved Fn::GetAtt \"Key.Arn\")",
+            "StreamSpecification.ResourcePolicy",
+            "DeletionPolicy"),
+        table.skipped());
+    assertTrue(notes.toString().contains("skipped Audit"), notes.toString());
+    assertTrue(notes.toString().contains("not table definitions: Key"), notes.toString());
+
+    List<TableSchema> tables = read(TEMPLATE, Map.of("Stage", "prod", "Stag", "x"));
+    assertEquals(
+        List.of("prod-teas", "prod-audit"), tables.stream().map(TableSchema::name).toList());
+    assertTrue(tables.getLast().request().get("DeletionProtectionEnabled").is("true"));
+    assertTrue(notes.getLast().endsWith("no table uses the parameter Stag"), notes.toString());
+  }
+
+  @Test
+  void variablesOfTheServerlessFrameworkAreEvaluated() throws IOException {
+    String template =
+        """
+        service: shop
+        provider:
+          stage: ${opt:stage, 'test'}
+        custom:
+          names: {test: teas, live: leaves}
+        resources:
+          Resources:
+            Teas:
+              Type: AWS::Serverless::SimpleTable
+              Properties:
+                TableName: ${self:service}-${self:custom.names.${sls:stage}}
+        """;
+    assertEquals("shop-teas", one(template).name());
+    assertEquals("shop-leaves", read(template, Map.of("opt:stage", "live")).getFirst().name());
+  }
+
+  @Test
+  void anUnusableFileNamesTheCause() {
+    String simple = "\n  T:\n    Type: AWS::Serverless::SimpleTable\n    Properties:\n      ";
+    Map<String, String> causes =
+        Map.of(
+            " \n",
+            "the file is empty",
+            "{'id':'a'}",
+            "not a schema",
+            "{\n'Table':}",
+            "line 2: invalid JSON",
+            "a: 1\nb: c: d",
+            "line 2: invalid YAML",
+            "a: &a [*a]",
+            "aliases",
+            "Resources:" + simple + "TableName: !Sub ${AWS::StackName}-t",
+            "T: TableName depends on AWS::StackName",
+            "resources:\n Resources:" + simple + "TableName: ${env:TABLE}",
+            "depends on env:TABLE",
+            "a: ${self:a}\nresources:\n Resources:" + simple + "TableName: ${self:a}",
+            "circular");
+    causes.forEach((file, cause) -> {
+      String message = assertThrows(IOException.class, () -> one(file), file).getMessage();
+      assertTrue(message.contains(cause), message);
+    });
+  }
+
+  @Test
+  void damagedTemplatesAreReadOrRefusedWithTheirName() {
+    long seed = Long.getLong("partita.seed", 1);
+    Random random = new Random(seed);
+    int refused = 0;
+    for (int round = 0; round < 500; round++) {
+      StringBuilder text = new StringBuilder(TEMPLATE);
+      int at = random.nextInt(text.length());
+      text.replace(at, at + random.nextInt(12), "" + "{}[]!&*:, \n$".charAt(random.nextInt(12)));
+      try {
+        for (TableSchema table : read(text.toString(), Map.of())) {
+          assertTrue(table.request().get("KeySchema").isThere(), "seed " + seed);
+        }
+      } catch (IOException invalid) {
+        assertTrue(invalid.getMessage().startsWith(directory.toString()), "seed " + seed);
+        refused++;
+      }
+    }
+    assertTrue(refused > 0 && refused < 500, "seed " + seed + ": " + refused);
+  }
+}
