@@ -14,6 +14,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-backup</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-monitoring</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-peer</artifactId></dependency>

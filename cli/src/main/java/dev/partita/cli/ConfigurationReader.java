@@ -2,6 +2,7 @@ package dev.partita.cli;
 
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
+import dev.partita.dax.DaxConfiguration;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.peer.certificate.CertificateFiles;
@@ -9,6 +10,7 @@ import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
+import dev.partita.server.dax.DaxSettings;
 import dev.partita.storage.Durability;
 import java.io.IOException;
 import java.io.Reader;
@@ -42,10 +44,10 @@ final class ConfigurationReader {
 
   /**
    * Variables that are not settings: those of the launchers, and those that Kubernetes sets for a
-   * service named partita.
+   * service named partita or partita-dax.
    */
   private static final Pattern OTHER_VARIABLES =
-      Pattern.compile("PARTITA_(CONFIG|COMMAND|JAVA_HOME|JAVA_OPTIONS|SERVICE_.*|PORT_.*)");
+      Pattern.compile("PARTITA_(CONFIG|COMMAND|JAVA_HOME|JAVA_OPTIONS|(DAX_)?(SERVICE|PORT)_.*)");
 
   private final Map<Setting, String> options;
   private final Map<String, String> environment;
@@ -113,6 +115,7 @@ final class ConfigurationReader {
     @Nullable ClusterConfiguration cluster = cluster(values);
     BackupSettings backup = backup(values);
     errors.addAll(backup.errors(data.orElse(null)));
+    @Nullable DaxSettings dax = dax(values);
     if (!errors.isEmpty()) {
       throw new ConfigurationException(errors);
     }
@@ -130,6 +133,7 @@ final class ConfigurationReader {
             .logRequests(logRequests)
             .cluster(cluster)
             .backup(backup)
+            .dax(dax)
             .transitionDelay(transitionDelay)
             .timeToLiveInterval(timeToLiveInterval);
     if (cluster != null) {
@@ -194,7 +198,8 @@ final class ConfigurationReader {
     }
     String variable = environment.get(setting.environmentVariable());
     // Kubernetes sets PARTITA_PORT=tcp://10.0.0.1:8000 for a service named partita.
-    if (variable != null && !(setting == Setting.PORT && variable.startsWith("tcp://"))) {
+    boolean isPort = setting == Setting.PORT || setting == Setting.DAX_PORT;
+    if (variable != null && !(isPort && variable.startsWith("tcp://"))) {
       return new Value(Source.ENVIRONMENT, setting.environmentVariable(), variable.strip());
     }
     @Nullable String property = properties.getProperty(setting.fileKey());
@@ -300,6 +305,43 @@ final class ConfigurationReader {
           certificates.text.isEmpty() ? null : certificates(Path.of(certificates.text), node.text));
     } catch (IllegalArgumentException e) {
       errors.add(nodes.name + ": " + e.getMessage());
+      return null;
+    }
+  }
+
+  /** Null without DAX. */
+  private @Nullable DaxSettings dax(Map<Setting, Value> values) {
+    Value dax = value(values, Setting.DAX);
+    if (!bool(dax)) {
+      for (Setting setting : Setting.values()) {
+        Value value = value(values, setting);
+        if (setting.name().startsWith("DAX_") && value.source.compareTo(dax.source) > 0) {
+          errors.add(value.name + " needs --dax");
+        }
+      }
+      return null;
+    }
+    Value port = value(values, Setting.DAX_PORT);
+    String advertise = value(values, Setting.DAX_ADVERTISE).text;
+    Path certificate = file(value(values, Setting.DAX_CERTIFICATE));
+    boolean usesTlsPort = certificate != null && port.source == Source.DEFAULT;
+    DaxSettings settings =
+        new DaxSettings(
+            usesTlsPort ? DaxConfiguration.TLS_PORT_DEFAULT : port(port),
+            advertise.isEmpty() ? null : advertise,
+            seconds(value(values, Setting.DAX_ITEM_TTL)),
+            seconds(value(values, Setting.DAX_QUERY_TTL)),
+            certificate,
+            file(value(values, Setting.DAX_KEY)));
+    errors.addAll(settings.errors());
+    return settings;
+  }
+
+  private @Nullable Path file(Value value) {
+    try {
+      return value.text.isEmpty() ? null : Path.of(value.text);
+    } catch (InvalidPathException e) {
+      wrong(value, "is not a file name");
       return null;
     }
   }

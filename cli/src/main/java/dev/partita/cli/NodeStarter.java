@@ -4,6 +4,7 @@ import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the server. Tests replace it. */
 interface NodeStarter {
@@ -24,6 +25,11 @@ interface NodeStarter {
 
     /** What the node contained when it started. */
     Node.Contents contents();
+
+    /** The URL of its DAX endpoint; null if it has none. */
+    default @Nullable String daxUrl() {
+      return null;
+    }
 
     /** Finishes requests in flight, makes everything durable and stops. */
     @Override

@@ -4,6 +4,7 @@ import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /** The real server. */
 record RunningServer(Node node) implements NodeStarter.RunningNode {
@@ -20,6 +21,11 @@ record RunningServer(Node node) implements NodeStarter.RunningNode {
   @Override
   public Node.Contents contents() {
     return node.contents();
+  }
+
+  @Override
+  public @Nullable String daxUrl() {
+    return node.daxUrl();
   }
 
   @Override

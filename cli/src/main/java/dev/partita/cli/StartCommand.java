@@ -2,6 +2,7 @@ package dev.partita.cli;
 
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
+import dev.partita.server.dax.DaxStartException;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
@@ -119,7 +120,7 @@ final class StartCommand {
           + " continue, and what"
           + " partita admin salvage can recover";
     }
-    if (failure instanceof StorageException) {
+    if (failure instanceof StorageException || failure instanceof DaxStartException) {
       return String.valueOf(failure.getMessage());
     }
     String address = configuration.host() + ":" + configuration.port();
@@ -186,6 +187,9 @@ final class StartCommand {
     }
     if (configuration.testControls()) {
       out.println("test  controls are on: everyone who can reach the port can make requests fail");
+    }
+    if (node.daxUrl() != null) {
+      out.println("dax   " + node.daxUrl());
     }
     out.println("try   open " + url + " in a browser, or");
     out.println("      AWS_ACCESS_KEY_ID=partita AWS_SECRET_ACCESS_KEY=partita \\");

@@ -63,6 +63,20 @@ enum StartOption {
       Setting.CHANGE_BACKLOG_MAX,
       "SIZE",
       "Changes that a partition retains while the object store or Kinesis is down. Default: 1G."),
+  DAX(Setting.DAX, "", "Also serve DAX clients from a cache; see docs/use/dax.md."),
+  DAX_PORT(Setting.DAX_PORT, "PORT", "Default: 8111, or 9111 with a certificate."),
+  DAX_ADVERTISE(
+      Setting.DAX_ADVERTISE,
+      "HOST[:PORT]",
+      "The address that DAX clients are told to use, behind NAT or a port mapping."),
+  DAX_ITEM_TTL(
+      Setting.DAX_ITEM_TTL, "SECONDS", "How long items are cached; 0 for ever. Default: 300."),
+  DAX_QUERY_TTL(
+      Setting.DAX_QUERY_TTL,
+      "SECONDS",
+      "How long results of Query and Scan are cached; 0 for not at all. Default: 300."),
+  DAX_CERTIFICATE(Setting.DAX_CERTIFICATE, "FILE", "A PEM certificate chain: serve daxs://."),
+  DAX_KEY(Setting.DAX_KEY, "FILE", "Its private key, as PKCS #8 in PEM."),
   CONFIG(null, "FILE", "A properties file; also PARTITA_CONFIG.", "--config"),
   HELP(null, "", "Show this.", "-h", "--help", "-help"),
   SHARED_DATABASE(

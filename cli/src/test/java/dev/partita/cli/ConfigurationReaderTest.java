@@ -121,7 +121,8 @@ class ConfigurationReaderTest {
                 + " replication-groups, memory, time-to-live-interval, cors, like-aws,"
                 + " capacity, partition-limit, log-requests, test-controls,"
                 + " object-store, archive-bucket, kinesis-endpoint, change-backlog-max,"
-                + " cluster, node, nodes,"
+                + " dax, dax-port, dax-advertise, dax-item-ttl, dax-query-ttl, dax-certificate,"
+                + " dax-key, cluster, node, nodes,"
                 + " staleness-max, replace-after, certificates",
             "--host: 'a b' is not an address or a host name",
             "--port: '70000' is not a port (0 to 65535)",

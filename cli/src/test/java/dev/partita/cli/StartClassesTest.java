@@ -55,6 +55,8 @@ class StartClassesTest {
             .filter(line ->
                 line.contains(" dev.partita.triggers.")
                     || line.contains(" dev.partita.bench.")
+                    || line.contains(" dev.partita.dax.")
+                    || line.contains(" dev.partita.server.dax.")
                     || line.contains(" dev.partita.cli.TriggersCommand")
                     || line.contains(" dev.partita.cli.AdminCommand")
                     || line.contains(" dev.partita.server.admin.")

@@ -11,6 +11,7 @@ import dev.partita.server.admin.ClusterPlace;
 import dev.partita.server.admin.NodeParts;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
+import dev.partita.server.dax.DaxNode;
 import dev.partita.server.heat.TableHeat;
 import java.net.InetSocketAddress;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ record AdminMaker(
     RequestCounter requests,
     RecentScaling scaling,
     BackupWiring backups,
+    @Nullable DaxNode dax,
     long started,
     @Nullable ClusterLink link) {
 
@@ -46,6 +48,7 @@ record AdminMaker(
       RequestCounter requests,
       RecentScaling scaling,
       BackupWiring backups,
+      @Nullable DaxNode dax,
       @Nullable ClusterLink link) {
     this(
         basics,
@@ -56,6 +59,7 @@ record AdminMaker(
         requests,
         scaling,
         backups,
+        dax,
         basics.clock().wallMillis(),
         link);
   }
@@ -116,6 +120,7 @@ record AdminMaker(
         new AdminCommands(
             parts,
             link == null ? null : link.admin(groups.catalog()),
-            new BackupRoutes(backups.host(), backups.kinesis())));
+            new BackupRoutes(backups.host(), backups.kinesis()),
+            dax));
   }
 }

@@ -129,6 +129,11 @@ final class ClusterLink {
     return new TableRequests(protocol, operations, catalog, network, Objects.requireNonNull(news));
   }
 
+  /** The newest format that all nodes read. The catalog of a node that has just joined may lag. */
+  int format(TableCatalog catalog) {
+    return Math.max(directory.format(), catalog.format());
+  }
+
   ClusterAccess access() {
     return access;
   }

@@ -12,19 +12,23 @@ import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.router.ReadFlow;
 import dev.partita.engine.router.RequestRouter;
+import dev.partita.engine.system.SystemTable;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.http.HttpServer;
 import dev.partita.http.HttpServerConfiguration;
 import dev.partita.http.RequestHandler;
+import dev.partita.http.Route;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.Operation;
 import dev.partita.monitoring.requests.RequestCounter;
 import dev.partita.monitoring.requests.TableRequestPoints;
+import dev.partita.monitoring.wire.ServiceHandler;
 import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireHandler;
 import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.IdentityFiles;
+import dev.partita.server.dax.DaxNode;
 import dev.partita.server.migration.Format1Migration;
 import dev.partita.server.page.PageHandler;
 import dev.partita.storage.DataDirectory;
@@ -33,6 +37,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -52,6 +57,7 @@ public final class Node implements AutoCloseable {
   private volatile InetSocketAddress address = new InetSocketAddress(0);
   private volatile Contents contents = new Contents(0, 0);
   private volatile List<Operation<?>> operations = List.of();
+  private volatile @Nullable DaxNode dax;
   private volatile boolean closing;
 
   /** The number of tables, and of their items. */
@@ -128,7 +134,20 @@ public final class Node implements AutoCloseable {
         backups.operations(
             Stream.concat(engine.operations().stream(), monitoring.operations().stream()));
     JsonProtocol protocol = new JsonProtocol(requests, operations);
-
+    WireHandler entry =
+        link == null ? protocol : link.forwarding(protocol, operations, groups.catalog());
+    monitoring.connect(entry);
+    WireHandler clients = configuration.logRequests() ? new RequestLog(entry, clock) : entry;
+    ServiceHandler services = monitoring.handler();
+    List<Route> routes = new ArrayList<>(services.routes());
+    if (configuration.dax() != null) {
+      SystemTable records =
+          new SystemTable(engine, groups.catalog(), controlPlane, /* consistent= */ true);
+      dax = DaxWiring.start(basics, groups.catalog(), records, clients, link);
+      open(dax);
+      points.addDax(dax.points());
+      routes.add(dax.route(services));
+    }
     AdminGate admin =
         new AdminGate(
             new AdminMaker(
@@ -140,22 +159,31 @@ public final class Node implements AutoCloseable {
                 requests,
                 monitoring.recentScaling(),
                 backups,
+                dax,
                 link));
-    WireHandler entry =
-        link == null ? protocol : link.forwarding(protocol, operations, groups.catalog());
-    monitoring.connect(entry);
-    WireHandler clients = configuration.logRequests() ? new RequestLog(entry, clock) : entry;
     RequestHandler handler =
         NodeRoutes.of(
             new ApiHandler(clients),
             new Health(readiness(groups, link)),
             admin,
             pages(basics, groups.catalog(), flows.router()),
-            monitoring.handler().routes());
+            routes);
+    listen(basics, groups, link, protocol, handler, admin);
+  }
+
+  /** Admits other nodes, then clients. */
+  private void listen(
+      NodeBasics basics,
+      DataGroups groups,
+      @Nullable ClusterLink link,
+      JsonProtocol protocol,
+      RequestHandler handler,
+      AdminGate admin)
+      throws IOException, MetadataUnavailableException {
     if (link != null) {
       link.serve(groups, open(Executors.newVirtualThreadPerTaskExecutor()));
     }
-    listen(configuration, protocol, handler, clock, basics.random());
+    startHttp(basics.configuration(), protocol, handler, basics.clock(), basics.random());
     if (link != null) {
       admin.prepare();
     }
@@ -250,13 +278,14 @@ public final class Node implements AutoCloseable {
     return () -> !closing && cluster.getAsBoolean();
   }
 
-  private void listen(
+  private void startHttp(
       NodeConfiguration configuration,
       JsonProtocol protocol,
       RequestHandler handler,
       Clock clock,
       RandomSource random)
       throws IOException {
+    NodeMemory memory = configuration.memory();
     HttpServer http =
         open(
             new HttpServer(
@@ -267,7 +296,8 @@ public final class Node implements AutoCloseable {
                     .privatePath(AdminEndpoint.PATH)
                     .allowedOrigins(configuration.allowedOrigins())
                     .connectionsMax(configuration.connectionsMax())
-                    .bufferedBytesMax(configuration.memory().requestBytesMax())
+                    .bufferedBytesMax(
+                        memory.requestBytesMax() - (dax == null ? 0 : memory.daxShareBytes()))
                     .build(),
                 handler,
                 new ApiErrorPages(protocol),
@@ -319,6 +349,11 @@ public final class Node implements AutoCloseable {
   /** The address where the node listens. */
   public InetSocketAddress address() {
     return address;
+  }
+
+  /** The URL of the DAX endpoint; null if there is none. */
+  public @Nullable String daxUrl() {
+    return dax == null ? null : dax.url();
   }
 
   /** All operations of the API that this node has. */

@@ -6,6 +6,7 @@ import dev.partita.engine.stream.UpkeepSettings;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.engine.ttl.ExpirySettings;
 import dev.partita.server.cluster.ClusterConfiguration;
+import dev.partita.server.dax.DaxSettings;
 import dev.partita.storage.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  *     upgrades choose others
  * @param cluster the node's part in a cluster; null for a node that is alone; default null
  * @param backup the object store and the Kinesis endpoint; default a folder in the data directory
+ * @param dax the DAX endpoint; null for none; default null
  */
 public record NodeConfiguration(
     String host,
@@ -76,7 +78,8 @@ public record NodeConfiguration(
     long openFilesMax,
     Formats formats,
     @Nullable ClusterConfiguration cluster,
-    BackupSettings backup) {
+    BackupSettings backup,
+    @Nullable DaxSettings dax) {
   /** The minimum memory of a node. */
   public static final long MEMORY_BYTES_MIN = 256L << 20;
 
@@ -138,6 +141,58 @@ public record NodeConfiguration(
         BackupSettings.DEFAULT);
   }
 
+  /** A configuration without DAX. */
+  public NodeConfiguration(
+      String host,
+      int port,
+      @Nullable Path dataDirectory,
+      Durability durability,
+      String region,
+      String accountId,
+      int replicationGroups,
+      Duration transitionDelay,
+      Duration timeToLiveInterval,
+      Duration expiryPollInterval,
+      Duration shardLifetime,
+      boolean testControls,
+      @Nullable AwsHabits likeAws,
+      Capacities.Settings capacity,
+      boolean logRequests,
+      long memoryBytes,
+      int readThreads,
+      int eventLoops,
+      List<String> allowedOrigins,
+      long openFilesMax,
+      Formats formats,
+      @Nullable ClusterConfiguration cluster,
+      BackupSettings backup) {
+    this(
+        host,
+        port,
+        dataDirectory,
+        durability,
+        region,
+        accountId,
+        replicationGroups,
+        transitionDelay,
+        timeToLiveInterval,
+        expiryPollInterval,
+        shardLifetime,
+        testControls,
+        likeAws,
+        capacity,
+        logRequests,
+        memoryBytes,
+        readThreads,
+        eventLoops,
+        allowedOrigins,
+        openFilesMax,
+        formats,
+        cluster,
+        backup,
+        null);
+  }
+
   /** Whether {@code text} is an origin as browsers write it, or *. */
   public static boolean isOrigin(String text) {
     return ORIGIN.matcher(text).matches();
@@ -197,6 +252,9 @@ public record NodeConfiguration(
         "a node of a cluster needs a data directory");
     require(errors, eventLoops >= 1, "eventLoops must be at least 1, is " + eventLoops);
     errors.addAll(backup.errors(dataDirectory));
+    if (dax != null) {
+      errors.addAll(dax.errors());
+    }
     return errors;
   }
 
@@ -247,6 +305,7 @@ public record NodeConfiguration(
     private Formats formats = Formats.CURRENT;
     private @Nullable ClusterConfiguration cluster;
     private BackupSettings backup = BackupSettings.DEFAULT;
+    private @Nullable DaxSettings dax;
 
     private Builder() {}
 
@@ -366,6 +425,11 @@ public record NodeConfiguration(
       return this;
     }
 
+    public Builder dax(@Nullable DaxSettings value) {
+      dax = value;
+      return this;
+    }
+
     /** Returns the settings without checking them: see {@link NodeConfiguration#errors()}. */
     public NodeConfiguration build() {
       return new NodeConfiguration(
@@ -391,7 +455,8 @@ public record NodeConfiguration(
           openFilesMax,
           formats,
           cluster,
-          backup);
+          backup,
+          dax);
     }
   }
 }

@@ -50,6 +50,14 @@ record NodeMemory(long totalBytes, long heapBytes) {
     return heapBytes * 3 / 8;
   }
 
+  /**
+   * With DAX, the heap for each of its caches, its requests and their parsed form. HTTP requests
+   * give up as much.
+   */
+  long daxShareBytes() {
+    return heapBytes / 8;
+  }
+
   GroupLimits groupLimits(int groups) {
     long queueBytesMax = heapBytes / 4 / groups;
     return GroupLimits.DEFAULT.withQueueBytesMax(

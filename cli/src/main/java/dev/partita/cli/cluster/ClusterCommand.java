@@ -2,6 +2,7 @@ package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.dax.DaxConfiguration;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -129,18 +130,46 @@ public final class ClusterCommand {
               names = "--memory",
               paramLabel = "SIZE",
               description = "For each node, such as 512M. Default: 1G.")
-          @Nullable String memory)
+          @Nullable String memory,
+      @Option(names = "--dax", description = "Every node also serves DAX clients.") boolean dax,
+      @Option(
+              names = "--dax-port",
+              paramLabel = "N",
+              description =
+                  "The DAX port of node 1. The others take the next ports. Default: 8111.")
+          @Nullable Integer daxPort)
       throws InterruptedException {
     try {
       LocalCluster cluster = cluster(nodes, port);
+      int firstDaxPort = daxPort(cluster, dax, daxPort);
       if (cluster.starter().find().isPresent()) {
         return fail("the cluster in " + cluster.directory() + " runs already");
       }
-      cluster.write(memory == null ? "1G" : memory);
-      return start(cluster);
+      cluster.write(memory == null ? "1G" : memory, firstDaxPort);
+      return start(cluster, firstDaxPort);
     } catch (IOException failed) {
       return fail(failed);
     }
+  }
+
+  /** Returns 0 without DAX. */
+  private int daxPort(LocalCluster cluster, boolean dax, @Nullable Integer port) {
+    if (!dax) {
+      if (port != null) {
+        throw new ParameterException(spec().commandLine(), "--dax-port needs --dax");
+      }
+      return 0;
+    }
+    int first = port == null ? DaxConfiguration.PORT_DEFAULT : port;
+    if (first < 1
+        || first > PORT_MAX - cluster.size() + 1
+        || (first <= cluster.lastPort() && first + cluster.size() > cluster.port())) {
+      throw new ParameterException(
+          spec().commandLine(),
+          "--dax-port: %d ports from 1 to 65535 are needed, outside %d to %d"
+              .formatted(cluster.size(), cluster.port(), cluster.lastPort()));
+    }
+    return first;
   }
 
   private LocalCluster cluster(@Nullable Integer nodes, @Nullable Integer port) throws IOException {
@@ -165,7 +194,7 @@ public final class ClusterCommand {
     return made;
   }
 
-  private int start(LocalCluster cluster) throws IOException, InterruptedException {
+  private int start(LocalCluster cluster, int daxPort) throws IOException, InterruptedException {
     List<LocalNode> nodes = cluster.nodes();
     cluster.starter().write(ProcessHandle.current());
     CountDownLatch stopped = new CountDownLatch(1);
@@ -182,7 +211,8 @@ public final class ClusterCommand {
         stop(nodes);
         return fail("node " + node.number() + " does not start: " + failure);
       }
-      out().println("node " + node.number() + "  " + node.address());
+      String dax = daxPort == 0 ? "" : "  dax://127.0.0.1:" + (daxPort + node.number() - 1);
+      out().println("node " + node.number() + "  " + node.address() + dax);
     }
     String program = surroundings.program();
     String option = data.equals(Path.of("partita-cluster")) ? "" : " --data " + data;

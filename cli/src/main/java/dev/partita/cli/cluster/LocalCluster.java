@@ -59,8 +59,9 @@ record LocalCluster(Path directory, int size, int port) {
    * Makes the directories and configurations of all nodes, again if the port has changed.
    *
    * @param memory for each node, as {@code --memory} takes it
+   * @param daxPort the DAX port of node 1; the others follow. 0 for no DAX
    */
-  void write(String memory) throws IOException {
+  void write(String memory, int daxPort) throws IOException {
     Path objects = directory.resolve("objects");
     Files.createDirectories(objects);
     String members =
@@ -82,8 +83,9 @@ record LocalCluster(Path directory, int size, int port) {
           data: %s
           object-store: %s
           """
-              .formatted(
-                  node, node, members, port + node - 1, memory, home.resolve("data"), objects));
+                  .formatted(
+                      node, node, members, port + node - 1, memory, home.resolve("data"), objects)
+              + (daxPort == 0 ? "" : "dax: true\ndax-port: %d\n".formatted(daxPort + node - 1)));
     }
     Files.writeString(file(directory), "nodes: %d\nport: %d\n".formatted(size, port));
   }

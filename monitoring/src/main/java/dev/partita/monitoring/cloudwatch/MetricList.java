@@ -33,7 +33,9 @@ final class MetricList {
     List<Map<String, Object>> found = new ArrayList<>();
     answer.put("Metrics", found);
     String namespace = asked.optionalText("Namespace");
-    if (namespace != null && !namespace.equals(Series.NAMESPACE)) {
+    if (namespace != null
+        && !namespace.equals(Series.NAMESPACE)
+        && !namespace.equals(Series.DAX_NAMESPACE)) {
       return answer;
     }
     long from = reader.now() - (asked.has("RecentlyActive") ? THREE_HOURS : TWO_WEEKS);
@@ -42,6 +44,10 @@ final class MetricList {
     NavigableMap<String, TableDescriptor> tables = catalog.tables();
     if (only == null && after == null) {
       add(TableRequestPoints.ACCOUNT, from, asked, found);
+      add(TableRequestPoints.DAX, from, asked, found);
+    }
+    if (Series.DAX_NAMESPACE.equals(namespace)) {
+      return answer;
     }
     for (TableDescriptor table :
         only != null
@@ -72,6 +78,10 @@ final class MetricList {
   }
 
   private static boolean isWanted(Series series, Parameters asked) {
+    String namespace = asked.optionalText("Namespace");
+    if (namespace != null && !namespace.equals(series.namespace())) {
+      return false;
+    }
     String name = asked.optionalText("MetricName");
     if (name != null && !name.equals(series.key().metric().awsName())) {
       return false;

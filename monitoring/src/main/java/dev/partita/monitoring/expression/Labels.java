@@ -71,7 +71,7 @@ final class Labels {
     }
     return switch (name) {
       case "MetricName" -> series.key().metric().awsName();
-      case "Namespace" -> Series.NAMESPACE;
+      case "Namespace" -> series.namespace();
       case "Stat" -> metric.statistic();
       case "Period" -> Long.toString(metric.period());
       default -> name.startsWith("Dim.") ? series.dimensionValues().get(name.substring(4)) : null;

@@ -106,7 +106,7 @@ final class SearchTerm {
     }
     takes(",");
     return series ->
-        namespace.equals(Series.NAMESPACE) && series.dimensionValues().keySet().equals(names);
+        namespace.equals(series.namespace()) && series.dimensionValues().keySet().equals(names);
   }
 
   private Predicate<Series> either() {
@@ -173,14 +173,14 @@ final class SearchTerm {
     Map<String, String> dimensions = series.dimensionValues();
     String name = series.key().metric().awsName();
     if (property == null) {
-      List<String> all = new ArrayList<>(List.of(Series.NAMESPACE, name));
+      List<String> all = new ArrayList<>(List.of(series.namespace(), name));
       all.addAll(dimensions.keySet());
       all.addAll(dimensions.values());
       return all;
     }
     return switch (property) {
       case "MetricName" -> List.of(name);
-      case "Namespace" -> List.of(Series.NAMESPACE);
+      case "Namespace" -> List.of(series.namespace());
       default -> {
         String value = dimensions.get(property);
         yield value == null ? List.of() : List.of(value);

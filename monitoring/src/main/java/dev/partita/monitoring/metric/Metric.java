@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A metric that DynamoDB publishes. The codes are stored and never change.
+ * A metric that DynamoDB or DAX publishes. The codes are stored and never change.
  *
  * <p>Source: AWS, "DynamoDB Metrics and dimensions".
  */
@@ -47,7 +47,31 @@ public enum Metric {
   ACCOUNT_READ_SHARE(33, "AccountProvisionedReadCapacityUtilization", Of.ACCOUNT),
   ACCOUNT_WRITE_SHARE(34, "AccountProvisionedWriteCapacityUtilization", Of.ACCOUNT),
   TABLE_READ_SHARE(35, "MaxProvisionedTableReadCapacityUtilization", Of.ACCOUNT),
-  TABLE_WRITE_SHARE(36, "MaxProvisionedTableWriteCapacityUtilization", Of.ACCOUNT);
+  TABLE_WRITE_SHARE(36, "MaxProvisionedTableWriteCapacityUtilization", Of.ACCOUNT),
+  DAX_ITEM_CACHE_HITS(101, "ItemCacheHits", Of.DAX),
+  DAX_ITEM_CACHE_MISSES(102, "ItemCacheMisses", Of.DAX),
+  DAX_QUERY_CACHE_HITS(103, "QueryCacheHits", Of.DAX),
+  DAX_QUERY_CACHE_MISSES(104, "QueryCacheMisses", Of.DAX),
+  DAX_SCAN_CACHE_HITS(105, "ScanCacheHits", Of.DAX),
+  DAX_SCAN_CACHE_MISSES(106, "ScanCacheMisses", Of.DAX),
+  DAX_GET_ITEM_REQUESTS(107, "GetItemRequestCount", Of.DAX),
+  DAX_BATCH_GET_ITEM_REQUESTS(108, "BatchGetItemRequestCount", Of.DAX),
+  DAX_PUT_ITEM_REQUESTS(109, "PutItemRequestCount", Of.DAX),
+  DAX_UPDATE_ITEM_REQUESTS(110, "UpdateItemRequestCount", Of.DAX),
+  DAX_DELETE_ITEM_REQUESTS(111, "DeleteItemRequestCount", Of.DAX),
+  DAX_BATCH_WRITE_ITEM_REQUESTS(112, "BatchWriteItemRequestCount", Of.DAX),
+  DAX_QUERY_REQUESTS(113, "QueryRequestCount", Of.DAX),
+  DAX_SCAN_REQUESTS(114, "ScanRequestCount", Of.DAX),
+  DAX_TRANSACT_GET_ITEMS_REQUESTS(115, "TransactGetItemsCount", Of.DAX),
+  DAX_TRANSACT_WRITE_ITEMS_REQUESTS(116, "TransactWriteItemsCount", Of.DAX),
+  DAX_TOTAL_REQUESTS(117, "TotalRequestCount", Of.DAX),
+  DAX_ERROR_REQUESTS(118, "ErrorRequestCount", Of.DAX),
+  DAX_FAULT_REQUESTS(119, "FaultRequestCount", Of.DAX),
+  DAX_FAILED_REQUESTS(120, "FailedRequestCount", Of.DAX),
+  DAX_THROTTLED_REQUESTS(121, "ThrottledRequestCount", Of.DAX),
+  DAX_EVICTED_BYTES(122, "EvictedSize", Of.DAX),
+  DAX_CLIENT_CONNECTIONS(123, "ClientConnections", Of.DAX),
+  DAX_CACHED_BYTES(124, "EstimatedDbSize", Of.DAX);
 
   private static final Map<String, Metric> BY_NAME =
       Arrays.stream(values()).collect(Collectors.toMap(Metric::awsName, Function.identity()));
@@ -69,6 +93,8 @@ public enum Metric {
     /** The stream with a label, as GetRecords reads it. */
     STREAM,
     TABLE,
+    /** All DAX nodes, a cluster, or a node as {@code CLUSTER/NODE}. */
+    DAX,
     /** Not even a table. */
     ACCOUNT
   }
@@ -108,7 +134,7 @@ public enum Metric {
   public String unit() {
     return switch (this) {
       case LATENCY -> "Milliseconds";
-      case STREAM_BYTES -> "Bytes";
+      case STREAM_BYTES, DAX_EVICTED_BYTES, DAX_CACHED_BYTES -> "Bytes";
       case INDEX_PROGRESS,
           ACCOUNT_READ_SHARE,
           ACCOUNT_WRITE_SHARE,

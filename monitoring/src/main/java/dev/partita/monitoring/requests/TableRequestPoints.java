@@ -30,6 +30,9 @@ public final class TableRequestPoints {
   /** The name under which errors are counted that belong to no table. */
   public static final String ACCOUNT = "";
 
+  /** The name under which the metrics of DAX are stored. No table can have it. */
+  public static final String DAX = "~dax";
+
   private static final double NANOS_PER_MILLI = 1e6;
 
   /** Requests of these operations for one table are most of all: their keys are made once. */
@@ -43,6 +46,26 @@ public final class TableRequestPoints {
 
   /** By the name of the table. */
   private final Map<String, Map<MetricKey, PointCounter>> counters = new ConcurrentHashMap<>();
+
+  private volatile @Nullable Source dax;
+
+  /** Points that are counted elsewhere. */
+  public interface Source {
+    /** What was counted since the last call that drained. */
+    TablePoints points(boolean drains);
+  }
+
+  /** Reports the points of {@code source} under the name {@link #DAX} from now on. */
+  public void addDax(Source source) {
+    dax = source;
+  }
+
+  private void collectDax(Map<String, TablePoints> points, boolean drains) {
+    Source source = dax;
+    if (source != null) {
+      points.put(DAX, source.points(drains));
+    }
+  }
 
   private static MetricKey latency(String operation) {
     return new MetricKey(Metric.LATENCY, operation);
@@ -152,6 +175,7 @@ public final class TableRequestPoints {
    * @param points by the name of the table
    */
   public void drain(Map<String, TablePoints> points) {
+    collectDax(points, /* drains= */ true);
     counters.forEach((table, ofTable) -> {
       collect(table, ofTable, points, /* drains= */ true);
       if (!table.equals(ACCOUNT) && !sources.isTable(table)) {
@@ -162,6 +186,9 @@ public final class TableRequestPoints {
 
   /** Adds what was counted for a table since the last drain. */
   public void look(String table, Map<String, TablePoints> points) {
+    if (table.equals(DAX)) {
+      collectDax(points, /* drains= */ false);
+    }
     collect(table, counters.getOrDefault(table, Map.of()), points, /* drains= */ false);
   }
 

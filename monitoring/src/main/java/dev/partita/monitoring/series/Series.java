@@ -19,6 +19,11 @@ public record Series(String table, MetricKey key) {
   /** The namespace of DynamoDB's metrics. */
   public static final String NAMESPACE = "AWS/DynamoDB";
 
+  /** The namespace of DAX's metrics. */
+  public static final String DAX_NAMESPACE = "AWS/DAX";
+
+  private static final String CLUSTER = "ClusterId";
+  private static final String NODE = "NodeId";
   private static final String TABLE = "TableName";
   private static final String INDEX = "GlobalSecondaryIndexName";
   private static final String OPERATION = "Operation";
@@ -36,8 +41,16 @@ public record Series(String table, MetricKey key) {
     for (Parameters dimension : metric.structures("Dimensions")) {
       dimensions.put(dimension.text("Name"), dimension.text("Value"));
     }
-    if (!metric.text("Namespace").equals(NAMESPACE) || named == null) {
+    String namespace = metric.text("Namespace");
+    if (named == null || !namespace.equals(namespace(named))) {
       return null;
+    }
+    if (named.of() == Metric.Of.DAX) {
+      String detail =
+          dimensions.getOrDefault(CLUSTER, "")
+              + (dimensions.containsKey(NODE) ? "/" + dimensions.get(NODE) : "");
+      Series series = new Series(TableRequestPoints.DAX, new MetricKey(named, detail));
+      return series.dimensionValues().equals(dimensions) ? series : null;
     }
     String table = dimensions.remove(TABLE);
     String detail =
@@ -47,7 +60,7 @@ public record Series(String table, MetricKey key) {
           case OPERATION -> dimensions.remove(OPERATION);
           case STREAM ->
               GET_RECORDS.equals(dimensions.remove(OPERATION)) ? dimensions.remove(STREAM) : null;
-          case TABLE, ACCOUNT -> "";
+          case TABLE, DAX, ACCOUNT -> "";
         };
     boolean isOfTable = named.of() != Metric.Of.ACCOUNT;
     return detail == null || !dimensions.isEmpty() || isOfTable == (table == null)
@@ -68,10 +81,19 @@ public record Series(String table, MetricKey key) {
         : null;
   }
 
+  private static String namespace(Metric metric) {
+    return metric.of() == Metric.Of.DAX ? DAX_NAMESPACE : NAMESPACE;
+  }
+
+  /** The namespace of its metric. */
+  public String namespace() {
+    return namespace(key.metric());
+  }
+
   /** The dimensions by name, in their order. */
   public Map<String, String> dimensionValues() {
     Map<String, String> dimensions = new LinkedHashMap<>();
-    if (!table.isEmpty()) {
+    if (!table.isEmpty() && key.metric().of() != Metric.Of.DAX) {
       dimensions.put(TABLE, table);
     }
     if (!key.detail().isEmpty()) {
@@ -80,6 +102,13 @@ public record Series(String table, MetricKey key) {
         case STREAM -> {
           dimensions.put(STREAM, key.detail());
           dimensions.put(OPERATION, GET_RECORDS);
+        }
+        case DAX -> {
+          String[] names = key.detail().split("/", 2);
+          dimensions.put(CLUSTER, names[0]);
+          if (names.length > 1) {
+            dimensions.put(NODE, names[1]);
+          }
         }
         case RESOURCE, INDEX, TABLE, ACCOUNT -> dimensions.put(INDEX, key.detail());
       }
@@ -102,7 +131,7 @@ public record Series(String table, MetricKey key) {
   /** The metric as ListMetrics has it. */
   public Map<String, Object> describe() {
     Map<String, Object> metric = new LinkedHashMap<>();
-    metric.put("Namespace", NAMESPACE);
+    metric.put("Namespace", namespace());
     metric.put("MetricName", key.metric().awsName());
     metric.put("Dimensions", dimensions());
     return metric;

@@ -93,6 +93,7 @@ public final class SeriesReader implements SeriesSource {
   @Override
   public List<Series> series(long from) {
     List<Series> all = new ArrayList<>(series(TableRequestPoints.ACCOUNT, from));
+    all.addAll(series(TableRequestPoints.DAX, from));
     catalog.tables().keySet().forEach(table -> all.addAll(series(table, from)));
     return all;
   }

@@ -27,6 +27,7 @@ public final class ServiceException extends RuntimeException {
     VALIDATION("ValidationException", "ValidationException", BAD_REQUEST),
     OBJECT_NOT_FOUND("ObjectNotFoundException", "ObjectNotFoundException", BAD_REQUEST),
     RESOURCE_NOT_FOUND("ResourceNotFoundException", "ResourceNotFoundException", BAD_REQUEST),
+    CLUSTER_NOT_FOUND("ClusterNotFoundFault", "ClusterNotFoundFault", BAD_REQUEST),
     LIMIT_EXCEEDED("LimitExceededException", "LimitExceededException", BAD_REQUEST),
     INTERNAL("InternalServiceError", "InternalServiceFault", ServiceException.INTERNAL);
 

@@ -5,6 +5,7 @@ import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.scrub.IndexScrubber;
 import dev.partita.peer.PeerNetwork;
 import dev.partita.server.cluster.NodeControl;
+import dev.partita.server.dax.DaxNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +43,15 @@ public final class AdminCommands implements AutoCloseable {
   /** As above, with the commands and metrics of backups. */
   public AdminCommands(
       NodeParts parts, @Nullable ReplicaAdmin replicas, @Nullable BackupRoutes backups) {
+    this(parts, replicas, backups, null);
+  }
+
+  /** As above, with the metrics of DAX. */
+  public AdminCommands(
+      NodeParts parts,
+      @Nullable ReplicaAdmin replicas,
+      @Nullable BackupRoutes backups,
+      @Nullable DaxNode dax) {
     this.backups = backups;
     PeerNetwork network = parts.network();
     ClusterPlace place = parts.place();
@@ -84,20 +94,11 @@ public final class AdminCommands implements AutoCloseable {
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
     byName.put("checksum", AdminCommand.post(checksums));
-    byName.put("metrics", AdminCommand.get(new MetricsCommand(parts, replicas, backups)));
+    byName.put("metrics", AdminCommand.get(new MetricsCommand(parts, replicas, backups, dax)));
     NodeControl control = parts.control();
     if (control != null) {
       byName.put("cluster", AdminCommand.get(new ClusterStatusCommand(parts, status, control)));
-      for (NodeControl.Change change : NodeControl.Change.values()) {
-        byName.put(
-            "cluster/" + change.name().toLowerCase(Locale.ROOT),
-            AdminCommand.post(
-                (parameters, reply) -> change(control, change, parameters, reply), "Node"));
-      }
-      byName.put(
-          "cluster/finalize",
-          AdminCommand.post(
-              (_, reply) -> control.finalizeUpgrade(refusal -> answer(refusal, Map.of(), reply))));
+      addChanges(control);
     }
     if (backups != null) {
       backups.addTo(byName);
@@ -108,6 +109,19 @@ public final class AdminCommands implements AutoCloseable {
     if (parts.controls() != null) {
       new TestControlCommands(parts, parts.controls()).addTo(byName);
     }
+  }
+
+  private void addChanges(NodeControl control) {
+    for (NodeControl.Change change : NodeControl.Change.values()) {
+      byName.put(
+          "cluster/" + change.name().toLowerCase(Locale.ROOT),
+          AdminCommand.post(
+              (parameters, reply) -> change(control, change, parameters, reply), "Node"));
+    }
+    byName.put(
+        "cluster/finalize",
+        AdminCommand.post(
+            (_, reply) -> control.finalizeUpgrade(refusal -> answer(refusal, Map.of(), reply))));
   }
 
   private static void change(

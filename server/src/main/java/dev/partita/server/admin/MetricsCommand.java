@@ -2,6 +2,7 @@ package dev.partita.server.admin;
 
 import dev.partita.base.Version;
 import dev.partita.monitoring.requests.OperationCounts;
+import dev.partita.server.dax.DaxNode;
 import dev.partita.storage.DiskSpace;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
@@ -23,8 +24,14 @@ final class MetricsCommand implements AdminCommand.Action {
   private final NodeParts parts;
   private final @Nullable ReplicaAdmin replicas;
   private final @Nullable BackupRoutes backups;
+  private final @Nullable DaxNode dax;
 
-  MetricsCommand(NodeParts parts, @Nullable ReplicaAdmin replicas, @Nullable BackupRoutes backups) {
+  MetricsCommand(
+      NodeParts parts,
+      @Nullable ReplicaAdmin replicas,
+      @Nullable BackupRoutes backups,
+      @Nullable DaxNode dax) {
+    this.dax = dax;
     this.backups = backups;
     this.replicas = replicas;
     this.parts = parts;
@@ -46,6 +53,9 @@ final class MetricsCommand implements AdminCommand.Action {
     new CapacityMetrics(text, parts).write();
     if (backups != null) {
       backups.writeMetrics(text);
+    }
+    if (dax != null) {
+      DaxMetrics.write(text, dax);
     }
     reply.done(MetricsText.CONTENT_TYPE, text.toString());
   }

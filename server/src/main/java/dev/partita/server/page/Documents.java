@@ -33,6 +33,7 @@ final class Documents {
           "/docs/use/capacity.md",
           "/docs/use/cloudwatch.md",
           "/docs/use/triggers.md",
+          "/docs/use/dax.md",
           "/docs/operate/deploy.md",
           "/docs/operate/cluster.md",
           "/docs/operate/monitoring.md",

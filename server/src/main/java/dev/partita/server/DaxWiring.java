@@ -1,0 +1,41 @@
+package dev.partita.server;
+
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.system.SystemTable;
+import dev.partita.protocol.WireHandler;
+import dev.partita.server.dax.DaxHost;
+import dev.partita.server.dax.DaxNode;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the DAX endpoint from the parts of a node. Not loaded without {@code --dax}. */
+final class DaxWiring {
+  private DaxWiring() {}
+
+  static DaxNode start(
+      NodeBasics basics,
+      TableCatalog catalog,
+      SystemTable records,
+      WireHandler entry,
+      @Nullable ClusterLink link)
+      throws IOException {
+    NodeConfiguration configuration = basics.configuration();
+    return new DaxNode(
+        Objects.requireNonNull(configuration.dax()),
+        new DaxHost(
+            configuration.host(),
+            configuration.memory().daxShareBytes(),
+            basics.identity(),
+            entry,
+            catalog,
+            records,
+            basics.clock(),
+            basics.serviceClock(),
+            basics.random(),
+            link == null
+                ? null
+                : new DaxHost.Peers(
+                    link.access().configuration(), link.network(), link.format(catalog))));
+  }
+}

@@ -1,0 +1,147 @@
+package dev.partita.server.dax;
+
+import dev.partita.base.NodeId;
+import dev.partita.base.ThreadScheduler;
+import dev.partita.dax.DaxServer;
+import dev.partita.dax.metrics.DaxMetric;
+import dev.partita.dax.port.AttributeListStore;
+import dev.partita.dax.port.DaxCluster;
+import dev.partita.dax.port.DaxPorts;
+import dev.partita.dax.port.TableIdentities;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.http.Route;
+import dev.partita.monitoring.requests.TableRequestPoints;
+import dev.partita.monitoring.wire.ServiceHandler;
+import dev.partita.server.cluster.ClusterConfiguration;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The DAX endpoint of a node. */
+public final class DaxNode implements AutoCloseable {
+  /** The first format with DAX's records and peer messages. */
+  private static final int FORMAT = 4;
+
+  /** The names of a single server's DAX cluster and its only node. */
+  private static final String SINGLE_CLUSTER = "partita";
+
+  private static final NodeId SINGLE_NODE = new NodeId("partita-a");
+
+  private final DaxHost host;
+  private final DaxServer server;
+  private final String clusterName;
+  private final NodeId self;
+  private final @Nullable Gossip gossip;
+  private final @Nullable ThreadScheduler gossipThread;
+
+  /** Starts to listen. */
+  public DaxNode(DaxSettings settings, DaxHost host) throws IOException {
+    this.host = host;
+    DaxHost.Peers peers = host.peers();
+    if (peers == null) {
+      clusterName = SINGLE_CLUSTER;
+      self = SINGLE_NODE;
+      gossip = null;
+      gossipThread = null;
+      server = listen(settings, host, DaxCluster.ALONE);
+      return;
+    }
+    if (peers.format() < FORMAT) {
+      throw new DaxStartException(
+          "the cluster has format %d; upgrade all nodes and run partita cluster finalize first"
+              .formatted(peers.format()),
+          null);
+    }
+    ClusterConfiguration cluster = peers.cluster();
+    clusterName = cluster.cluster().text();
+    self = cluster.node();
+    gossipThread = new ThreadScheduler("dax-gossip", 1);
+    gossip =
+        new Gossip(
+            self,
+            () -> host.catalog().membership().members().stream().map(ClusterNode::id).toList(),
+            peers.transport(),
+            gossipThread,
+            host.clock(),
+            host.random().nextLong() >>> 1);
+    try {
+      server = listen(settings, host, gossip);
+    } catch (IOException failed) {
+      gossipThread.close();
+      throw failed;
+    }
+    gossip.start(
+        reachable(server.advertisedAddress(), cluster.self().host()),
+        new Gossip.Cache(server::invalidate, server::invalidateAll));
+  }
+
+  private static DaxServer listen(DaxSettings settings, DaxHost host, DaxCluster cluster)
+      throws DaxStartException {
+    TableIdentities tables =
+        name -> {
+          TableDescriptor table = host.catalog().find(name);
+          return table == null || !table.servesItems() ? TableIdentities.NONE : table.tableId();
+        };
+    try {
+      return DaxServer.start(
+          settings.configuration(host.address(), host.shareBytes()),
+          new DaxPorts(
+              new NodeBackend(host.entry(), host.shareBytes()),
+              tables,
+              new StoredAttributeLists(
+                  host.records(), AttributeListStore.LISTS_MAX, AttributeListStore.BYTES_MAX),
+              cluster,
+              host.serviceClock()));
+    } catch (IOException failed) {
+      throw new DaxStartException(String.valueOf(failed.getMessage()), failed);
+    }
+  }
+
+  /** Replaces a wildcard by the node's peer address, unless all nodes share one machine. */
+  private static InetSocketAddress reachable(InetSocketAddress advertised, String peerHost) {
+    if (!advertised.getAddress().isAnyLocalAddress()) {
+      return advertised;
+    }
+    InetSocketAddress peer = new InetSocketAddress(peerHost, advertised.getPort());
+    return peer.isUnresolved() || peer.getAddress().isLoopbackAddress() ? advertised : peer;
+  }
+
+  /** The {@code dax://} or {@code daxs://} URL for clients. */
+  public String url() {
+    return server.url();
+  }
+
+  /** The counters since the start, and the gauges. */
+  public Map<DaxMetric, Long> metrics() {
+    return server.metrics();
+  }
+
+  /** The source of this node's {@code AWS/DAX} metrics. */
+  public TableRequestPoints.Source points() {
+    return new DaxPoints(server::metrics, clusterName, self.text());
+  }
+
+  /** The route of DAX's control plane. */
+  public Route route(ServiceHandler services) {
+    return services.jsonRoute(
+        ClusterDescriptions.TARGET,
+        new ClusterDescriptions(clusterName, URI.create(url()), host.identity(), this::live));
+  }
+
+  private SortedMap<NodeId, InetSocketAddress> live() {
+    return gossip == null ? new TreeMap<>(Map.of(self, server.advertisedAddress())) : gossip.live();
+  }
+
+  @Override
+  public void close() {
+    server.close();
+    if (gossipThread != null) {
+      gossipThread.close();
+    }
+  }
+}
