@@ -116,16 +116,26 @@ public record Projection(List<List<PathElement>> paths) {
   public void write(CborWriter out, CborItem item) {
     out.openMap();
     for (int ordinal = 0; ordinal < paths.size(); ordinal++) {
-      List<PathElement> path = paths.get(ordinal);
-      byte[] attribute = item.values().get(path.getFirst().toString());
-      if (attribute != null) {
-        CborReader in = new CborReader(attribute);
-        if (path.stream().skip(1).allMatch(step -> descend(in, step))) {
-          out.integer(ordinal).raw(in.raw());
-        }
+      CborReader value = find(paths.get(ordinal), item);
+      if (value != null) {
+        out.integer(ordinal).raw(value.raw());
       }
     }
     out.end();
+  }
+
+  /** Whether the item has none of the paths. */
+  public boolean selectsNothing(CborItem item) {
+    return paths.stream().allMatch(path -> find(path, item) == null);
+  }
+
+  private static @Nullable CborReader find(List<PathElement> path, CborItem item) {
+    byte[] attribute = item.values().get(path.getFirst().toString());
+    if (attribute == null) {
+      return null;
+    }
+    CborReader in = new CborReader(attribute);
+    return path.stream().skip(1).allMatch(step -> descend(in, step)) ? in : null;
   }
 
   /** Moves from a map or list to one of its values. Returns false if there is none. */

@@ -62,10 +62,11 @@ final class Transactions {
     CborWriter out = Replies.success().array(2).array(results.size());
     for (int i = 0; i < results.size(); i++) {
       CborItem item = Items.orNull(results.get(i).get("Item"));
-      if (item == null) {
+      Projection projection = Projection.read(projections.get(i).nestedOrNull());
+      // Unlike GetItem, a transaction omits an item of which nothing is projected.
+      if (item == null || (projection != null && projection.selectsNothing(item))) {
         out.nil();
       } else {
-        Projection projection = Projection.read(projections.get(i).nestedOrNull());
         context.items().write(out, tables.get(i), item, projection);
       }
     }
