@@ -21,12 +21,18 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Sends the requests that {@link TemplateWriter} describes in the DAX protocol, unsigned. */
 final class DaxRequests implements RequestEncoder {
   private static final byte[] PREAMBLE =
       new CborWriter().text(Method.MAGIC).integer(1).nil().map(0).integer(0).toBytes();
   private static final int TIMEOUT_MILLIS = 30_000;
+
+  private static final int KEY_DIGITS = 12;
+
+  /** The sort key and the options of a GetItem. */
+  private static final int AFTER_KEY_DIGITS = "item#0000".length() + 3;
 
   private static final int OPTION_CONSISTENT_READ = 2;
   private static final int OPTION_CONDITION = 4;
@@ -51,6 +57,9 @@ final class DaxRequests implements RequestEncoder {
   private final byte[] data;
   private final long attributeList;
   private boolean started;
+
+  /** The last GetItem, which the next one patches: at full rate the generator is the bottleneck. */
+  private @Nullable ByteBuf lastGet;
 
   DaxRequests(BenchmarkSettings settings, long attributeList) {
     BenchmarkSettings.Table described = settings.target().table();
@@ -99,9 +108,12 @@ final class DaxRequests implements RequestEncoder {
 
   @Override
   public ByteBuf encode(PlannedRequest request) {
+    if (started && request.operation == Operation.GET && !request.inCollection) {
+      return patchedGet(request);
+    }
     CborWriter out =
         switch (request.operation) {
-          case GET -> consistency(keyed(Method.GET_ITEM, request).map(1));
+          case GET -> get(request);
           case PUT -> keyed(Method.PUT_ITEM, request).bytes(attributes(request, 0)).nil();
           case QUERY -> query(request);
           case UPDATE -> update(request);
@@ -111,6 +123,23 @@ final class DaxRequests implements RequestEncoder {
     boolean isFirst = !started;
     started = true;
     return isFirst ? Unpooled.wrappedBuffer(PREAMBLE, bytes) : Unpooled.wrappedBuffer(bytes);
+  }
+
+  private CborWriter get(PlannedRequest request) {
+    return consistency(keyed(Method.GET_ITEM, request).map(1));
+  }
+
+  private ByteBuf patchedGet(PlannedRequest request) {
+    ByteBuf buffer = lastGet;
+    if (buffer == null || buffer.refCnt() > 1) {
+      close();
+      byte[] bytes = get(request).toBytes();
+      buffer = Unpooled.directBuffer(bytes.length, bytes.length).writeBytes(bytes);
+      lastGet = buffer;
+    }
+    int end = buffer.capacity();
+    buffer.setBytes(end - AFTER_KEY_DIGITS - KEY_DIGITS, numbered("", request.keys[0], KEY_DIGITS));
+    return buffer.setIndex(0, end).retain();
   }
 
   private CborWriter keyed(Method method, PlannedRequest request) {
@@ -161,7 +190,7 @@ final class DaxRequests implements RequestEncoder {
 
   private static CborWriter partitionKey(CborWriter out, PlannedRequest request, int item) {
     String prefix = request.inCollection ? "coll#" : "user#";
-    return out.string(Cbor.TEXT, numbered(prefix, request.keys[item], 12));
+    return out.string(Cbor.TEXT, numbered(prefix, request.keys[item], KEY_DIGITS));
   }
 
   private static byte[] numbered(String prefix, long number, int digits) {
@@ -183,5 +212,10 @@ final class DaxRequests implements RequestEncoder {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    if (lastGet != null) {
+      lastGet.release();
+      lastGet = null;
+    }
+  }
 }
