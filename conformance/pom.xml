@@ -16,6 +16,7 @@
     <test.forks>2</test.forks>
     <!-- The newest version that has all the artifacts used here: later ones lack dynamodb-enhanced. -->
     <aws-sdk.version>2.42.0</aws-sdk.version>
+    <aws-sdk-v1.version>1.12.780</aws-sdk-v1.version>
     <!-- The newest of 2.x that Maven Central serves, with the Kinesis Client Library it is made for. -->
     <streams-adapter.version>2.0.1</streams-adapter.version>
     <kinesis-client.version>3.1.1</kinesis-client.version>
@@ -79,6 +80,31 @@
     </dependency>
     <dependency>
       <groupId>software.amazon.glue</groupId><artifactId>schema-registry-common</artifactId><version>${schema-registry.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- AWS's DAX clients. They run on the SDK, Netty and Jackson that are already here. -->
+    <dependency>
+      <groupId>software.amazon.dax</groupId><artifactId>amazon-dax-client</artifactId><version>2.0.10</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId><version>2.38.5</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.amazonaws</groupId><artifactId>amazon-dax-client</artifactId><version>1.0.230341.0</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.amazonaws</groupId><artifactId>aws-java-sdk-dynamodb</artifactId><version>${aws-sdk-v1.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.amazonaws</groupId><artifactId>aws-java-sdk-core</artifactId><version>${aws-sdk-v1.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>joda-time</groupId><artifactId>joda-time</artifactId><version>2.12.7</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>
