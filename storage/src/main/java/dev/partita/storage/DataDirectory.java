@@ -69,6 +69,7 @@ public final class DataDirectory implements AutoCloseable {
    */
   public static DataDirectory open(Path directory, Formats formats) {
     Path path = directory.toAbsolutePath().normalize();
+    Directories.checkStorePath(path.toString());
     DirectoryLock lock = null;
     try {
       Directories.createDurably(path);

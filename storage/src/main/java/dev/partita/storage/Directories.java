@@ -100,4 +100,16 @@ public final class Directories {
     names.sort(null);
     return names;
   }
+
+  /** RocksDB's JNI passes paths in modified UTF-8, which differs from UTF-8 beyond U+FFFF. */
+  static void checkStorePath(String path) {
+    if (path.codePointCount(0, path.length()) != path.length()) {
+      throw new DataDirectoryException(
+          "directory "
+              + path
+              + " has a character beyond U+FFFF, such as an emoji, which RocksDB cannot open:"
+              + " rename it, or use a symbolic link to it",
+          null);
+    }
+  }
 }

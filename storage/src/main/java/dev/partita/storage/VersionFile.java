@@ -24,6 +24,23 @@ record VersionFile(int format, @Nullable String writer, int switchingGroups) {
       Pattern.compile(
           "partita-data-directory format=(\\d{1,9})(?: version=(\\S+))?(?: switching=(\\d{1,9}))?");
 
+  /** What a new directory may contain: our own files, and those of git and file managers. */
+  private static final Set<String> IGNORED =
+      Set.of(
+          DirectoryLock.FILE_NAME,
+          NAME + ".new",
+          "lost+found",
+          ".gitkeep",
+          ".keep",
+          ".gitignore",
+          ".DS_Store",
+          "Thumbs.db",
+          "desktop.ini");
+
+  private static final String MIGRATION_ADVICE =
+      ". If it is DynamoDB Local's, start Partita on an empty directory and copy the tables with"
+          + " partita export and partita import";
+
   static void write(Path directory, int format, int switchingGroups) throws IOException {
     String line = "partita-data-directory format=" + format + " version=" + Version.text();
     ChecksummedFile.write(
@@ -47,10 +64,10 @@ record VersionFile(int format, @Nullable String writer, int switchingGroups) {
   static VersionFile checkOrCreate(Path directory, Formats formats) throws IOException {
     if (!Files.exists(directory.resolve(NAME))) {
       for (String name : Directories.names(directory)) {
-        if (!Set.of(DirectoryLock.FILE_NAME, NAME + ".new", "lost+found").contains(name)) {
+        if (!IGNORED.contains(name)) {
           throw new DataDirectoryException(
-              "directory %s holds %s but no VERSION: not a data directory"
-                  .formatted(directory, name),
+              "directory %s holds %s but no VERSION: not a data directory%s"
+                  .formatted(directory, name, name.endsWith(".db") ? MIGRATION_ADVICE : ""),
               null);
         }
       }

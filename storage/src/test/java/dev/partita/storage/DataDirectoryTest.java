@@ -37,6 +37,35 @@ class DataDirectoryTest {
   }
 
   @Test
+  void opensADirectoryWithPlaceholderFiles() throws IOException {
+    for (String name : List.of(".gitkeep", ".gitignore", ".DS_Store", "Thumbs.db")) {
+      Files.createFile(temporary.resolve(name));
+    }
+    DataDirectory.open(temporary).close();
+    assertTrue(Files.exists(temporary.resolve("VERSION")));
+    assertTrue(Files.exists(temporary.resolve(".gitkeep")));
+  }
+
+  @Test
+  void explainsHowToMoveTheDataOfDynamoDbLocal() throws IOException {
+    Files.createFile(temporary.resolve("shared-local-instance.db"));
+    String message =
+        assertThrows(DataDirectoryException.class, () -> DataDirectory.open(temporary))
+            .getMessage();
+    assertTrue(message.endsWith("partita export and partita import"), message);
+    assertFalse(Files.exists(temporary.resolve("VERSION")));
+  }
+
+  @Test
+  void refusesAPathThatRocksDbCannotOpen() {
+    Directories.checkStorePath("/data/café/数据");
+    String message =
+        assertThrows(DataDirectoryException.class, () -> Directories.checkStorePath("/shop🎵"))
+            .getMessage();
+    assertTrue(message.contains("emoji"), message);
+  }
+
+  @Test
   void refusesASecondServerNamingDirectoryAndProcess() {
     try (DataDirectory first = DataDirectory.open(temporary)) {
       DataDirectoryException refusal =
