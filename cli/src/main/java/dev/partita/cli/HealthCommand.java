@@ -7,7 +7,10 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.MalformedURLException;
 import java.net.URI;
+import java.net.URL;
+import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -80,13 +83,8 @@ public final class HealthCommand {
       usage.usage(wantsHelp ? out : err);
       return wantsHelp ? 0 : 2;
     }
-    URI address;
-    try {
-      address = URI.create(endpoint);
-    } catch (IllegalArgumentException isNone) {
-      address = URI.create("");
-    }
-    if (!"http".equals(address.getScheme()) || address.getHost() == null) {
+    URL address = parse(endpoint);
+    if (address == null || !address.getProtocol().equals("http") || address.getHost().isEmpty()) {
       err.println("partita health: " + endpoint + " is not an http:// address");
       return 2;
     }
@@ -103,10 +101,20 @@ public final class HealthCommand {
     return 1;
   }
 
+  /** Unlike a URI, a URL has a host if its name has an underscore, as compose services may. */
+  private static @Nullable URL parse(String endpoint) {
+    try {
+      URL address = URI.create(endpoint).toURL();
+      return address.getPort() <= 65_535 ? address : null;
+    } catch (IllegalArgumentException | MalformedURLException invalid) {
+      return null;
+    }
+  }
+
   /**
    * Sends a request that AWS's endpoints support too, and returns the first line of the response.
    */
-  private static String send(URI address) throws IOException {
+  private static String send(URL address) throws IOException {
     int port = address.getPort() < 0 ? 80 : address.getPort();
     String host = address.getHost().replaceAll("^\\[|]$", "");
     try (Socket socket = new Socket()) {

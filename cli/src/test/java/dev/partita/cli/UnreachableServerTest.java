@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,6 +43,12 @@ class UnreachableServerTest {
   void anUnknownHostIsNamed(String words) {
     assertEquals(1, run("http://no-such-host.invalid:8000", words), err.toString());
     assertTrue(err.toString().contains("unknown host no-such-host.invalid"), err.toString());
+  }
+
+  @Test
+  void theHealthCheckAcceptsUnderscoresInHostNames() {
+    assertEquals(1, run("http://shop_db.invalid:8000", "health"), err.toString());
+    assertTrue(err.toString().contains("unknown host shop_db.invalid"), err.toString());
   }
 
   @ParameterizedTest
