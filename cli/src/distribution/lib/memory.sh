@@ -38,10 +38,13 @@ read_setting() {
   done
   memory=${memory:-${PARTITA_MEMORY:-}}
   if [ -z "$memory" ] && [ -f "$file" ] && [ -r "$file" ]; then
-    while IFS=' 	=:' read -r key value || [ -n "$key" ]; do
-      [ "$key" != memory ] || memory=$value
-    done <"$file"
+    # shellcheck disable=SC2154 # The launcher sets both.
+    memory=$("$java_home/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:disable -Xmx64m \
+      -cp "$class_path" dev.partita.cli.ConfiguredMemory "$file")
   fi
+  # The program strips white space too, such as the CR of an environment file written on Windows.
+  memory=${memory#"${memory%%[![:space:]]*}"}
+  memory=${memory%"${memory##*[![:space:]]}"}
 }
 
 # Sets mebibytes to the memory of the machine, or of its container if that is less.

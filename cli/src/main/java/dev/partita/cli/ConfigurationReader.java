@@ -3,6 +3,8 @@ package dev.partita.cli;
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
 import dev.partita.dax.DaxConfiguration;
+import dev.partita.cli.SettingValues.Source;
+import dev.partita.cli.SettingValues.Value;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.peer.certificate.CertificateFiles;
@@ -49,26 +51,9 @@ final class ConfigurationReader {
   private static final Pattern OTHER_VARIABLES =
       Pattern.compile("PARTITA_(CONFIG|COMMAND|JAVA_HOME|JAVA_OPTIONS|(DAX_)?(SERVICE|PORT)_.*)");
 
-  private final Map<Setting, String> options;
-  private final Map<String, String> environment;
-  private final Optional<Path> file;
+  private final SettingValues settings;
   private final Duration transitionDelay;
   private final List<String> errors = new ArrayList<>();
-
-  /** Where a value came from, in ascending precedence. */
-  private enum Source {
-    DEFAULT,
-    FILE,
-    ENVIRONMENT,
-    OPTION
-  }
-
-  /**
-   * A value as text.
-   *
-   * @param name the name that the user gave it, for messages
-   */
-  private record Value(Source source, String name, String text) {}
 
   /**
    * Creates a reader.
@@ -81,9 +66,7 @@ final class ConfigurationReader {
       Map<String, String> environment,
       Optional<Path> file,
       Duration transitionDelay) {
-    this.options = options;
-    this.environment = environment;
-    this.file = file;
+    this.settings = new SettingValues(options, environment, file, errors);
     this.transitionDelay = transitionDelay;
   }
 
@@ -93,11 +76,7 @@ final class ConfigurationReader {
    * @throws ConfigurationException with all errors
    */
   NodeConfiguration read() throws ConfigurationException {
-    Properties properties = readFile();
-    Map<Setting, Value> values = new EnumMap<>(Setting.class);
-    for (Setting setting : Setting.values()) {
-      values.put(setting, choose(setting, properties));
-    }
+    Map<Setting, Value> values = settings.choose();
     String host = host(value(values, Setting.HOST));
     int port = port(value(values, Setting.PORT));
     Optional<Path> data = data(value(values, Setting.DATA), value(values, Setting.IN_MEMORY));
@@ -146,6 +125,11 @@ final class ConfigurationReader {
     return builder.build();
   }
 
+  /** The warnings of {@link #read}. */
+  List<String> warnings() {
+    return settings.warnings();
+  }
+
   /** Whether an environment variable that begins with PARTITA_ is known. */
   static boolean isKnownVariable(String name) {
     for (Setting setting : Setting.values()) {
@@ -169,56 +153,16 @@ final class ConfigurationReader {
     return value;
   }
 
-  private Properties readFile() {
-    Properties properties = new Properties();
-    if (file.isEmpty()) {
-      return properties;
-    }
-    Path path = file.get();
-    try (Reader reader = Files.newBufferedReader(path, StandardCharsets.UTF_8)) {
-      properties.load(reader);
-    } catch (NoSuchFileException e) {
-      errors.add("--config: " + path + " does not exist");
-    } catch (IOException | IllegalArgumentException e) {
-      errors.add("--config: " + path + " cannot be read: " + e.getMessage());
-    }
-    List<String> known = Arrays.stream(Setting.values()).map(Setting::fileKey).toList();
-    for (String key : new TreeSet<>(properties.stringPropertyNames())) {
-      if (!known.contains(key)) {
-        errors.add(path + ": unknown key " + key + "; known are " + String.join(", ", known));
-      }
-    }
-    return properties;
-  }
-
-  private Value choose(Setting setting, Properties properties) {
-    String option = options.get(setting);
-    if (option != null) {
-      return new Value(Source.OPTION, setting.option(), option.strip());
-    }
-    String variable = environment.get(setting.environmentVariable());
-    // Kubernetes sets PARTITA_PORT=tcp://10.0.0.1:8000 for a service named partita.
-    boolean isPort = setting == Setting.PORT || setting == Setting.DAX_PORT;
-    if (variable != null && !(isPort && variable.startsWith("tcp://"))) {
-      return new Value(Source.ENVIRONMENT, setting.environmentVariable(), variable.strip());
-    }
-    @Nullable String property = properties.getProperty(setting.fileKey());
-    if (property != null && file.isPresent()) {
-      return new Value(Source.FILE, file.get() + ": " + setting.fileKey(), property.strip());
-    }
-    return new Value(Source.DEFAULT, setting.option(), setting.defaultValue());
-  }
-
   private String host(Value value) {
-    if (value.text.isEmpty() || value.text.chars().anyMatch(Character::isWhitespace)) {
+    if (value.text().isEmpty() || value.text().chars().anyMatch(Character::isWhitespace)) {
       wrong(value, "is not an address or a host name");
     }
-    return value.text;
+    return value.text();
   }
 
   private int port(Value value) {
     try {
-      int port = Integer.parseInt(value.text);
+      int port = Integer.parseInt(value.text());
       if (port >= 0 && port <= 65_535) {
         return port;
       }
@@ -232,26 +176,27 @@ final class ConfigurationReader {
   /** Of data directory and in-memory, the one with the higher precedence counts. */
   private Optional<Path> data(Value data, Value inMemory) {
     boolean memory = bool(inMemory);
-    boolean bothGiven = memory && data.source != Source.DEFAULT;
-    if (bothGiven && data.source == inMemory.source) {
-      errors.add(data.name + " and " + inMemory.name + " exclude each other");
+    boolean bothGiven = memory && data.source() != Source.DEFAULT;
+    if (bothGiven && data.source() == inMemory.source()) {
+      errors.add(data.name() + " and " + inMemory.name() + " exclude each other");
     }
-    if (memory && data.source.compareTo(inMemory.source) <= 0) {
+    if (memory && data.source().compareTo(inMemory.source()) <= 0) {
       return Optional.empty();
     }
     try {
-      if (!data.text.isEmpty()) {
-        return Optional.of(Path.of(data.text));
+      if (!data.text().isEmpty()) {
+        return Optional.of(Path.of(data.text()));
       }
     } catch (InvalidPathException e) {
-      // Reported below.
+      wrong(data, "is not a directory name in this locale; try LC_ALL=C.UTF-8");
+      return Optional.empty();
     }
     wrong(data, "is not a directory name");
     return Optional.empty();
   }
 
   private boolean bool(Value value) {
-    return switch (value.text.toLowerCase(Locale.ROOT)) {
+    return switch (value.text().toLowerCase(Locale.ROOT)) {
       case "true" -> true;
       case "false" -> false;
       default -> {
@@ -263,13 +208,13 @@ final class ConfigurationReader {
 
   /** Returns null for none, so that starting the server loads none of these classes. */
   private @Nullable AwsHabits likeAws(Value value) {
-    if (value.text.isEmpty() || value.text.equalsIgnoreCase("false")) {
+    if (value.text().isEmpty() || value.text().equalsIgnoreCase("false")) {
       return null;
     }
     try {
-      return AwsHabits.parse(value.text);
+      return AwsHabits.parse(value.text());
     } catch (IllegalArgumentException e) {
-      errors.add(value.name + ": " + e.getMessage());
+      errors.add(value.name() + ": " + e.getMessage());
       return null;
     }
   }
@@ -282,29 +227,29 @@ final class ConfigurationReader {
     Value certificates = value(values, Setting.CERTIFICATES);
     int stalenessMillisMax = millis(value(values, Setting.STALENESS_MAX));
     Duration replaceAfter = seconds(value(values, Setting.REPLACE_AFTER));
-    if (cluster.text.isEmpty() && node.text.isEmpty() && nodes.text.isEmpty()) {
+    if (cluster.text().isEmpty() && node.text().isEmpty() && nodes.text().isEmpty()) {
       return null;
     }
     for (Value part : List.of(cluster, node, nodes)) {
-      if (part.text.isEmpty()) {
-        errors.add(part.name + " is missing: a node of a cluster needs cluster, node and nodes");
+      if (part.text().isEmpty()) {
+        errors.add(part.name() + " is missing: a node of a cluster needs cluster, node and nodes");
         return null;
       }
     }
     try {
       List<ClusterMember> members =
-          Arrays.stream(nodes.text.split(",", -1))
+          Arrays.stream(nodes.text().split(",", -1))
               .map(member -> ClusterMember.parse(member.strip()))
               .toList();
       return new ClusterConfiguration(
-          new ClusterId(cluster.text),
-          new NodeId(node.text),
+          new ClusterId(cluster.text()),
+          new NodeId(node.text()),
           members,
           stalenessMillisMax,
           replaceAfter,
-          certificates.text.isEmpty() ? null : certificates(Path.of(certificates.text), node.text));
+          certificates.text().isEmpty() ? null : certificates(Path.of(certificates.text()), node.text()));
     } catch (IllegalArgumentException e) {
-      errors.add(nodes.name + ": " + e.getMessage());
+      errors.add(nodes.name() + ": " + e.getMessage());
       return null;
     }
   }
@@ -315,16 +260,16 @@ final class ConfigurationReader {
     if (!bool(dax)) {
       for (Setting setting : Setting.values()) {
         Value value = value(values, setting);
-        if (setting.name().startsWith("DAX_") && value.source.compareTo(dax.source) > 0) {
-          errors.add(value.name + " needs --dax");
+        if (setting.name().startsWith("DAX_") && value.source().compareTo(dax.source()) > 0) {
+          errors.add(value.name() + " needs --dax");
         }
       }
       return null;
     }
     Value port = value(values, Setting.DAX_PORT);
-    String advertise = value(values, Setting.DAX_ADVERTISE).text;
+    String advertise = value(values, Setting.DAX_ADVERTISE).text();
     Path certificate = file(value(values, Setting.DAX_CERTIFICATE));
-    boolean usesTlsPort = certificate != null && port.source == Source.DEFAULT;
+    boolean usesTlsPort = certificate != null && port.source() == Source.DEFAULT;
     DaxSettings settings =
         new DaxSettings(
             usesTlsPort ? DaxConfiguration.TLS_PORT_DEFAULT : port(port),
@@ -339,7 +284,7 @@ final class ConfigurationReader {
 
   private @Nullable Path file(Value value) {
     try {
-      return value.text.isEmpty() ? null : Path.of(value.text);
+      return value.text().isEmpty() ? null : Path.of(value.text());
     } catch (InvalidPathException e) {
       wrong(value, "is not a file name");
       return null;
@@ -348,9 +293,9 @@ final class ConfigurationReader {
 
   private BackupSettings backup(Map<Setting, Value> values) {
     return new BackupSettings(
-        value(values, Setting.OBJECT_STORE).text,
-        value(values, Setting.ARCHIVE_BUCKET).text,
-        value(values, Setting.KINESIS_ENDPOINT).text,
+        value(values, Setting.OBJECT_STORE).text(),
+        value(values, Setting.ARCHIVE_BUCKET).text(),
+        value(values, Setting.KINESIS_ENDPOINT).text(),
         size(value(values, Setting.CHANGE_BACKLOG_MAX), 0)
             .orElse(BackupSettings.DEFAULT.backlogBytesMax()));
   }
@@ -364,7 +309,7 @@ final class ConfigurationReader {
   }
 
   private Durability durability(Value value) {
-    return switch (value.text.toLowerCase(Locale.ROOT)) {
+    return switch (value.text().toLowerCase(Locale.ROOT)) {
       case "sync" -> Durability.SYNC;
       case "async" -> Durability.ASYNC;
       default -> {
@@ -375,13 +320,13 @@ final class ConfigurationReader {
   }
 
   private Capacities.Settings capacity(Value limits, Value partitionLimit) {
-    String mode = limits.text.toLowerCase(Locale.ROOT);
+    String mode = limits.text().toLowerCase(Locale.ROOT);
     if (!mode.equals("observed") && !mode.equals("enforced")) {
       wrong(limits, "is neither observed nor enforced");
     }
     int writeUnits = Capacities.Settings.PARTITION_WRITE_UNITS;
-    if (partitionLimit.text.matches("[1-9][0-9]{0,2}|1000")) {
-      writeUnits = Integer.parseInt(partitionLimit.text);
+    if (partitionLimit.text().matches("[1-9][0-9]{0,2}|1000")) {
+      writeUnits = Integer.parseInt(partitionLimit.text());
     } else {
       wrong(partitionLimit, "is not a number of units (1 to 1000)");
     }
@@ -389,27 +334,27 @@ final class ConfigurationReader {
   }
 
   private String region(Value value) {
-    if (!value.text.matches("[a-z0-9-]{1,64}")) {
+    if (!value.text().matches("[a-z0-9-]{1,64}")) {
       wrong(value, "is not a region (lower-case letters, digits and -)");
     }
-    return value.text;
+    return value.text();
   }
 
   /** Empty if the server should choose. */
   private OptionalInt replicationGroups(Value value) {
-    if (value.text.equalsIgnoreCase("auto")) {
+    if (value.text().equalsIgnoreCase("auto")) {
       return OptionalInt.empty();
     }
-    if (!value.text.matches("[1-8]")) {
+    if (!value.text().matches("[1-8]")) {
       wrong(value, "is not a number of replication groups (1 to 8, or auto)");
       return OptionalInt.empty();
     }
-    return OptionalInt.of(Integer.parseInt(value.text));
+    return OptionalInt.of(Integer.parseInt(value.text()));
   }
 
   private List<String> origins(Value value) {
     List<String> origins = new ArrayList<>();
-    for (String origin : value.text.split(",", -1)) {
+    for (String origin : value.text().split(",", -1)) {
       if (!origin.isBlank()) {
         origins.add(origin.strip());
       }
@@ -425,14 +370,14 @@ final class ConfigurationReader {
    * sizes.
    */
   private OptionalLong memoryBytes(Value value) {
-    if (value.source == Source.DEFAULT) {
+    if (value.source() == Source.DEFAULT) {
       return OptionalLong.empty();
     }
     return size(value, NodeConfiguration.MEMORY_BYTES_MIN);
   }
 
   private OptionalLong size(Value value, long bytesMin) {
-    Matcher size = SIZE.matcher(value.text);
+    Matcher size = SIZE.matcher(value.text());
     if (!size.matches()) {
       wrong(value, "is not a size such as 512M or 1.5G");
       return OptionalLong.empty();
@@ -447,22 +392,22 @@ final class ConfigurationReader {
   }
 
   private int millis(Value value) {
-    if (!value.text.matches("[0-9]{1,7}")) {
+    if (!value.text().matches("[0-9]{1,7}")) {
       wrong(value, "is not a number of milliseconds");
       return 0;
     }
-    return Integer.parseInt(value.text);
+    return Integer.parseInt(value.text());
   }
 
   private Duration seconds(Value value) {
-    if (!value.text.matches("[0-9]{1,9}")) {
+    if (!value.text().matches("[0-9]{1,9}")) {
       wrong(value, "is not a number of seconds");
       return Duration.ZERO;
     }
-    return Duration.ofSeconds(Long.parseLong(value.text));
+    return Duration.ofSeconds(Long.parseLong(value.text()));
   }
 
   private void wrong(Value value, String what) {
-    errors.add(value.name + ": '" + value.text + "' " + what);
+    errors.add(value.name() + ": '" + value.text() + "' " + what);
   }
 }

@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import java.util.EnumSet;
 import java.util.Locale;
 
 /** The settings that can be given as option, environment variable or in a file. */
@@ -45,6 +46,11 @@ enum Setting {
 
   String defaultValue() {
     return defaultValue;
+  }
+
+  /** Whether the value may name a file or directory. */
+  boolean isPath() {
+    return EnumSet.of(DATA, OBJECT_STORE, CERTIFICATES, DAX_CERTIFICATE, DAX_KEY).contains(this);
   }
 
   /** The name in a file: {@code in-memory}. */

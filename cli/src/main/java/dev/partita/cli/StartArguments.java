@@ -10,8 +10,9 @@ import java.util.Map;
  * of the server's start: the JVM cannot keep its old class files in the ahead-of-time cache.
  *
  * @param values the given options; a flag has the value {@code true}
+ * @param remarks a line for each argument that has no effect
  */
-record StartArguments(Map<StartOption, String> values) {
+record StartArguments(Map<StartOption, String> values, List<String> remarks) {
 
   /**
    * Parses {@code --port 8000}, {@code --port=8000}, {@code -port 8000} and flags.
@@ -21,9 +22,19 @@ record StartArguments(Map<StartOption, String> values) {
   static StartArguments parse(List<String> words) throws ConfigurationException {
     Map<StartOption, String> values = new EnumMap<>(StartOption.class);
     List<String> errors = new ArrayList<>();
+    List<String> remarks = new ArrayList<>();
     int next = 0;
     while (next < words.size()) {
       String word = words.get(next++);
+      // A compose file written for DynamoDB Local has the arguments of the java command.
+      if (word.equals("-jar") && next < words.size() && words.get(next).endsWith(".jar")) {
+        remarks.add("-jar " + words.get(next++) + " ignored: this is Partita");
+        continue;
+      }
+      if (word.startsWith("-X") || (word.startsWith("-D") && word.contains("="))) {
+        remarks.add(word + " ignored: set JVM options in PARTITA_JAVA_OPTIONS");
+        continue;
+      }
       int equals = word.indexOf('=');
       String name = equals < 0 ? word : word.substring(0, equals);
       StartOption option = StartOption.named(name).orElse(null);
@@ -45,11 +56,14 @@ record StartArguments(Map<StartOption, String> values) {
       if (values.put(option, value) != null) {
         errors.add(name + " is given twice");
       }
+      if (!option.remark().isEmpty()) {
+        remarks.add(option.remark());
+      }
     }
     if (!errors.isEmpty()) {
       throw new ConfigurationException(errors);
     }
-    return new StartArguments(values);
+    return new StartArguments(values, remarks);
   }
 
   boolean has(StartOption option) {

@@ -60,10 +60,7 @@ final class StartCommand {
       }
       configuration = configuration(arguments);
       warnOfVariables();
-      arguments.values().keySet().stream()
-          .map(StartOption::remark)
-          .filter(remark -> !remark.isEmpty())
-          .forEach(remark -> err.println("partita: " + remark));
+      arguments.remarks().forEach(remark -> err.println("partita: " + remark));
     } catch (ConfigurationException e) {
       e.errors().forEach(line -> err.println("partita: " + line));
       return 2;
@@ -107,9 +104,12 @@ final class StartCommand {
             .or(() -> Optional.ofNullable(environment.get("PARTITA_CONFIG")))
             .map(Path::of);
     boolean delayed = arguments.has(StartOption.DELAY_TRANSIENT_STATUSES);
-    return new ConfigurationReader(
-            arguments.settings(), environment, file, delayed ? TRANSITION_DELAY : Duration.ZERO)
-        .read();
+    ConfigurationReader reader =
+        new ConfigurationReader(
+            arguments.settings(), environment, file, delayed ? TRANSITION_DELAY : Duration.ZERO);
+    NodeConfiguration configuration = reader.read();
+    reader.warnings().forEach(warning -> err.println("partita: " + warning));
+    return configuration;
   }
 
   /** Explains an error in one line and, where possible, how to solve it. */

@@ -33,7 +33,18 @@ class LauncherTest {
     Files.createDirectories(directory.resolve("bin"));
     Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
     Path java = directory.resolve("bin/java");
-    Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"memory=${PARTITA_MEMORY:-}\" \"$@\"\n");
+    Files.writeString(
+        java,
+        """
+        #!/bin/sh
+        case $* in *ConfiguredMemory*)
+          while [ "$1" != -cp ]; do shift; done
+          shift 2
+          exec '%s/bin/java' -cp '%s' "$@"
+        esac
+        printf '%%s\\n' "memory=${PARTITA_MEMORY:-}" "$@"
+        """
+            .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
@@ -69,7 +80,16 @@ class LauncherTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"memory=1G", "memory = 1G", "memory: 1G", "  memory\t1G"})
+  @ValueSource(
+      strings = {
+        "memory=1G",
+        "memory = 1G",
+        "memory: 1G",
+        "  memory\t1G",
+        "memory=1G\r\n",
+        "memory = \"1G\" # all of it",
+        "memory=\\\n  1G"
+      })
   void theFileIsReadAsTheProgramReadsIt(String line) throws Exception {
     Path file = Files.writeString(directory.resolve("conf"), "#memory=2G\nport = 1\n" + line);
     List<String> expected = List.of("-Xmx384m");
@@ -78,6 +98,15 @@ class LauncherTest {
     NodeConfiguration configuration =
         new ConfigurationReader(Map.of(), Map.of(), Optional.of(file), Duration.ZERO).read();
     assertEquals(1L << 30, configuration.memoryBytes());
+  }
+
+  @Test
+  void aUtf16FileAndPaddedValuesGiveTheSameHeap() throws Exception {
+    Path file =
+        Files.writeString(directory.resolve("conf"), "memory=4G\r\n", StandardCharsets.UTF_16);
+    List<String> expected = List.of("-Xmx1536m");
+    assertEquals(expected, heapOptions(launch(Map.of(), "--config", file.toString())));
+    assertEquals(expected, heapOptions(launch(Map.of("PARTITA_MEMORY", " 4G\r"))));
   }
 
   @Test

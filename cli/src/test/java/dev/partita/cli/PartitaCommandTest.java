@@ -130,6 +130,16 @@ class PartitaCommandTest {
     assertEquals(Path.of("somewhere"), started().dataDirectory());
   }
 
+  @Test
+  void skipsTheJavaArgumentsOfAComposeFile() {
+    String line =
+        "-Djava.library.path=./lib -Xmx1g -jar DynamoDBLocal.jar -sharedDb -dbPath ./data";
+    assertEquals(0, run(line.split(" ", -1)));
+    assertEquals(Path.of("./data"), started().dataDirectory());
+    assertEquals(4, err.toString().lines().filter(note -> note.contains(" ignored: ")).count());
+    assertEquals(2, run("start", "-jar", "-inMemory"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"start -help", "start --help", "start -h", "help start", "-help"})
   void helpStartsNothing(String words) {

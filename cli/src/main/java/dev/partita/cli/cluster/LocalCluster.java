@@ -84,10 +84,21 @@ record LocalCluster(Path directory, int size, int port) {
           object-store: %s
           """
                   .formatted(
-                      node, node, members, port + node - 1, memory, home.resolve("data"), objects)
+                      node,
+                      node,
+                      members,
+                      port + node - 1,
+                      memory,
+                      escape(home.resolve("data")),
+                      escape(objects))
               + (daxPort == 0 ? "" : "dax: true\ndax-port: %d\n".formatted(daxPort + node - 1)));
     }
     Files.writeString(file(directory), "nodes: %d\nport: %d\n".formatted(size, port));
+  }
+
+  /** Keeps a path from being read as escapes or a comment. */
+  private static String escape(Path path) {
+    return path.toString().replace("\\", "\\\\").replace("#", "\\#");
   }
 
   private int peerPort(int node) {

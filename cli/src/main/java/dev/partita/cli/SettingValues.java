@@ -1,0 +1,150 @@
+package dev.partita.cli;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the text of each setting from options, environment, file and defaults, in this order. */
+final class SettingValues {
+  private final Map<Setting, String> options;
+  private final Map<String, String> environment;
+  private final Optional<Path> file;
+  private final List<String> errors;
+  private final List<String> warnings = new ArrayList<>();
+
+  /** Where a value came from, in ascending precedence. */
+  enum Source {
+    DEFAULT,
+    FILE,
+    ENVIRONMENT,
+    OPTION
+  }
+
+  /**
+   * A value as text.
+   *
+   * @param name the name that the user gave it, for messages
+   */
+  record Value(Source source, String name, String text) {}
+
+  /** Errors are added to {@code errors}. */
+  SettingValues(
+      Map<Setting, String> options,
+      Map<String, String> environment,
+      Optional<Path> file,
+      List<String> errors) {
+    this.options = options;
+    this.environment = environment;
+    this.file = file;
+    this.errors = errors;
+  }
+
+  /** Returns a value for every setting; the default if the given one is ambiguous. */
+  Map<Setting, Value> choose() {
+    Map<String, FileValue> inFile = file.map(this::read).orElse(Map.of());
+    Map<Setting, Value> values = new EnumMap<>(Setting.class);
+    for (Setting setting : Setting.values()) {
+      values.put(setting, choose(setting, inFile.get(setting.fileKey())));
+    }
+    return values;
+  }
+
+  /** What the user should change, although the configuration is valid. */
+  List<String> warnings() {
+    return warnings;
+  }
+
+  private Map<String, FileValue> read(Path path) {
+    Map<String, FileValue> inFile;
+    try {
+      inFile = ConfigurationFile.read(path);
+    } catch (ConfigurationException e) {
+      errors.addAll(e.errors());
+      return Map.of();
+    }
+    List<String> known = Arrays.stream(Setting.values()).map(Setting::fileKey).toList();
+    for (String key : new TreeSet<>(inFile.keySet())) {
+      if (!known.contains(key)) {
+        errors.add(path + ": unknown key " + key + "; known are " + String.join(", ", known));
+      }
+    }
+    return inFile;
+  }
+
+  private Value choose(Setting setting, @Nullable FileValue inFile) {
+    String option = options.get(setting);
+    if (option != null) {
+      return resolve(setting, new Value(Source.OPTION, setting.option(), option.strip()), null);
+    }
+    String name = setting.environmentVariable();
+    String variable = environment.get(name);
+    // Kubernetes sets PARTITA_PORT=tcp://10.0.0.1:8000 for a service named partita.
+    boolean isPort = setting == Setting.PORT || setting == Setting.DAX_PORT;
+    if (variable != null && !(isPort && variable.startsWith("tcp://"))) {
+      return resolve(setting, new Value(Source.ENVIRONMENT, name, variable.strip()), null);
+    }
+    if (inFile != null) {
+      String key = file.orElseThrow() + ": " + setting.fileKey();
+      return resolve(setting, new Value(Source.FILE, key, inFile.literal().orElse("")), inFile);
+    }
+    return byDefault(setting);
+  }
+
+  private static Value byDefault(Setting setting) {
+    return new Value(Source.DEFAULT, setting.option(), setting.defaultValue());
+  }
+
+  /**
+   * Interprets quotes, comments and {@code ~}. Earlier releases took them literally, so a directory
+   * of that literal name wins if it has content.
+   */
+  private Value resolve(Setting setting, Value literal, @Nullable FileValue inFile) {
+    String text;
+    String error = "";
+    try {
+      text = inFile == null ? literal.text : inFile.text();
+      text = setting.isPath() ? withHome(text) : text;
+    } catch (FileValue.AmbiguousException e) {
+      text = null;
+      error = "'" + (inFile == null ? literal.text : inFile.raw()) + "' " + e.getMessage();
+    }
+    if (setting.isPath() && !literal.text.equals(text) && hasContent(literal.text)) {
+      warnings.add(
+          "%s: using the existing directory %s, which has the value's literal name; move it and"
+                  .formatted(literal.name, Path.of(literal.text).toAbsolutePath())
+              + " update the setting to silence this warning");
+      return literal;
+    }
+    if (text == null) {
+      errors.add(literal.name + ": " + error);
+      return byDefault(setting);
+    }
+    return new Value(literal.source, literal.name, text);
+  }
+
+  private String withHome(String path) throws FileValue.AmbiguousException {
+    if (path.equals("~") || path.startsWith("~/")) {
+      return environment.getOrDefault("HOME", System.getProperty("user.home")) + path.substring(1);
+    }
+    if (path.startsWith("~") && path.contains("/")) {
+      throw new FileValue.AmbiguousException("names another user's home; give the full path");
+    }
+    return path;
+  }
+
+  private static boolean hasContent(String directory) {
+    try {
+      String[] names = directory.isEmpty() ? null : Path.of(directory).toFile().list();
+      return names != null && names.length > 0;
+    } catch (InvalidPathException e) {
+      return false;
+    }
+  }
+}
