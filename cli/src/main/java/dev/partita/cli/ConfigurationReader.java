@@ -2,9 +2,9 @@ package dev.partita.cli;
 
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
-import dev.partita.dax.DaxConfiguration;
 import dev.partita.cli.SettingValues.Source;
 import dev.partita.cli.SettingValues.Value;
+import dev.partita.dax.DaxConfiguration;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.peer.certificate.CertificateFiles;
@@ -14,25 +14,17 @@ import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.dax.DaxSettings;
 import dev.partita.storage.Durability;
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Properties;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +46,7 @@ final class ConfigurationReader {
   private final SettingValues settings;
   private final Duration transitionDelay;
   private final List<String> errors = new ArrayList<>();
+  private @Nullable Path initDirectory;
 
   /**
    * Creates a reader.
@@ -80,6 +73,7 @@ final class ConfigurationReader {
     String host = host(value(values, Setting.HOST));
     int port = port(value(values, Setting.PORT));
     Optional<Path> data = data(value(values, Setting.DATA), value(values, Setting.IN_MEMORY));
+    initDirectory = file(value(values, Setting.INIT));
     Durability durability = durability(value(values, Setting.DURABILITY));
     String region = region(value(values, Setting.REGION));
     OptionalInt groups = replicationGroups(value(values, Setting.REPLICATION_GROUPS));
@@ -123,6 +117,11 @@ final class ConfigurationReader {
     groups.ifPresent(builder::replicationGroups);
     memoryBytes.ifPresent(builder::memoryBytes);
     return builder.build();
+  }
+
+  /** The setting {@code init}, after {@link #read}; null if it is not set. */
+  @Nullable Path initDirectory() {
+    return initDirectory;
   }
 
   /** The warnings of {@link #read}. */
@@ -247,7 +246,9 @@ final class ConfigurationReader {
           members,
           stalenessMillisMax,
           replaceAfter,
-          certificates.text().isEmpty() ? null : certificates(Path.of(certificates.text()), node.text()));
+          certificates.text().isEmpty()
+              ? null
+              : certificates(Path.of(certificates.text()), node.text()));
     } catch (IllegalArgumentException e) {
       errors.add(nodes.name() + ": " + e.getMessage());
       return null;

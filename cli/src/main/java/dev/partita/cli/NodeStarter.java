@@ -4,6 +4,7 @@ import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the server. Tests replace it. */
@@ -17,6 +18,12 @@ interface NodeStarter {
    *     is one line for the operator
    */
   RunningNode start(NodeConfiguration configuration) throws IOException;
+
+  /** Like {@link #start(NodeConfiguration)}; health checks fail until {@code isInitialized}. */
+  default RunningNode start(NodeConfiguration configuration, BooleanSupplier isInitialized)
+      throws IOException {
+    return start(configuration);
+  }
 
   /** A node that serves requests. */
   interface RunningNode extends AutoCloseable {

@@ -54,7 +54,7 @@ public final class PartitaCommand {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int exitCode =
-        new PartitaCommand(RunningServer::start, System.getenv(), StopSignal.OF_PROCESS)
+        new PartitaCommand(RunningServer.STARTER, System.getenv(), StopSignal.OF_PROCESS)
             .run(arguments, out, err);
     System.exit(exitCode);
   }

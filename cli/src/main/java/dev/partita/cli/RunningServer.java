@@ -4,14 +4,26 @@ import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The real server. */
 record RunningServer(Node node) implements NodeStarter.RunningNode {
 
-  static NodeStarter.RunningNode start(NodeConfiguration configuration) throws IOException {
-    return new RunningServer(Node.start(configuration));
-  }
+  /** Starts real nodes. */
+  static final NodeStarter STARTER =
+      new NodeStarter() {
+        @Override
+        public RunningNode start(NodeConfiguration configuration) throws IOException {
+          return start(configuration, () -> true);
+        }
+
+        @Override
+        public RunningNode start(NodeConfiguration configuration, BooleanSupplier isInitialized)
+            throws IOException {
+          return new RunningServer(Node.start(configuration, isInitialized));
+        }
+      };
 
   @Override
   public InetSocketAddress address() {

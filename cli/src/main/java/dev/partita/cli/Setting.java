@@ -9,6 +9,7 @@ enum Setting {
   PORT("8000"),
   DATA("partita-data"),
   IN_MEMORY("false"),
+  INIT(""),
   DURABILITY("sync"),
   REGION("us-east-1"),
   REPLICATION_GROUPS("auto"),
@@ -50,7 +51,8 @@ enum Setting {
 
   /** Whether the value may name a file or directory. */
   boolean isPath() {
-    return EnumSet.of(DATA, OBJECT_STORE, CERTIFICATES, DAX_CERTIFICATE, DAX_KEY).contains(this);
+    return EnumSet.of(DATA, INIT, OBJECT_STORE, CERTIFICATES, DAX_CERTIFICATE, DAX_KEY)
+        .contains(this);
   }
 
   /** The name in a file: {@code in-memory}. */

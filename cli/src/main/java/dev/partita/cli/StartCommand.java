@@ -1,5 +1,7 @@
 package dev.partita.cli;
 
+import dev.partita.cli.text.Printable;
+import dev.partita.cli.transfer.InitDirectory;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.dax.DaxStartException;
@@ -8,6 +10,7 @@ import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** {@code partita start}: runs a server until it is stopped. */
@@ -50,6 +55,7 @@ final class StartCommand {
    */
   int run(List<String> words) {
     NodeConfiguration configuration;
+    Path init;
     try {
       StartArguments arguments = StartArguments.parse(words);
       if (arguments.has(StartOption.HELP)) {
@@ -58,16 +64,34 @@ final class StartCommand {
         usage.usage(out);
         return 0;
       }
-      configuration = configuration(arguments);
+      ConfigurationReader reader = reader(arguments);
+      configuration = reader.read();
+      init = reader.initDirectory();
+      reader.warnings().forEach(this::report);
       warnOfVariables();
-      arguments.remarks().forEach(remark -> err.println("partita: " + remark));
+      arguments.remarks().forEach(this::report);
     } catch (ConfigurationException e) {
-      e.errors().forEach(line -> err.println("partita: " + line));
+      e.errors().forEach(this::report);
       return 2;
     }
+    try {
+      return serve(configuration, init == null ? null : InitDirectory.read(init));
+    } catch (IOException e) {
+      report("failed to initialize from " + init + ": " + e.getMessage());
+      return 1;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return 0;
+    }
+  }
+
+  /** Throws IOException if {@code init} cannot be applied. */
+  private int serve(NodeConfiguration configuration, @Nullable InitDirectory init)
+      throws IOException, InterruptedException {
+    AtomicBoolean isInitialized = new AtomicBoolean(init == null);
     NodeStarter.RunningNode node;
     try {
-      node = starter.start(configuration);
+      node = starter.start(configuration, isInitialized::get);
     } catch (IOException | StorageException e) {
       err.println("partita: " + explain(e, configuration));
       return 1;
@@ -78,12 +102,23 @@ final class StartCommand {
       stopped.countDown();
     });
     greet(out, node, configuration);
-    try {
-      stopped.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (init != null) {
+      try {
+        init.apply(URI.create(url(node.address())), out);
+      } catch (IOException e) {
+        node.close();
+        throw e;
+      }
+      isInitialized.set(true);
     }
+    out.println("ready " + url(node.address()));
+    out.flush();
+    stopped.await();
     return 0;
+  }
+
+  private void report(String line) {
+    err.println("partita: " + Printable.line(line));
   }
 
   /** Warns of unknown variables: otherwise a misspelt setting would silently have no effect. */
@@ -98,18 +133,14 @@ final class StartCommand {
     }
   }
 
-  private NodeConfiguration configuration(StartArguments arguments) throws ConfigurationException {
+  private ConfigurationReader reader(StartArguments arguments) {
     Optional<Path> file =
         Optional.ofNullable(arguments.values().get(StartOption.CONFIG))
             .or(() -> Optional.ofNullable(environment.get("PARTITA_CONFIG")))
             .map(Path::of);
     boolean delayed = arguments.has(StartOption.DELAY_TRANSIENT_STATUSES);
-    ConfigurationReader reader =
-        new ConfigurationReader(
-            arguments.settings(), environment, file, delayed ? TRANSITION_DELAY : Duration.ZERO);
-    NodeConfiguration configuration = reader.read();
-    reader.warnings().forEach(warning -> err.println("partita: " + warning));
-    return configuration;
+    return new ConfigurationReader(
+        arguments.settings(), environment, file, delayed ? TRANSITION_DELAY : Duration.ZERO);
   }
 
   /** Explains an error in one line and, where possible, how to solve it. */
@@ -147,16 +178,19 @@ final class StartCommand {
     return mebibytes % 1024 == 0 ? (mebibytes >> 10) + "G" : mebibytes + "M";
   }
 
-  private static void greet(
-      PrintWriter out, NodeStarter.RunningNode node, NodeConfiguration configuration) {
-    InetSocketAddress address = node.address();
-    boolean isOpen = !address.getAddress().isLoopbackAddress();
+  private static String url(InetSocketAddress address) {
     String host =
         address.getAddress().isAnyLocalAddress()
             ? "127.0.0.1"
             : address.getAddress().getHostAddress();
-    String url = "http://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host);
-    url += ":" + address.getPort();
+    return "http://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
+  }
+
+  private static void greet(
+      PrintWriter out, NodeStarter.RunningNode node, NodeConfiguration configuration) {
+    InetSocketAddress address = node.address();
+    boolean isOpen = !address.getAddress().isLoopbackAddress();
+    String url = url(address);
     Path directory = configuration.dataDirectory();
     out.println(
         "data  "
@@ -198,7 +232,6 @@ final class StartCommand {
             + url
             + " --region "
             + configuration.region());
-    out.println("ready " + url);
     out.flush();
   }
 

@@ -11,6 +11,7 @@ enum StartOption {
   PORT(Setting.PORT, "PORT", "Default: 8000; 0 lets the system choose.", "-port"),
   DATA(Setting.DATA, "DIR", "Where data is kept. Default: partita-data.", "-dbPath"),
   IN_MEMORY(Setting.IN_MEMORY, "", "Keep data only while the server runs.", "-inMemory"),
+  INIT(Setting.INIT, "DIR", "Create and fill missing tables from the schemas and items in DIR."),
   DURABILITY(
       Setting.DURABILITY,
       "sync|async",

@@ -117,7 +117,8 @@ class ConfigurationReaderTest {
     assertEquals(
         List.of(
             file
-                + ": unknown key colour; known are host, port, data, in-memory, durability, region,"
+                + ": unknown key colour; known are host, port, data, in-memory, init,"
+                + " durability, region,"
                 + " replication-groups, memory, time-to-live-interval, cors, like-aws,"
                 + " capacity, partition-limit, log-requests, test-controls,"
                 + " object-store, archive-bucket, kinesis-endpoint, change-backlog-max,"

@@ -67,7 +67,7 @@ class ManualTest {
       StartArguments.parse(words.subList(1, words.size()));
       return;
     }
-    PartitaCommand program = new PartitaCommand(RunningServer::start, Map.of(), Runnable::run);
+    PartitaCommand program = new PartitaCommand(RunningServer.STARTER, Map.of(), Runnable::run);
     new CommandLine(program)
         .addSubcommand(
             program.commands(Surroundings.ofProcess(Map.of())).get(words.getFirst()).get())

@@ -54,6 +54,7 @@ public final class Node implements AutoCloseable {
   private static final int READ_QUEUE_MAX = 20_000;
 
   private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+  private final BooleanSupplier isInitialized;
   private volatile InetSocketAddress address = new InetSocketAddress(0);
   private volatile Contents contents = new Contents(0, 0);
   private volatile List<Operation<?>> operations = List.of();
@@ -63,7 +64,9 @@ public final class Node implements AutoCloseable {
   /** The number of tables, and of their items. */
   public record Contents(int tables, long items) {}
 
-  private Node() {}
+  private Node(BooleanSupplier isInitialized) {
+    this.isInitialized = isInitialized;
+  }
 
   private void run(NodeConfiguration configuration, Clock clock, RandomSource random)
       throws IOException, InterruptedException, MetadataUnavailableException {
@@ -165,6 +168,7 @@ public final class Node implements AutoCloseable {
         NodeRoutes.of(
             new ApiHandler(clients),
             new Health(readiness(groups, link)),
+            isInitialized,
             admin,
             pages(basics, groups.catalog(), flows.router()),
             routes);
@@ -275,7 +279,7 @@ public final class Node implements AutoCloseable {
   /** Whether clients should use this node now. */
   private BooleanSupplier readiness(DataGroups groups, @Nullable ClusterLink link) {
     BooleanSupplier cluster = link == null ? () -> true : link.readiness(groups);
-    return () -> !closing && cluster.getAsBoolean();
+    return () -> !closing && isInitialized.getAsBoolean() && cluster.getAsBoolean();
   }
 
   private void startHttp(
@@ -315,10 +319,20 @@ public final class Node implements AutoCloseable {
    * @throws IOException if the node cannot listen
    */
   public static Node start(NodeConfiguration configuration) throws IOException {
+    return start(configuration, () -> true);
+  }
+
+  /**
+   * Like {@link #start(NodeConfiguration)}, for a caller that loads data first.
+   *
+   * @param isInitialized until it is true, readiness and health checks fail; must not block
+   */
+  public static Node start(NodeConfiguration configuration, BooleanSupplier isInitialized)
+      throws IOException {
     if (!configuration.errors().isEmpty()) {
       throw new IllegalArgumentException(String.join("\n", configuration.errors()));
     }
-    Node node = new Node();
+    Node node = new Node(isInitialized);
     try {
       node.run(configuration, Clock.SYSTEM, RandomSource.SYSTEM);
       return node;

@@ -10,6 +10,7 @@ import dev.partita.server.admin.AdminEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /** The route table of a node: everything that it serves over HTTP. */
 final class NodeRoutes {
@@ -21,11 +22,13 @@ final class NodeRoutes {
   /**
    * Builds the table.
    *
+   * @param isInitialized whether the initial data is loaded
    * @param services the routes of AWS services other than DynamoDB
    */
   static RouteTable of(
       RequestHandler api,
       RequestHandler health,
+      BooleanSupplier isInitialized,
       RequestHandler admin,
       RequestHandler pages,
       List<Route> services) {
@@ -34,7 +37,10 @@ final class NodeRoutes {
     routes.add(Route.path(Health.PATH, health));
     routes.add(Route.path(AdminEndpoint.PATH, admin));
     routes.add(new Route(NodeRoutes::isFromBrowser, pages));
-    routes.add(new Route(request -> isRoot(request) && isGet(request), NodeRoutes::healthy));
+    routes.add(
+        new Route(
+            request -> isRoot(request) && isGet(request),
+            (request, responder) -> healthy(request, responder, isInitialized.getAsBoolean())));
     routes.addAll(services);
     // DynamoDB has errors of its own for unknown targets.
     routes.add(new Route(NodeRoutes::isRoot, api));
@@ -61,8 +67,11 @@ final class NodeRoutes {
   }
 
   /** DynamoDB's own health check. */
-  private static void healthy(HttpRequest request, Responder responder) {
+  private static void healthy(HttpRequest request, Responder responder, boolean isInitialized) {
     String host = Objects.requireNonNullElse(request.header("host"), "");
-    responder.respond(() -> HttpResponse.text(200, "text/plain", "healthy: " + host + " "));
+    responder.respond(() ->
+        isInitialized
+            ? HttpResponse.text(200, "text/plain", "healthy: " + host + " ")
+            : HttpResponse.text(503, "text/plain", "initializing"));
   }
 }

@@ -1,0 +1,99 @@
+package dev.partita.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.server.Node;
+import dev.partita.server.NodeConfiguration;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StartInitTest {
+  @TempDir private Path init;
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+  private final CompletableFuture<Runnable> stop = new CompletableFuture<>();
+
+  @BeforeEach
+  void writeSchema() throws IOException {
+    Files.writeString(
+        init.resolve("drinks.schema.json"),
+        """
+        {"TableName": "drinks", "BillingMode": "PAY_PER_REQUEST",
+         "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+         "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}]}
+        """);
+  }
+
+  private int start(Path directory) {
+    String[] words = {"start", "--port", "0", "--in-memory", "--init", directory.toString()};
+    return new PartitaCommand(RunningServer.STARTER, Map.of(), stop::complete)
+        .run(words, new PrintWriter(out, true), new PrintWriter(err, true));
+  }
+
+  private static int status(String url) throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
+    try {
+      connection.setRequestProperty("Accept", "text/plain");
+      return connection.getResponseCode();
+    } finally {
+      connection.disconnect();
+    }
+  }
+
+  @Test
+  void tablesAreFilledBeforeTheServerIsReady() throws Exception {
+    Files.writeString(init.resolve("drinks.csv"), "id,price\ntea,2\ncoffee,3\n");
+    CompletableFuture<Integer> exit =
+        CompletableFuture.supplyAsync(() -> start(init), Thread.ofPlatform()::start);
+    while (!out.toString().matches("(?s).*\nready \\S+\n")) {
+      assertFalse(exit.isDone(), err::toString);
+      Thread.sleep(10);
+    }
+    try {
+      String printed = out.toString();
+      assertTrue(printed.contains("init: table drinks filled: 2 items"), printed);
+      assertEquals(200, status(printed.substring(printed.lastIndexOf(' ')).strip()));
+    } finally {
+      stop.get().run();
+    }
+    assertEquals(0, exit.get());
+  }
+
+  @Test
+  void aFailedRecordOrAMissingDirectoryEndsTheStart() throws IOException {
+    Files.writeString(init.resolve("drinks.jsonl"), "{\"id\": \"tea\"}\n{\"price\": 3}\n");
+    assertEquals(1, start(init));
+    assertTrue(err.toString().contains("table drinks is unfinished"), err::toString);
+    assertEquals(1, start(init.resolve("none")));
+    assertFalse(out.toString().contains("\nready "), out::toString);
+  }
+
+  @Test
+  void healthChecksFailUntilTheNodeIsInitialized() throws IOException {
+    AtomicBoolean isInitialized = new AtomicBoolean();
+    NodeConfiguration configuration =
+        NodeConfiguration.builder().port(0).dataDirectory(null).build();
+    try (Node node = Node.start(configuration, isInitialized::get)) {
+      String url = "http://127.0.0.1:" + node.address().getPort();
+      assertEquals(503, status(url));
+      assertEquals(503, status(url + "/_partita/health/ready"));
+      assertEquals(200, status(url + "/_partita/health/live"));
+      isInitialized.set(true);
+      assertEquals(200, status(url));
+      assertEquals(200, status(url + "/_partita/health/ready"));
+    }
+  }
+}
