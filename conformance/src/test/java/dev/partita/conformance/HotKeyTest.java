@@ -106,7 +106,7 @@ class HotKeyTest {
       assertTrue(
           before.toString().contains("TableWriteKeyRangeThroughputExceeded"), before.toString());
       assertEquals(
-          List.of(Json.text("one partition of " + hot + " is busy: a split shares its load")),
+          List.of(Json.text("several partitions of " + hot + " are busy: splits share their load")),
           before.list("Advice"));
       Heat after = Heat.await(hot, 1.8 * before.writeUnits());
       assertTrue(after.list("Partitions").size() > 4, after.toString());

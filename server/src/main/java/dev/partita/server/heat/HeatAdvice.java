@@ -41,12 +41,13 @@ final class HeatAdvice {
     } else if (exceeded.contains("AccountLimit")) {
       return name + " has reached the quota of an account: on AWS, ask for a higher one";
     }
-    return partitions.stream()
-        .filter(partition -> isBusy(partition, limits))
+    List<PartitionHeat> busy =
+        partitions.stream().filter(partition -> isBusy(partition, limits)).toList();
+    return busy.stream()
         .max(
             Comparator.comparingDouble(PartitionHeat::refusedSum)
                 .thenComparingDouble(PartitionHeat::units))
-        .map(partition -> ofPartition(name, partition))
+        .map(partition -> ofPartition(name, partition, busy.size() > 1))
         .orElse(null);
   }
 
@@ -64,7 +65,9 @@ final class HeatAdvice {
         || partition.readUnits() > BUSY_SHARE * limits.partitionReadUnits();
   }
 
-  private static String ofPartition(String name, PartitionHeat partition) {
+  private static String ofPartition(String name, PartitionHeat partition, boolean several) {
+    String busy =
+        several ? "several partitions of " + name + " are busy" : "one partition of " + name + " is busy";
     String key =
         partition.hotKeys().entrySet().stream()
             .max(Map.Entry.comparingByValue())
@@ -74,8 +77,8 @@ final class HeatAdvice {
       case HELPS ->
           TIME.matcher(key).matches()
               ? key + " gets all that is new: " + SUFFIX
-              : "one partition of " + name + " is busy: a split shares its load";
-      case UNKNOWN -> "one partition of " + name + " is busy";
+              : busy + (several ? ": splits share their load" : ": a split shares its load");
+      case UNKNOWN -> busy;
       case ONE_ITEM ->
           key + " is too hot for one partition, and no split helps: " + SUFFIX + ", or cache reads";
       case KEYS_IN_ORDER ->
