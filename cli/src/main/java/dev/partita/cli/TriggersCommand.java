@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import dev.partita.cli.text.Printable;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.client.Endpoint;
 import dev.partita.triggers.CommandTarget;
@@ -253,7 +254,7 @@ final class TriggersCommand implements Callable<Integer> {
       err.println("partita triggers: " + words(end) + ": " + consumer.progress());
       return 0;
     } catch (TriggerException e) {
-      err.println("partita triggers: " + e.getMessage());
+      err.println(Printable.line("partita triggers: " + e.getMessage()));
       return 1;
     }
   }

@@ -2,6 +2,7 @@ package dev.partita.cli.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.partita.cli.text.Printable;
 import dev.partita.base.Clock;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.client.ApiClient;
@@ -91,7 +92,7 @@ final class BackupSession {
 
   void note(String message) {
     progress.clear();
-    command.getErr().println(message);
+    command.getErr().println(Printable.line(message));
     command.getErr().flush();
   }
 

@@ -1,5 +1,6 @@
 package dev.partita.cli.cluster;
 
+import dev.partita.cli.text.Printable;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.dax.DaxConfiguration;
@@ -373,7 +374,7 @@ public final class ClusterCommand {
       if (ClusterStatus.parse(client.post("scrub", Map.of())).get("Damage")
               instanceof List<?> damage
           && !damage.isEmpty()) {
-        damage.forEach(line -> out().println(ClusterStatus.printable(line)));
+        damage.forEach(line -> out().println(Printable.line(line.toString())));
         return 1;
       }
       out().println("no damage found on this node");

@@ -1,5 +1,6 @@
 package dev.partita.cli.cluster;
 
+import dev.partita.cli.text.Printable;
 import dev.partita.cli.text.Columns;
 import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
@@ -159,13 +160,8 @@ final class ClusterStatus {
 
   private String verdictText() {
     StringBuilder text = new StringBuilder("\nverdict: " + verdict + "\n");
-    problems.forEach(problem -> text.append("  ").append(printable(problem)).append('\n'));
+    problems.forEach(problem -> text.append("  ").append(Printable.line(problem)).append('\n'));
     return verdict.isEmpty() ? "" : text + "next step: " + nextStep + "\n";
-  }
-
-  /** Messages about damaged files may quote their contents. */
-  static String printable(Object text) {
-    return text.toString().replaceAll("\\p{Cc}", "?");
   }
 
   private long leads(NodeStatus node) {
