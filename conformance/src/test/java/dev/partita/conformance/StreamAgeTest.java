@@ -21,6 +21,8 @@ import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.Shard;
 import software.amazon.awssdk.services.dynamodb.model.ShardIteratorType;
+import software.amazon.awssdk.services.dynamodb.model.StreamDescription;
+import software.amazon.awssdk.services.dynamodb.model.StreamStatus;
 import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.TrimmedDataAccessException;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
@@ -41,13 +43,17 @@ class StreamAgeTest {
     server = Server.start(directory, "--test-controls", "--replication-groups", "2");
     client = server.sdk();
     streams = SdkClients.streams(server.address());
+    create();
+    arn = client.describeTable(r -> r.tableName("abc")).table().latestStreamArn();
+  }
+
+  private void create() {
     client.createTable(
         Tables.request("abc", ScalarAttributeType.S)
             .streamSpecification(
                 s -> s.streamEnabled(true).streamViewType(StreamViewType.NEW_IMAGE))
             .build());
     Tables.awaitActive(client, "abc");
-    arn = client.describeTable(r -> r.tableName("abc")).table().latestStreamArn();
   }
 
   @AfterEach
@@ -168,6 +174,40 @@ class StreamAgeTest {
     assertThrows(
         ResourceNotFoundException.class, () -> streams.describeStream(r -> r.streamArn(arn)));
     put("two");
+  }
+
+  @Test
+  void aStreamOutlivesItsTableByADay() {
+    put("one");
+    StreamReader reader = new StreamReader(streams, arn);
+    assertEquals(List.of("one"), values(reader.next(1)));
+    put("two");
+    client.deleteTable(r -> r.tableName("abc"));
+    Tables.awaitGone(client, "abc");
+    assertEquals(List.of(), client.listTables().tableNames());
+    assertEquals(List.of("two"), values(reader.next(1)));
+    create();
+    put("three");
+    String successor = client.describeTable(r -> r.tableName("abc")).table().latestStreamArn();
+    assertEquals(List.of(successor, arn), listed());
+
+    control("shift-clock", "{'By':'23h'}");
+    StreamDescription old = streams.describeStream(r -> r.streamArn(arn)).streamDescription();
+    assertEquals(StreamStatus.DISABLED, old.streamStatus());
+    assertEquals("abc", old.tableName());
+    old.shards()
+        .forEach(shard -> assertNotNull(shard.sequenceNumberRange().endingSequenceNumber()));
+    assertEquals(List.of("one", "two"), values(new StreamReader(streams, arn).next(2)));
+
+    control("shift-clock", "{'By':'2h'}");
+    Patience.await("the stream is removed", () -> listed().equals(List.of(successor)));
+    assertThrows(
+        ResourceNotFoundException.class, () -> streams.describeStream(r -> r.streamArn(arn)));
+    assertEquals(1, client.scan(r -> r.tableName("abc").consistentRead(true)).count());
+  }
+
+  private List<String> listed() {
+    return streams.listStreams().streams().stream().map(stream -> stream.streamArn()).toList();
   }
 
   @Test

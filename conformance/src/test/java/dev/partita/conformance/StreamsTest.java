@@ -336,7 +336,8 @@ class StreamsTest {
     client.deleteTable(r -> r.tableName(first));
     Tables.awaitGone(client, first);
     streams.listStreams(r -> r.exclusiveStartStreamArn(gone));
-    assertEquals(List.of(), streams.listStreams(r -> r.tableName(first)).streams());
+    assertEquals(
+        gone, streams.listStreams(r -> r.tableName(first)).streams().getFirst().streamArn());
   }
 
   @Test

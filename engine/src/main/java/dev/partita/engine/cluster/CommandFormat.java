@@ -49,6 +49,7 @@ final class CommandFormat {
   private static final int APPLY_ITEMS = 16;
   private static final int CLOSE_TIME = 17;
   private static final int CONFIRM_CHANGES = 18;
+  private static final int EMPTY_PARTITION = 19;
 
   private static final int BEFORE = 1;
   private static final int AFTER = 2;
@@ -88,6 +89,8 @@ final class CommandFormat {
           out.tag(INSTALL_PARTITION).bytes(install.descriptor().encode());
       case RemovePartition remove ->
           partition(out.tag(REMOVE_PARTITION), remove.partition(), remove.tableId());
+      case GroupCommand.EmptyPartition empty ->
+          partition(out.tag(EMPTY_PARTITION), empty.partition(), empty.tableId());
       case AdvanceChangeLog advance -> {
         partition(out.tag(ADVANCE_CHANGE_LOG), advance.partition(), advance.tableId());
         out.number(advance.indexedThrough())
@@ -231,6 +234,7 @@ final class CommandFormat {
       case INSTALL_PARTITION ->
           new InstallPartition(PartitionDescriptor.decode(in.bytes()), callback);
       case REMOVE_PARTITION -> new RemovePartition(partition(), in.count(), callback);
+      case EMPTY_PARTITION -> new GroupCommand.EmptyPartition(partition(), in.count(), callback);
       case ADVANCE_CHANGE_LOG ->
           new AdvanceChangeLog(
               partition(), in.count(), in.number(), in.number(), in.number(), callback);

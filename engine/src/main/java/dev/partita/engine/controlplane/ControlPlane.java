@@ -44,6 +44,7 @@ public final class ControlPlane implements AutoCloseable {
   private final TableMaker maker;
   private final PartitionInstaller installer;
   private final TableTurns turns;
+  private final TableDeletions deletions;
   private final TableJobs jobs;
   private final AtomicInteger requests = new AtomicInteger();
   private final ReentrantLock newTablesLock = new ReentrantLock();
@@ -81,8 +82,10 @@ public final class ControlPlane implements AutoCloseable {
     this.maker = new TableMaker(new CatalogWriter(catalog), groups, random);
     this.installer = new PartitionInstaller(groups, scheduler);
     this.turns = new TableTurns(catalog, scheduler);
+    this.deletions = new TableDeletions(installer, turns);
     this.jobs =
-        new TableJobs(installer, turns, scheduler, fatalErrorHandler, settings.transitions());
+        new TableJobs(
+            installer, turns, deletions, scheduler, fatalErrorHandler, settings.transitions());
   }
 
   /** Its delays and intervals. */
@@ -252,10 +255,12 @@ public final class ControlPlane implements AutoCloseable {
   /**
    * Removes the streams of a table that were disabled before a time, milliseconds since 1970, and
    * the partitions that retired before it, unless a stream or an index still needs their changes.
-   * Returns before that is done; what cannot be removed now is left for the next call.
+   * Includes deleted tables of that name. Returns before that is done; what cannot be removed now
+   * is left for the next call.
    */
   public void forgetStreams(String tableName, long before) {
     turns.add(tableName, turn -> forgetStreams(turn, before));
+    catalog.deletedTables().named(tableName).forEach(each -> deletions.forgetStreams(each, before));
   }
 
   private void forgetStreams(Turn turn, long before) {

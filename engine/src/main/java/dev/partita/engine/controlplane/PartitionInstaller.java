@@ -167,13 +167,53 @@ final class PartitionInstaller {
 
   /** Removes the partitions of a table, then those of its indexes, with all that they hold. */
   void removeAll(TableDescriptor table, Consumer<StepOutcome> end) {
-    List<Placed> ofIndexes =
-        table.derived().propagatedIndexes().stream()
-            .flatMap(index -> ofIndex(table, index).stream())
+    remove(own(table), StepOutcome.then(() -> removeIndexes(table, end), end));
+  }
+
+  /** Like {@link #removeAll}, but the table's own partitions keep their change logs. */
+  void emptyAll(TableDescriptor table, Consumer<StepOutcome> end) {
+    List<Sending> emptying =
+        own(table).stream()
+            .map(partition ->
+                new Sending(
+                    partition.group,
+                    callback ->
+                        new GroupCommand.EmptyPartition(
+                            partition.descriptor.id(), table.tableId(), callback)))
             .toList();
+    send(emptying, StepOutcome.then(() -> removeIndexes(table, end), end));
+  }
+
+  private static List<Placed> own(TableDescriptor table) {
     List<Placed> own = new ArrayList<>(ofTable(table));
-    own.addAll(allRetired(table));
-    remove(own, StepOutcome.then(() -> remove(ofIndexes, end), end));
+    own.addAll(ofRetired(table, table.partitionMap().retired()));
+    return own;
+  }
+
+  private void removeIndexes(TableDescriptor table, Consumer<StepOutcome> end) {
+    remove(
+        all(table).stream()
+            .filter(partition -> partition.descriptor.tableId() != table.tableId())
+            .toList(),
+        end);
+  }
+
+  /**
+   * The partitions of a live table that were emptied on this node: with asynchronous durability,
+   * the catalog can lose a deletion that the groups have carried out.
+   */
+  List<Placed> emptiedHere(TableDescriptor table) {
+    if (table.partitionMap().split() != null) {
+      return List.of(); // The parent of a split has an empty range too.
+    }
+    return ofTable(table).stream()
+        .filter(partition -> {
+          ReplicationGroup here = groups.here(partition.group);
+          PartitionDescriptor present =
+              here == null ? null : here.descriptor(partition.descriptor.id());
+          return present != null && present.range().isEmpty();
+        })
+        .toList();
   }
 
   /**

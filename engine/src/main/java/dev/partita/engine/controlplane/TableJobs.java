@@ -41,6 +41,7 @@ final class TableJobs implements Backfill.Listener {
   private final Scheduler scheduler;
   private final TransitionDelay transitions;
   private final PartitionSplits splits;
+  private final TableDeletions deletions;
 
   /** How many changes of a table stay visible for a while before they are finished, by name. */
   private final Map<String, Integer> delays = new ConcurrentHashMap<>();
@@ -54,12 +55,14 @@ final class TableJobs implements Backfill.Listener {
   TableJobs(
       PartitionInstaller installer,
       TableTurns turns,
+      TableDeletions deletions,
       Scheduler scheduler,
       FatalErrorHandler fatalErrorHandler,
       TransitionDelay transitions) {
     this.installer = installer;
     this.backfills = new Backfills(installer, scheduler, fatalErrorHandler, this);
     this.turns = turns;
+    this.deletions = deletions;
     this.scheduler = scheduler;
     this.transitions = transitions;
     this.splits = new PartitionSplits(installer, scheduler, this);
@@ -189,13 +192,7 @@ final class TableJobs implements Backfill.Listener {
       bring(turn, table, end);
       return;
     }
-    Consumer<StepOutcome> removed =
-        StepOutcome.then(
-            () ->
-                turn.writer()
-                    .remove(table, outcome -> turn.then(() -> end.accept(StepOutcome.of(outcome)))),
-            end);
-    installer.removeAll(table, outcome -> turn.then(() -> removed.accept(outcome)));
+    deletions.delete(turn, table, end);
   }
 
   /** The groups learn of indexes, streams and time to live before their statuses settle. */
@@ -449,11 +446,10 @@ final class TableJobs implements Backfill.Listener {
   }
 
   private void removeUnfilled(Turn turn, TableDescriptor table, Consumer<StepOutcome> end) {
-    List<PartitionInstaller.Placed> partitions =
-        table.derived().propagatedIndexes().stream()
-            .filter(index -> index.status() == IndexStatus.CREATING && !index.backfilling())
-            .flatMap(index -> PartitionInstaller.ofIndex(table, index).stream())
-            .toList();
+    List<PartitionInstaller.Placed> partitions = new ArrayList<>(installer.emptiedHere(table));
+    table.derived().propagatedIndexes().stream()
+        .filter(index -> index.status() == IndexStatus.CREATING && !index.backfilling())
+        .forEach(index -> partitions.addAll(PartitionInstaller.ofIndex(table, index)));
     installer.remove(partitions, outcome -> turn.then(() -> end.accept(outcome)));
   }
 }

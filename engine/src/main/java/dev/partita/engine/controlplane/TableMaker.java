@@ -6,6 +6,7 @@ import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.index.IndexDefinition;
 import dev.partita.engine.metadata.CatalogWriter;
+import dev.partita.engine.metadata.DeletedTable;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.IndexDraft;
@@ -56,7 +57,7 @@ public final class TableMaker {
     List<StreamDescriptor> streams =
         draft.stream() == null
             ? List.of()
-            : List.of(stream(List.of(), draft.stream(), draft.created()));
+            : List.of(stream(draft.name(), List.of(), draft.stream(), draft.created()));
     return new TableDescriptor(
         draft.name(),
         new UUID(random.nextLong(), random.nextLong()).toString(),
@@ -104,6 +105,16 @@ public final class TableMaker {
               new PartitionId(first + index), group, HashSpace.firstHash(index, count)));
     }
     return new PartitionMap(tableId, placements);
+  }
+
+  /** A new stream whose ARN also differs from those of deleted tables with the same name. */
+  public StreamDescriptor stream(
+      String tableName, List<StreamDescriptor> streams, StreamViewType viewType, long now) {
+    List<DeletedTable> deleted = catalog.deletedTables().named(tableName);
+    return stream(
+        streams.isEmpty() && !deleted.isEmpty() ? deleted.getLast().streams() : streams,
+        viewType,
+        now);
   }
 
   /** A new stream of a table that has had {@code streams}. */

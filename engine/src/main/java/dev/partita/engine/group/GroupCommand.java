@@ -159,6 +159,13 @@ public sealed interface GroupCommand {
       implements ControlCommand {}
 
   /**
+   * Deletes the items of a partition and closes its shard. The partition keeps only its change log
+   * and takes no more writes. Repeating it is harmless.
+   */
+  record EmptyPartition(PartitionId partition, int tableId, Consumer<Outcome> callback)
+      implements ControlCommand {}
+
+  /**
    * Notes how far the global indexes have come and trims the change log.
    *
    * @param indexedThrough the last sequence that the indexes hold

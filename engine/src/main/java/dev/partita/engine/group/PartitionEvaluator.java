@@ -40,6 +40,7 @@ final class PartitionEvaluator {
     return switch (command) {
       case InstallPartition install -> install(install.descriptor(), batch);
       case RemovePartition remove -> remove(remove.partition(), batch);
+      case GroupCommand.EmptyPartition empty -> empty(empty.partition(), batch);
       case AdvanceChangeLog advance -> advance(advance, batch);
       case RollShard roll -> roll(roll.partition(), batch);
       case GroupCommand.CloseTime close -> feeds.close(close, batch);
@@ -50,17 +51,25 @@ final class PartitionEvaluator {
   }
 
   private Outcome install(PartitionDescriptor asked, Batch batch) {
-    PartitionId id = asked.id();
-    PartitionState present = state.find(id);
+    PartitionState present = state.find(asked.id());
     if (!asked.range().isEmpty() && state.isRetired(asked)) {
       // A delayed command, or one from a deposed leader of the catalog.
       return new Outcome.WrongPartition();
     }
+    return install(
+        asked, present, present == null ? PartitionCounters.ZERO : present.counters, batch);
+  }
+
+  private Outcome install(
+      PartitionDescriptor asked,
+      @Nullable PartitionState present,
+      PartitionCounters initial,
+      Batch batch) {
+    PartitionId id = asked.id();
     PartitionDescriptor descriptor =
         present == null ? asked : asked.withExpiryMarks(expiryMarks(present.descriptor, asked));
     batch.writeSet.put(ColumnFamily.META, GroupKeys.descriptor(id), descriptor.encode());
-    CountersDraft counters =
-        new CountersDraft(present == null ? PartitionCounters.ZERO : present.counters);
+    CountersDraft counters = new CountersDraft(initial);
     ChangeLogState changeLog = changeLogAfter(present, descriptor, counters);
     if (present == null || !changeLog.equals(present.changeLog)) {
       batch.writeSet.put(ColumnFamily.META, GroupKeys.changeLog(id), changeLog.encode());
@@ -146,19 +155,46 @@ final class PartitionEvaluator {
     return HybridLogicalClock.wallMillis(clock.next());
   }
 
+  private static void removeItems(KeyRange range, Batch batch) {
+    // A partition that was replaced by others or emptied has an empty range and no items.
+    if (!range.isEmpty()) {
+      byte[] start = range.start().array();
+      byte[] end = range.end().array();
+      batch.writeSet.deleteRange(ColumnFamily.ITEMS, start, end);
+      batch.writeSet.deleteRange(ColumnFamily.LOCAL_INDEX_ROWS, start, end);
+      batch.writeSet.deleteRange(
+          ColumnFamily.META, GroupKeys.collectionBytes(start), GroupKeys.collectionBytes(end));
+    }
+  }
+
+  private Outcome empty(PartitionId id, Batch batch) {
+    PartitionState present = state.find(id);
+    if (present == null) {
+      return new Outcome.Applied(null, null);
+    }
+    PartitionDescriptor before = present.descriptor;
+    removeItems(before.range(), batch);
+    KeyRange none = new KeyRange(before.range().start(), before.range().start());
+    Outcome outcome =
+        install(
+            new PartitionDescriptor(
+                id,
+                before.tableId(),
+                before.schemaVersion(),
+                before.epoch(),
+                none,
+                PartitionSchema.PLAIN),
+            present,
+            new PartitionCounters(0, 0, present.counters.lastSequence()),
+            batch);
+    batch.whenApplied(() -> RemovedPartitions.reclaim(store, batch.writeSet));
+    return outcome;
+  }
+
   private Outcome remove(PartitionId id, Batch batch) {
     PartitionState present = state.find(id);
     if (present != null) {
-      KeyRange range = present.descriptor.range();
-      byte[] start = range.start().array();
-      byte[] end = range.end().array();
-      // A partition that was replaced by others has an empty range and no items.
-      if (!range.isEmpty()) {
-        batch.writeSet.deleteRange(ColumnFamily.ITEMS, start, end);
-        batch.writeSet.deleteRange(ColumnFamily.LOCAL_INDEX_ROWS, start, end);
-        batch.writeSet.deleteRange(
-            ColumnFamily.META, GroupKeys.collectionBytes(start), GroupKeys.collectionBytes(end));
-      }
+      removeItems(present.descriptor.range(), batch);
       byte[] first = GroupKeys.ofPartition(id);
       byte[] after = GroupKeys.afterPartition(id);
       batch.writeSet.deleteRange(ColumnFamily.CHANGES, first, after);

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class CatalogContents {
   final NavigableMap<String, TableDescriptor> tables = new ConcurrentSkipListMap<>();
 
+  final DeletedTables deleted = new DeletedTables();
+
   /** By the ids of tables and of global indexes. */
   private final Map<Integer, String> namesById = new ConcurrentHashMap<>();
 
@@ -98,7 +100,30 @@ final class CatalogContents {
     return name == null ? null : tables.get(name);
   }
 
+  /** The stored descriptor with this id, of a live or a deleted table; null if there is none. */
+  @Nullable TableDescriptor stored(int tableId) {
+    DeletedTable gone = deleted.find(tableId);
+    return gone == null ? find(tableId) : gone.stored();
+  }
+
+  /** The stored descriptor that {@code table} replaces; null if there is none. */
+  @Nullable TableDescriptor replacedBy(TableDescriptor table) {
+    return DeletedTable.ofStored(table) == null
+        ? tables.get(table.name())
+        : stored(table.tableId());
+  }
+
   void put(TableDescriptor table) {
+    DeletedTable gone = DeletedTable.ofStored(table);
+    if (gone != null) {
+      // In this order, a reader that misses the live table finds the deleted one.
+      deleted.put(gone);
+      TableDescriptor live = find(table.tableId());
+      if (live != null) {
+        remove(live);
+      }
+      return;
+    }
     Set<Integer> ids = ids(table);
     TableDescriptor before = tables.put(table.name(), table);
     ids.forEach(id -> namesById.put(id, table.name()));
@@ -109,6 +134,11 @@ final class CatalogContents {
   }
 
   void remove(TableDescriptor table) {
+    DeletedTable gone = DeletedTable.ofStored(table);
+    if (gone != null) {
+      deleted.remove(gone);
+      return;
+    }
     tables.remove(table.name());
     ids(table).forEach(namesById::remove);
   }

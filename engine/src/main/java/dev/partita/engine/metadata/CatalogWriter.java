@@ -42,6 +42,16 @@ public final class CatalogWriter {
     catalog.remove(leader, table, callback);
   }
 
+  /** See {@link TableCatalog#deletedTables}. */
+  public DeletedTables deletedTables() {
+    return catalog.deletedTables();
+  }
+
+  /** See {@link TableCatalog#format}. */
+  public int format() {
+    return catalog.format();
+  }
+
   /** Takes the id of a new table or index; it is used up once that is stored. */
   public int takeTableId() {
     return catalog.ids().takeTable();

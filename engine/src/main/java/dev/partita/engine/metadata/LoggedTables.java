@@ -52,7 +52,7 @@ final class LoggedTables {
     for (Bytes key : changed.byKey.keySet()) {
       TableDescriptor table =
           TableRecords.isVersion(key.array())
-              ? contents.find(TableRecords.versionedTable(key.array()))
+              ? contents.stored(TableRecords.versionedTable(key.array()))
               : null;
       if (table != null) {
         tables.add(table);

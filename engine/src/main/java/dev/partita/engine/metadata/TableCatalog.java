@@ -269,6 +269,11 @@ public final class TableCatalog {
     return leader.contents.tables;
   }
 
+  /** The deleted tables whose streams can still be read. No other method returns them. */
+  public DeletedTables deletedTables() {
+    return leader.contents.deleted;
+  }
+
   /** How many data groups the node was created with; 0 before {@link #fixGroupCount}. */
   public int groupCount() {
     return leader.contents.groupCount;
@@ -376,8 +381,7 @@ public final class TableCatalog {
         new Change(
             (writeSet, version) -> {
               putSettings(writeSet, contents.groupCount);
-              TableRecords.put(
-                  writeSet, contents.tables.get(table.name()), table.withVersion(version));
+              TableRecords.put(writeSet, contents.replacedBy(table), table.withVersion(version));
             },
             version -> contents.put(table.withVersion(version)),
             callback));
@@ -388,7 +392,7 @@ public final class TableCatalog {
     writing.append(
         new Change(
             (writeSet, _) -> {
-              TableDescriptor stored = contents.tables.get(table.name());
+              TableDescriptor stored = contents.replacedBy(table);
               if (stored != null) {
                 TableRecords.remove(writeSet, stored);
               }

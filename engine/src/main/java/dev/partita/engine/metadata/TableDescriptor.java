@@ -185,6 +185,21 @@ public record TableDescriptor(
         version);
   }
 
+  TableDescriptor withName(String newName) {
+    return new TableDescriptor(
+        newName,
+        uuid,
+        status,
+        schemaVersion,
+        created,
+        keySchema,
+        settings,
+        tags,
+        partitionMap,
+        derived,
+        version);
+  }
+
   TableDescriptor withVersion(long newVersion) {
     return with(status, settings, tags, partitionMap, derived, newVersion);
   }

@@ -125,6 +125,9 @@ final class TableRecords {
    * @param before as it is stored; null if it is not
    */
   static void put(WriteSet writeSet, @Nullable TableDescriptor before, TableDescriptor after) {
+    if (before != null && !before.name().equals(after.name())) {
+      writeSet.delete(ColumnFamily.META, key(before.name()));
+    }
     byte[] record = TableRecordFormat.encode(after);
     if (before == null || !Arrays.equals(TableRecordFormat.encode(before), record)) {
       writeSet.put(ColumnFamily.META, key(after.name()), record);

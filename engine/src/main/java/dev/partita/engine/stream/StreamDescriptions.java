@@ -16,6 +16,7 @@ import dev.partita.model.api.Shard;
 import dev.partita.model.api.ShardFilter;
 import dev.partita.model.api.StreamDescription;
 import dev.partita.model.api.StreamStatus;
+import dev.partita.model.api.TableStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -137,9 +138,12 @@ final class StreamDescriptions {
   /** Partitions take part in enabling and disabling one after another. */
   private static StreamStatus status(Found found, int openShards) {
     if (found.stream().isEnabled()) {
-      return openShards < found.table().partitions().size()
-          ? StreamStatus.ENABLING
-          : StreamStatus.ENABLED;
+      if (openShards >= found.table().partitions().size()) {
+        return StreamStatus.ENABLED;
+      }
+      return found.table().status() == TableStatus.DELETING
+          ? StreamStatus.DISABLING
+          : StreamStatus.ENABLING;
     }
     return openShards > 0 ? StreamStatus.DISABLING : StreamStatus.DISABLED;
   }

@@ -7,6 +7,7 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.PartitionFigures;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.metadata.DeletedTable;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableCatalog;
@@ -40,10 +41,23 @@ final class StreamDirectory {
     if (parsed == null || !parsed.isOfDynamoDb()) {
       throw StreamErrors.invalidStreamArn();
     }
-    TableDescriptor table = catalog.find(parsed.tableName());
+    Found live = find(catalog.find(parsed.tableName()), parsed.label());
+    if (live != null) {
+      return live;
+    }
+    for (DeletedTable deleted : catalog.deletedTables().named(parsed.tableName())) {
+      Found found = find(deleted.table(), parsed.label());
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Found find(@Nullable TableDescriptor table, String label) {
     if (table != null) {
       for (StreamDescriptor stream : table.derived().streams()) {
-        if (stream.label().equals(parsed.label())) {
+        if (stream.label().equals(label)) {
           return new Found(table, stream);
         }
       }

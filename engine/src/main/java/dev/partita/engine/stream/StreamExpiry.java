@@ -2,10 +2,14 @@ package dev.partita.engine.stream;
 
 import dev.partita.base.Clock;
 import dev.partita.base.Scheduler;
+import dev.partita.engine.metadata.DeletedTable;
 import dev.partita.engine.metadata.RetiredPartition;
 import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +52,7 @@ final class StreamExpiry {
       if (catalog.isLed()) {
         long now = serviceClock.wallMillis();
         catalog.tables().values().forEach(table -> forget(table, now));
+        forgetDeleted(now);
       }
     } catch (RuntimeException defect) {
       LOGGER.error("failed to expire old streams", defect);
@@ -55,16 +60,38 @@ final class StreamExpiry {
     begin();
   }
 
-  /**
-   * What cannot be removed yet, as its group has to trim a change log first, is asked for again.
-   */
-  private void forget(TableDescriptor table, long now) {
+  /** One call for each name, however many tables had it. */
+  private void forgetDeleted(long now) {
+    Map<String, TableDescriptor> tables = new TreeMap<>();
     long before = 0;
-    for (StreamDescriptor stream : table.derived().streams()) {
+    for (DeletedTable deleted : catalog.deletedTables().all()) {
+      long ended = endedBefore(deleted.streams(), now);
+      if (ended > 0) {
+        tables.put(deleted.table().name(), deleted.table());
+        before = Math.max(before, ended);
+      }
+    }
+    for (TableDescriptor table : tables.values()) {
+      forgetter.forgetStreams(table, before);
+    }
+  }
+
+  /** A time before which all streams were disabled whose retention has ended; 0 if none has. */
+  private long endedBefore(List<StreamDescriptor> streams, long now) {
+    long before = 0;
+    for (StreamDescriptor stream : streams) {
       if (retention.overAt(stream) <= now) {
         before = Math.max(before, stream.disabled() + 1);
       }
     }
+    return before;
+  }
+
+  /**
+   * What cannot be removed yet, as its group has to trim a change log first, is asked for again.
+   */
+  private void forget(TableDescriptor table, long now) {
+    long before = endedBefore(table.derived().streams(), now);
     for (RetiredPartition retired : table.partitionMap().retired()) {
       if (retention.overAt(retired) <= now) {
         before = Math.max(before, retired.retired() + 1);

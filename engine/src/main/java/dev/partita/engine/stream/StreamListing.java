@@ -1,14 +1,15 @@
 package dev.partita.engine.stream;
 
-import dev.partita.engine.metadata.StreamDescriptor;
+import dev.partita.engine.metadata.DeletedTable;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.api.ListStreamsRequest;
 import dev.partita.model.api.ListStreamsResponse;
 import dev.partita.model.api.StreamSummary;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,14 +33,15 @@ final class StreamListing {
     StreamArn start = start(request);
     int limit = request.limit() == null ? LIMIT_DEFAULT : request.limit();
     List<StreamSummary> page = new ArrayList<>();
-    for (TableDescriptor table : tables(request.tableName(), start)) {
-      for (StreamDescriptor stream : table.derived().streams().reversed()) {
-        if (start != null && !isAfter(table, stream, start)) {
-          continue;
-        }
-        page.add(
-            new StreamSummary(
-                identity.streamArn(table.name(), stream.label()), table.name(), stream.label()));
+    String only = request.tableName();
+    String name = only != null ? only : start != null ? start.tableName() : nameAfter("");
+    for (; name != null; name = only == null ? nameAfter(name) : null) {
+      NavigableSet<String> labels = labels(name);
+      if (start != null && start.tableName().equals(name)) {
+        labels = labels.headSet(start.label(), false);
+      }
+      for (String label : labels.descendingSet()) {
+        page.add(new StreamSummary(identity.streamArn(name, label), name, label));
         if (page.size() == limit) {
           // Even if nothing follows.
           return new ListStreamsResponse(page, page.getLast().streamArn());
@@ -64,18 +66,23 @@ final class StreamListing {
     return start;
   }
 
-  private Collection<TableDescriptor> tables(@Nullable String name, @Nullable StreamArn start) {
-    if (name != null) {
-      TableDescriptor table = directory.catalog().find(name);
-      return table == null ? List.of() : List.of(table);
-    }
-    return start == null
-        ? directory.catalog().tables().values()
-        : directory.catalog().tables().tailMap(start.tableName(), true).values();
+  /** The next name of a live or deleted table; null if there is none. */
+  private @Nullable String nameAfter(String name) {
+    String live = directory.catalog().tables().higherKey(name);
+    String deleted = directory.catalog().deletedTables().nameAfter(name);
+    return live == null || (deleted != null && deleted.compareTo(live) < 0) ? deleted : live;
   }
 
-  private static boolean isAfter(TableDescriptor table, StreamDescriptor stream, StreamArn start) {
-    int order = table.name().compareTo(start.tableName());
-    return order > 0 || (order == 0 && stream.label().compareTo(start.label()) < 0);
+  /** The labels of the streams of all tables that have or had this name. */
+  private NavigableSet<String> labels(String name) {
+    NavigableSet<String> labels = new TreeSet<>();
+    TableDescriptor live = directory.catalog().find(name);
+    if (live != null) {
+      live.derived().streams().forEach(stream -> labels.add(stream.label()));
+    }
+    for (DeletedTable deleted : directory.catalog().deletedTables().named(name)) {
+      deleted.streams().forEach(stream -> labels.add(stream.label()));
+    }
+    return labels;
   }
 }

@@ -238,7 +238,7 @@ final class Generated {
   }
 
   GroupCommand command() {
-    return switch (random.nextInt(18)) {
+    return switch (random.nextInt(19)) {
       case 14 ->
           new GroupCommand.SplitPartition(
               descriptor(), descriptor(), descriptor(), random.nextBoolean(), _ -> {});
@@ -278,6 +278,7 @@ final class Generated {
               id(), several(this::group), number(), several(this::count), _ -> {});
       case 11 -> new ResolveTransaction(id(), _ -> {});
       case 12 -> new FinishTransaction(id(), number(), _ -> {});
+      case 18 -> new GroupCommand.EmptyPartition(partition(), count(), _ -> {});
       case 17 -> new GroupCommand.ApplyItems(List.of(transactionItem()), count(), _ -> {});
       case 15 -> new GroupCommand.CloseTime(count(), number(), _ -> {});
       case 16 ->

@@ -40,6 +40,7 @@ import dev.partita.model.KeyType;
 import dev.partita.model.api.EmptyResponse;
 import dev.partita.model.api.ProjectionType;
 import dev.partita.model.api.TableStatus;
+import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Direction;
 import dev.partita.storage.format.ItemKeyFormat;
 import dev.partita.storage.format.KeyRange;
@@ -353,6 +354,11 @@ final class TestNode implements AutoCloseable {
       }
     }
     return items;
+  }
+
+  /** The number of records of a kind in all data groups. */
+  int size(ColumnFamily family) {
+    return stores.stream().mapToInt(store -> store.size(family)).sum();
   }
 
   /** How many items or rows a partition has in a range. */

@@ -12,6 +12,7 @@ import dev.partita.engine.group.MemoryLog;
 import dev.partita.engine.group.MemoryStore;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.model.api.StreamViewType;
 import dev.partita.model.api.TableStatus;
 import dev.partita.replication.AppendOutcome;
 import java.util.ArrayList;
@@ -95,6 +96,24 @@ class FollowingCatalogTest {
     checkFollows();
     assertNull(follower.find(1));
     assertNotNull(follower.find(3));
+  }
+
+  @Test
+  void aDeletedTableIsKnownBesideItsSuccessorUntilItIsRemoved() {
+    StreamDescriptor stream = new StreamDescriptor(1, "label", StreamViewType.KEYS_ONLY, 1, 0);
+    TableDescriptor table =
+        table("abc", 1, 3).withDerived(DerivedData.NONE.withStreams(List.of(stream)));
+    put(leader, table);
+    TableDescriptor stored = DeletedTable.of(table, 2).stored();
+    put(leader, stored);
+    assertNull(follower.find("abc"));
+    put(leader, table("abc", 2, 1));
+    assertEquals(1, follower.deletedTables().named("abc").size());
+    assertEquals(leader.deletedTables().named("abc"), follower.deletedTables().named("abc"));
+    remove(leader, stored);
+    assertNull(follower.deletedTables().find(1));
+    assertNotNull(follower.find("abc"));
+    checkFollows();
   }
 
   @Test

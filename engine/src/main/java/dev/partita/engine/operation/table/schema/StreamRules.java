@@ -56,7 +56,7 @@ public final class StreamRules {
         throw ApiException.validation(
             "Table already has an enabled stream: TableName: " + table.name());
       }
-      streams.add(maker.stream(streams, viewType, now));
+      streams.add(maker.stream(table.name(), streams, viewType, now));
     } else {
       if (enabled == null) {
         throw ApiException.validation("Table has no stream to disable: TableName: " + table.name());
