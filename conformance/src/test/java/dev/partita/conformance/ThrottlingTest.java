@@ -52,6 +52,9 @@ class ThrottlingTest {
   /** Costs 60 write units, or 15 read units. */
   private static final String LARGE = "x".repeat(60_000);
 
+  /** Costs 381 write units: more than the burst of a table or index with one unit. */
+  private static final String HUGE = "x".repeat(390_000);
+
   private static final String ON_DEMAND_MODE = "'BillingMode':'PAY_PER_REQUEST'";
 
   @TempDir private static Path directory;
@@ -166,7 +169,7 @@ class ThrottlingTest {
     return Stream.of(
         new Cause(
             "the write units of a table",
-            units(100, 5),
+            units(100, 1),
             null,
             Access.WRITE,
             PROVISIONED,
@@ -246,8 +249,8 @@ class ThrottlingTest {
   @MethodSource("causes")
   void aRequestIsRefusedUntilTheDebtIsRepaid(Cause cause) {
     String table = table(cause.throughput, cause.index);
-    // With an index, the table itself must have units left.
-    String content = cause.index == null ? LARGE : "x".repeat(1_500);
+    boolean hasBurst = cause.reason != null && cause.reason.contains("Provisioned");
+    String content = hasBurst ? HUGE : LARGE;
     answer("PutItem", put(table, content));
     String operation =
         switch (cause.access) {
@@ -262,8 +265,12 @@ class ThrottlingTest {
           case WRITE -> put(table, content + "changed"); // Otherwise the index stays as it is.
         };
     RawClient.Answer refused = server.raw().post(operation, request);
-    for (int attempt = 0; refused.status() == 200; attempt++) {
+    for (int attempt = 0; refused.status() == 200 || (hasBurst && isHot(refused)); attempt++) {
       assertTrue(attempt < 100, "nothing is refused");
+      if (refused.status() != 200) {
+        // A small partition reaches its limit before the burst is spent.
+        admin.control("shift-clock", "'By':'5s'");
+      }
       refused = server.raw().post(operation, request);
     }
     String resource =
@@ -281,8 +288,27 @@ class ThrottlingTest {
             .formatted(cause.type, cause.message, reasons)
             .replace('\'', '"'),
         refused.text());
-    admin.control("shift-clock", "'By':'5m'");
+    admin.control("shift-clock", "'By':'10m'");
     answer(operation, request);
+  }
+
+  private static boolean isHot(RawClient.Answer refused) {
+    return refused.text().contains("KeyRangeThroughputExceeded");
+  }
+
+  @Test
+  void aNewTableHasItsBurstAndAllItsPartitions() {
+    String small = table(units(1, 1), null);
+    for (int put = 0; put < 8; put++) {
+      answer("PutItem", put(small, "x"));
+    }
+    // A Scan costs one unit in each partition.
+    String scanned =
+        answer(
+            "Scan",
+            "{'TableName':'%s','ConsistentRead':true,'ReturnConsumedCapacity':'TOTAL'}"
+                .formatted(table(units(30, 200), null)));
+    assertTrue(scanned.contains("\"CapacityUnits\":21.0"), scanned);
   }
 
   /** AWS refuses a base write as a whole when one partition of an index is hot. */
@@ -352,9 +378,23 @@ class ThrottlingTest {
   }
 
   @Test
+  void aCancelledTransactionIsCharged() {
+    String table = table(units(100, 1), null);
+    String failing =
+        "{'Delete':{'TableName':'"
+            + table
+            + "','Key':{'p':{'S':'b'}},'ConditionExpression':'attribute_exists(p)'}}";
+    String request = "{'TransactItems':[{'Put':" + put(table, HUGE) + "}," + failing + "]}";
+    RawClient.Answer cancelled = server.raw().post("TransactWriteItems", request);
+    assertTrue(cancelled.text().contains("ConditionalCheckFailed"), cancelled.text());
+    RawClient.Answer next = server.raw().post("PutItem", put(table, "x"));
+    assertTrue(next.text().contains(PROVISIONED), next.text());
+  }
+
+  @Test
   void aTransactionOfOneItemIsRefusedAndALargerOneIsCancelled() {
-    String table = table(units(100, 5), null);
-    answer("PutItem", put(table, LARGE));
+    String table = table(units(100, 1), null);
+    answer("PutItem", put(table, HUGE));
     RawClient.Answer one = server.raw().post("TransactWriteItems", transaction(table, "b"));
     assertTrue(one.text().contains(PROVISIONED), one.text());
     RawClient.Answer two = server.raw().post("TransactWriteItems", transaction(table, "b", "c"));
@@ -364,8 +404,8 @@ class ThrottlingTest {
 
   @Test
   void aStatementOfABatchHasItsOwnError() {
-    String table = table(units(100, 5), null);
-    answer("PutItem", put(table, LARGE));
+    String table = table(units(100, 1), null);
+    answer("PutItem", put(table, HUGE));
     String answer =
         answer(
             "BatchExecuteStatement",
@@ -388,7 +428,7 @@ class ThrottlingTest {
   @Test
   void limitsAreOnlyObservedForATableWhereATestSaysSo() {
     String table = table(units(1, 1), null);
-    answer("PutItem", put(table, LARGE));
+    answer("PutItem", put(table, HUGE));
     assertEquals(400, server.raw().post("PutItem", put(table, "x")).status());
     admin.control("capacity", "'TableName':'%s','Limits':'observed'".formatted(table));
     answer("PutItem", put(table, "x"));
@@ -400,7 +440,8 @@ class ThrottlingTest {
   @Test
   void newThroughputCountsAtOnce() {
     String table = table(units(1, 1), null);
-    answer("PutItem", put(table, "x".repeat(9_500)));
+    answer("PutItem", put(table, HUGE));
+    admin.control("shift-clock", "'By':'40s'"); // Repays only the partition's debt.
     assertEquals(400, server.raw().post("PutItem", put(table, "x")).status());
     answer("UpdateTable", "{'TableName':'%s',%s}".formatted(table, units(1, 1_000)));
     Patience.await(

@@ -5,7 +5,9 @@ import dev.partita.engine.capacity.AccessSamples.Sample;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.capacity.Throttle.Limit;
 import dev.partita.model.Item;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * gives only so much a second, whatever its table has. Thread-safe.
  *
  * <p>If limits are only observed, an access that AWS would have refused is counted and takes no
- * tokens, as on AWS: so the count is that of the same requests there.
+ * tokens, as on AWS: so the count is that of the same requests there. Where AWS would have split
+ * the partition, the meter {@linkplain #assumeSplit assumes} that and gives each part its own
+ * limit.
  */
 public final class PartitionMeter {
   /** Unused units of a partition are lost after a second: its limit is never passed for longer. */
@@ -30,6 +34,9 @@ public final class PartitionMeter {
    */
   private static final double EVENTUAL_SHARE = 2.0 / 3;
 
+  /** Bounds the memory of a meter and the comparisons of an access. */
+  private static final int ASSUMED_SPLITS_DEPTH_MAX = 8;
+
   private final Clock clock;
   private final int tableId;
   private final ResourceMeter resource;
@@ -42,8 +49,25 @@ public final class PartitionMeter {
   /** Until then another node, which leads the partition, refuses writes. */
   private volatile long refusedElsewhereUntilNanos;
 
+  private final int depth;
+  private volatile @Nullable Halves halves;
+
+  /** The meters of the keys below {@code cut}, and of the others. */
+  private record Halves(byte[] cut, PartitionMeter lower, PartitionMeter upper) {}
+
   PartitionMeter(
       Clock clock, int tableId, ResourceMeter resource, double readUnitsMax, double writeUnitsMax) {
+    this(clock, tableId, resource, readUnitsMax, writeUnitsMax, 0);
+  }
+
+  private PartitionMeter(
+      Clock clock,
+      int tableId,
+      ResourceMeter resource,
+      double readUnitsMax,
+      double writeUnitsMax,
+      int depth) {
+    this.depth = depth;
     long now = clock.monotonicNanos();
     this.clock = clock;
     this.tableId = tableId;
@@ -90,6 +114,37 @@ public final class PartitionMeter {
    */
   public byte @Nullable [] cut(boolean keepsCollections) {
     return LoadCut.of(samples.since(nanos() - LOAD_NANOS), keepsCollections);
+  }
+
+  /**
+   * Counts throttles from now on as if this part were split at a storage key. Has no effect while
+   * limits are enforced.
+   */
+  public void assumeSplit(byte[] cut) {
+    if (depth < ASSUMED_SPLITS_DEPTH_MAX) {
+      halves = new Halves(cut, half(), half());
+    }
+  }
+
+  private PartitionMeter half() {
+    return new PartitionMeter(
+        clock, tableId, resource, reads.unitsPerSecond(), writes.unitsPerSecond(), depth + 1);
+  }
+
+  /** The meters that have a partition's limit each: this one, or its assumed parts. */
+  public Stream<PartitionMeter> parts() {
+    Halves split = isEnforced() ? null : halves;
+    return split == null
+        ? Stream.of(this)
+        : Stream.concat(split.lower.parts(), split.upper.parts());
+  }
+
+  private PartitionMeter part(byte[] key) {
+    PartitionMeter part = this;
+    for (Halves split = halves; split != null; split = part.halves) {
+      part = Arrays.compareUnsigned(key, split.cut) < 0 ? split.lower : split.upper;
+    }
+    return part;
   }
 
   /** Whether a split would share the load of the last half minute; as {@link #cut}. */
@@ -201,9 +256,13 @@ public final class PartitionMeter {
   }
 
   private void charge(Access access, double units, double ofPartition, byte[] key, long nowNanos) {
-    counter(access).used(units);
-    samples.add(key, units, nowNanos);
-    Limit passed = resource.isEnforced() ? null : exceeded(access, nowNanos);
+    boolean isEnforced = resource.isEnforced();
+    PartitionMeter part = isEnforced ? this : part(key);
+    Limit passed = isEnforced ? null : part.exceeded(access, nowNanos);
+    count(access, units, key, passed, nowNanos);
+    if (part != this) {
+      part.count(access, units, key, passed, nowNanos);
+    }
     KeyAccesses watcher = resource.keyAccesses();
     if (watcher != null) {
       watcher.used(key, access, units);
@@ -211,10 +270,17 @@ public final class PartitionMeter {
         watcher.throttled(key);
       }
     }
+    if (passed == null) {
+      part.take(access, units, ofPartition, nowNanos);
+    }
+  }
+
+  private void count(
+      Access access, double units, byte[] key, @Nullable Limit passed, long nowNanos) {
+    counter(access).used(units);
+    samples.add(key, units, nowNanos);
     if (passed != null) {
       counter(access).refused(passed);
-    } else {
-      take(access, units, ofPartition, nowNanos);
     }
   }
 

@@ -29,6 +29,10 @@ final class TableTokens {
     } else if (present == null || present.limit != limit) {
       int burstSeconds = limit == Limit.ACCOUNT ? 1 : BURST_SECONDS;
       TokenBucket bucket = new TokenBucket(unitsPerSecond, burstSeconds, nowNanos);
+      if (limit == Limit.PROVISIONED) {
+        // On AWS a new table of one write unit takes a few hundred writes at once.
+        bucket.fill(nowNanos);
+      }
       allowance = new Allowance(limit, bucket, new DoubleAdder());
     } else {
       present.bucket.setRate(unitsPerSecond, nowNanos);

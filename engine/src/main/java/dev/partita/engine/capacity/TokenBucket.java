@@ -27,6 +27,11 @@ final class TokenBucket {
     this.zeroAtNanos = new AtomicLong(nowNanos - (long) NANOS_PER_SECOND);
   }
 
+  /** Gives it as many tokens as it can hold. */
+  void fill(long nowNanos) {
+    zeroAtNanos.set(nowNanos - burstNanos);
+  }
+
   boolean hasTokens(long nowNanos) {
     return nowNanos - zeroAtNanos.get() > 0;
   }

@@ -63,7 +63,8 @@ public final class TableLoads {
   public TableDescriptor create(CreateTableRequest request, TableLoad load, long expectedBytes)
       throws IOException {
     TableFeed.checkFormat(catalog);
-    TableDraft asked = CreateTable.draft(request, rules, clock.wallMillis());
+    TableDraft asked =
+        CreateTable.draft(request, rules, clock.wallMillis()).sizedFor(quotas.partitionLimits());
     int partitions =
         Math.max(
             asked.partitionCount(),

@@ -9,17 +9,22 @@ import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.metadata.LocalIndex;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
-import java.util.HashMap;
-import java.util.Map;
+import dev.partita.model.api.BillingMode;
+import java.util.IdentityHashMap;
+import java.util.Objects;
 
 /**
- * Splits partitions that are near their limit for a while, where limits are enforced: elsewhere
- * nothing is refused. What AWS's thresholds are is not known.
+ * Splits partitions that are near their limit for a while, and those of on-demand tables that could
+ * not take twice their load. Where limits are only observed, the meters assume the split instead.
+ * AWS does not publish its thresholds.
  */
 public final class HeatWatch {
   private static final long LOOK_MILLIS = 1_000;
   private static final double HOT_SHARE = 0.8;
   private static final int HOT_SECONDS_MIN = 10;
+
+  /** An on-demand table takes twice its previous peak. Source: AWS, "On-demand capacity mode". */
+  private static final double PEAK_SHARE = 0.5;
 
   /** Where no split helps now, it may later. */
   private static final int PAUSE_SECONDS = 20;
@@ -31,19 +36,36 @@ public final class HeatWatch {
   private final PartitionSplitter splitter;
   private final Scheduler scheduler;
 
-  /** By partition. Used by the looks only, as the field below. */
-  private final Map<Long, Seen> seen = new HashMap<>();
+  /** Used by the looks only, as the field below. */
+  private IdentityHashMap<PartitionMeter, Seen> seen = new IdentityHashMap<>();
 
   private long lookedNanos;
 
   /** What a partition had used when it was looked at last. */
   private static final class Seen {
-    double readUnits;
-    double writeUnits;
+    double reads;
+    double writes;
     long refusals;
 
     /** For how long it is hot; below zero for how long nothing is done. */
     int hotSeconds;
+
+    /** The looks since the load was last below the peak share on average, and the load above it. */
+    int peakLooks;
+
+    double peakExcess;
+
+    /** Adds a look, and returns whether the load was above the peak share for long enough. */
+    boolean endsPeak(double excess) {
+      peakExcess += excess;
+      boolean isAbove = peakExcess > 0;
+      if (isAbove && ++peakLooks < HOT_SECONDS_MIN) {
+        return false;
+      }
+      peakLooks = 0;
+      peakExcess = 0;
+      return isAbove;
+    }
   }
 
   /** Watches the partitions that are used on this node. */
@@ -68,37 +90,46 @@ public final class HeatWatch {
     long now = capacities.nanos();
     double seconds = (now - lookedNanos) / NANOS_PER_SECOND;
     lookedNanos = now;
-    Map<Long, PartitionMeter> partitions = capacities.partitions();
-    seen.keySet().retainAll(partitions.keySet());
-    partitions.forEach((id, meter) -> {
-      if (meter.isEnforced()) {
-        look(id, meter, seconds);
-      }
-    });
+    IdentityHashMap<PartitionMeter, Seen> next = new IdentityHashMap<>();
+    capacities
+        .partitions()
+        .forEach((id, meter) ->
+            meter
+                .parts()
+                .forEach(part -> {
+                  Seen last = Objects.requireNonNullElseGet(seen.get(part), Seen::new);
+                  next.put(part, last);
+                  look(id, part, last, seconds);
+                }));
+    seen = next;
     scheduler.schedule(this::look, LOOK_MILLIS);
   }
 
-  private void look(long id, PartitionMeter meter, double seconds) {
-    Seen last = seen.computeIfAbsent(id, _ -> new Seen());
-    double reads = meter.used(Access.READ);
-    double writes = meter.used(Access.WRITE);
+  private void look(long id, PartitionMeter meter, Seen last, double seconds) {
+    // In seconds at the partition's limit.
+    double reads = meter.used(Access.READ) / capacities.settings().partitionReadUnits();
+    double writes = meter.used(Access.WRITE) / capacities.settings().partitionWriteUnits();
     long refusals =
         meter.refusals(Access.READ, Limit.KEY_RANGE)
             + meter.refusals(Access.WRITE, Limit.KEY_RANGE);
-    boolean isHot =
-        refusals > last.refusals
-            || reads - last.readUnits
-                > HOT_SHARE * seconds * capacities.settings().partitionReadUnits()
-            || writes - last.writeUnits
-                > HOT_SHARE * seconds * capacities.settings().partitionWriteUnits();
-    last.readUnits = reads;
-    last.writeUnits = writes;
+    double load = Math.max(reads - last.reads, writes - last.writes);
+    boolean isHot = refusals > last.refusals || load > HOT_SHARE * seconds;
+    last.reads = reads;
+    last.writes = writes;
     last.refusals = refusals;
     last.hotSeconds = last.hotSeconds < 0 || isHot ? last.hotSeconds + 1 : 0;
+    boolean lacksHeadroom = last.endsPeak(load - PEAK_SHARE * seconds) && isOnDemand(meter);
     if (last.hotSeconds >= HOT_SECONDS_MIN) {
       last.hotSeconds = -PAUSE_SECONDS;
       split(id, meter);
+    } else if (lacksHeadroom) {
+      split(id, meter);
     }
+  }
+
+  private boolean isOnDemand(PartitionMeter meter) {
+    TableDescriptor table = catalog.owner(meter.tableId());
+    return table != null && table.settings().billingMode() == BillingMode.PAY_PER_REQUEST;
   }
 
   private void split(long id, PartitionMeter meter) {
@@ -108,8 +139,10 @@ public final class HeatWatch {
             && table.tableId() == meter.tableId()
             && table.indexes().stream().anyMatch(LocalIndex.class::isInstance);
     byte[] cut = table == null ? null : meter.cut(keepsCollections);
-    if (cut != null) {
+    if (cut != null && meter.isEnforced()) {
       splitter.split(meter.tableId(), new PartitionId(id), cut);
+    } else if (cut != null) {
+      meter.assumeSplit(cut);
     }
   }
 }

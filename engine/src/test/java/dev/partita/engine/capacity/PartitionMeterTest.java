@@ -45,10 +45,21 @@ class PartitionMeterTest {
   void onePartitionCanUseAllThatItsTableHas() {
     enforced.resource(TABLE).allow(Access.WRITE, Limit.PROVISIONED, 5, clock.monotonicNanos());
     PartitionMeter one = enforced.partition(TABLE, 1);
-    write(one, 6);
+    write(one, 1_501);
     assertEquals(Limit.PROVISIONED, refuses(one, Access.WRITE));
     assertEquals(Limit.PROVISIONED, refuses(enforced.partition(TABLE, 2), Access.WRITE));
-    assertEquals(6, enforced.resource(TABLE).used(Access.WRITE));
+    assertEquals(1_501, enforced.resource(TABLE).used(Access.WRITE));
+  }
+
+  @Test
+  void aNewProvisionedTableHasFiveMinutesOfUnits() {
+    Capacities large = new Capacities(clock, new Capacities.Settings(true, 1_000));
+    large.resource(TABLE).allow(Access.WRITE, Limit.PROVISIONED, 1, clock.monotonicNanos());
+    PartitionMeter partition = large.partition(TABLE, 1);
+    write(partition, 299);
+    assertNull(refuses(partition, Access.WRITE));
+    write(partition, 1);
+    assertEquals(Limit.PROVISIONED, refuses(partition, Access.WRITE));
   }
 
   /** 3,000 strongly consistent reads a second, but 9,000 others, which cost 4,500 units. */
@@ -117,7 +128,7 @@ class PartitionMeterTest {
   void nodesChargeEachOthersUse() {
     Capacities other = new Capacities(clock, new Capacities.Settings(true, 10));
     for (Capacities node : List.of(enforced, other)) {
-      node.resource(TABLE).allow(Access.WRITE, Limit.PROVISIONED, 5, clock.monotonicNanos());
+      node.resource(TABLE).allow(Access.WRITE, Limit.MAX_ON_DEMAND, 5, clock.monotonicNanos());
     }
     write(enforced.partition(TABLE, 1), 8);
     double taken = enforced.resource(TABLE).drainTaken(Access.WRITE);
@@ -126,7 +137,7 @@ class PartitionMeterTest {
     PartitionMeter elsewhere = other.partition(TABLE, 2);
     assertNull(refuses(elsewhere, Access.WRITE));
     other.resource(TABLE).takeElsewhere(Access.WRITE, taken, clock.monotonicNanos());
-    assertEquals(Limit.PROVISIONED, refuses(elsewhere, Access.WRITE));
+    assertEquals(Limit.MAX_ON_DEMAND, refuses(elsewhere, Access.WRITE));
     assertEquals(0, other.resource(TABLE).drainTaken(Access.WRITE));
     assertEquals(0, other.resource(TABLE).used(Access.WRITE));
   }

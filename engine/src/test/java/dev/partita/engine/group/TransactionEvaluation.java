@@ -39,6 +39,7 @@ abstract class TransactionEvaluation {
   final MemoryStore store = new MemoryStore();
   final MemoryLog log = new MemoryLog(store);
   final SettableClock clock = new SettableClock();
+  final Capacities capacities = new Capacities(clock, Capacities.Settings.OBSERVED);
   ReplicationGroup group = open();
 
   ReplicationGroup open() {
@@ -52,7 +53,7 @@ abstract class TransactionEvaluation {
         (message, _) -> fatal.add(message),
         new GroupLimits(QUEUE_BYTES_MAX, 1_000, 1 << 20, COLLECTION_BYTES_MAX),
         ChangeListener.NONE,
-        new Capacities(clock, Capacities.Settings.OBSERVED));
+        capacities);
   }
 
   @BeforeEach

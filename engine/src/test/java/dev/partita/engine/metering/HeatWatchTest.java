@@ -6,15 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.PartitionMeter;
 import dev.partita.engine.capacity.Throttle.Access;
+import dev.partita.engine.capacity.Throttle.Limit;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.TableSettings;
+import dev.partita.engine.metadata.ThroughputChanges;
+import dev.partita.model.api.BillingMode;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class HeatWatchTest {
@@ -43,15 +48,22 @@ class HeatWatchTest {
 
   /** Writes as much as the partition takes, spread over some items. */
   private void write(Capacities capacities, int seconds, int items) {
+    write(capacities, seconds, items, UNITS);
+  }
+
+  /** Returns how many writes exceeded the partition's limit. */
+  private long write(Capacities capacities, int seconds, int items, int perSecond) {
     PartitionMeter meter = capacities.partition(table.tableId(), partition.value());
-    for (int write = 0; write < seconds * UNITS; write++) {
+    long before = meter.refusals(Access.WRITE, Limit.KEY_RANGE);
+    for (int write = 0; write < seconds * perSecond; write++) {
       byte[] p = ("item" + write % items).getBytes(StandardCharsets.UTF_8);
       byte[] key = ItemKeyFormat.encode(table.tableId(), p, new byte[0]);
       if (meter.refuses(Access.WRITE, key, meter.nanos()) == null) {
         meter.chargeWrite(1, key, meter.nanos());
       }
-      node.scheduler.advance(Duration.ofMillis(1_000 / UNITS));
+      node.scheduler.advance(Duration.ofMillis(1_000 / perSecond));
     }
+    return meter.refusals(Access.WRITE, Limit.KEY_RANGE) - before;
   }
 
   @Test
@@ -64,7 +76,23 @@ class HeatWatchTest {
   }
 
   @Test
-  void oneThatRestsInBetweenIsNot() {
+  void aProvisionedOneThatRestsInBetweenIsNot() {
+    TableSettings provisioned =
+        new TableSettings(
+            BillingMode.PROVISIONED,
+            10,
+            10,
+            ThroughputChanges.NONE,
+            List.of(),
+            null,
+            null,
+            null,
+            0,
+            null,
+            null,
+            /* deletionProtectionEnabled= */ false,
+            Map.of());
+    node.put(table.withSettings(provisioned));
     Capacities capacities = watched(true);
     for (int round = 0; round < 4; round++) {
       write(capacities, 8, 5);
@@ -80,8 +108,21 @@ class HeatWatchTest {
   }
 
   @Test
-  void nothingHappensWhereLimitsAreOnlyObserved() {
-    write(watched(false), 40, 5);
+  void anOnDemandPartitionIsSplitWhenTwiceItsLoadWouldNotFit() {
+    Capacities capacities = watched(true);
+    write(capacities, 30, 5, 4);
+    assertEquals(List.of(), split);
+    write(capacities, 15, 5, 6);
+    assertEquals(List.of(partition), split);
+  }
+
+  @Test
+  void observedThrottlesEndWhereASplitWouldEndThem() {
+    Capacities capacities = watched(false);
+    assertTrue(write(capacities, 60, 97, 4 * UNITS) > 0);
+    assertEquals(0, write(capacities, 60, 97, 4 * UNITS));
+    assertEquals(0, write(capacities, 5, 97, 5 * UNITS), "there is headroom");
+    assertTrue(write(capacities, 60, 1, 4 * UNITS) > 60 * 2 * UNITS, "a single item stays hot");
     assertEquals(List.of(), split);
   }
 }

@@ -79,7 +79,12 @@ final class Transactions {
       Table.Key key,
       Optional<MapValue> old,
       Optional<MapValue> changed,
-      Optional<Json.ObjectOf> reason) {}
+      Optional<Json.ObjectOf> reason) {
+
+    boolean isInvalid() {
+      return reason.flatMap(r -> r.text("Code")).filter("ValidationError"::equals).isPresent();
+    }
+  }
 
   Reply write(SortedMap<String, Table> tables, TransactWriteItems request) {
     List<Table> present =
@@ -122,6 +127,7 @@ final class Transactions {
         effects.stream().filter(effect -> effect.reason().isEmpty()).forEach(this::apply);
       }
       remember(request, present, Optional.empty());
+      chargeCancelled(effects);
       throw CancellationReasons.cancelled(
           mutation == Mutation.TRANSACTION_STOPS_AT_FIRST_REASON
               ? CancellationReasons.firstOnly(reasons)
@@ -132,6 +138,12 @@ final class Transactions {
     SortedMap<String, Consumption> costs = costs(effects, true);
     costs.forEach(bill::write);
     return Reply.success(report(request, costs, Kind.TRANSACTION_WRITE));
+  }
+
+  /** Valid actions of a cancelled transaction cost their usual units, without index rows. */
+  private void chargeCancelled(List<Effect> effects) {
+    List<Effect> valid = effects.stream().filter(effect -> !effect.isInvalid()).toList();
+    costs(valid, true).forEach((table, cost) -> bill.write(table, Consumption.ofTable(cost.table())));
   }
 
   private void remember(
@@ -357,9 +369,7 @@ final class Transactions {
   private static void checkReasons(List<Effect> effects) {
     List<Json.ObjectOf> reasons =
         effects.stream().map(Effect::reason).flatMap(Optional::stream).toList();
-    boolean update =
-        reasons.stream()
-            .anyMatch(reason -> reason.text("Code").filter("ValidationError"::equals).isPresent());
+    boolean update = effects.stream().anyMatch(Effect::isInvalid);
     boolean emptyIndexKey =
         reasons.stream()
             .anyMatch(reason ->

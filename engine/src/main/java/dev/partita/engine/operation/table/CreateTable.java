@@ -97,7 +97,8 @@ public final class CreateTable implements Operation<CreateTableRequest> {
 
   @Override
   public void execute(CreateTableRequest request, ApiCallback callback) {
-    TableDraft draft = draft(request, settingsRules, clock.wallMillis());
+    TableDraft draft =
+        draft(request, settingsRules, clock.wallMillis()).sizedFor(quotas.partitionLimits());
     controlPlane.submit(
         request.tableName(),
         maker -> {

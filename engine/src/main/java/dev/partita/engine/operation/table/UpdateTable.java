@@ -96,7 +96,7 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
         request.tableName(),
         maker -> {
           TableDescriptor table = ExistingTables.findLoaded(router, request.tableName());
-          GlobalIndexUpdates indexUpdates = new GlobalIndexUpdates(table, request);
+          GlobalIndexUpdates indexUpdates = new GlobalIndexUpdates(table, request, quotas.partitionLimits());
           indexUpdates.checkOneAtATime();
           ExistingTables.checkChangeable(table);
           // Tests may shift it, to see what AWS allows tomorrow.

@@ -1,8 +1,10 @@
 package dev.partita.engine.operation.write;
 
 import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.capacity.PartitionMeter;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.StoredItem;
+import dev.partita.engine.group.TransactionSize;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.ConsumedCapacities;
 import dev.partita.engine.operation.ConsumedCapacities.Usage;
@@ -11,6 +13,7 @@ import dev.partita.engine.operation.write.TransactWriteItems.Placed;
 import dev.partita.engine.operation.write.TransactWriteItems.Settings;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.ServerIdentity;
+import dev.partita.model.CapacityUnits;
 import dev.partita.model.Item;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
@@ -120,11 +123,13 @@ final class TransactionAnswers {
   }
 
   private void chargeRead(Placed action, int units) {
+    meter(action).chargeRead(units, /* isConsistent= */ true, action.key(), capacities.nanos());
+  }
+
+  private PartitionMeter meter(Placed action) {
     TableDescriptor table = action.table();
     long partition = table.partitionMap().placement(action.key()).partition().value();
-    capacities
-        .partition(table.tableId(), partition)
-        .chargeRead(units, /* isConsistent= */ true, action.key(), capacities.nanos());
+    return capacities.partition(table.tableId(), partition);
   }
 
   private ApiError canceled(List<Placed> actions, List<Outcome> outcomes) {
@@ -141,7 +146,31 @@ final class TransactionAnswers {
       }
       reasons.add(reason(actions.get(index), outcome));
     }
+    if (outcomes.stream().noneMatch(TransactionAnswers::isThrottled)) {
+      for (int index = 0; index < outcomes.size(); index++) {
+        chargeCanceled(actions.get(index), outcomes.get(index));
+      }
+    }
     return ApiError.transactionCanceled(reasons);
+  }
+
+  /**
+   * An action of a cancelled transaction costs what it would have cost, without index rows. It is
+   * charged here because a group does not know whether the request is only a replay.
+   *
+   * <p>Source: AWS's emulator evaluation suite, verified on DynamoDB in 2026.
+   */
+  private void chargeCanceled(Placed action, Outcome outcome) {
+    int size;
+    if (outcome instanceof Outcome.Applied applied) {
+      size = TransactionSize.of(applied);
+    } else if (outcome instanceof Outcome.ConditionFailed failed) {
+      size = StoredItem.sizeOf(failed.before());
+    } else {
+      return;
+    }
+    double units = CapacityUnits.writeTransactional(size);
+    meter(action).chargeWrite(units, action.key(), capacities.nanos());
   }
 
   private static boolean isThrottled(Outcome outcome) {

@@ -1,5 +1,6 @@
 package dev.partita.engine.operation.table.schema;
 
+import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.TableMaker;
 import dev.partita.engine.index.ProjectedAttributes;
 import dev.partita.engine.metadata.DerivedData;
@@ -32,10 +33,12 @@ import org.jspecify.annotations.Nullable;
 public final class GlobalIndexUpdates {
   private final TableDescriptor table;
   private final UpdateTableRequest request;
+  private final Capacities.Settings limits;
   private final List<GlobalSecondaryIndexUpdate> updates;
 
   /** The updates of {@code request}, which has passed {@link UpdateTableRules}. */
-  public GlobalIndexUpdates(TableDescriptor table, UpdateTableRequest request) {
+  public GlobalIndexUpdates(TableDescriptor table, UpdateTableRequest request, Capacities.Settings limits) {
+    this.limits = limits;
     this.table = table;
     this.request = request;
     this.updates =
@@ -158,7 +161,7 @@ public final class GlobalIndexUpdates {
     IndexRules.checkProjectedAttributes(
         Stream.concat(derived.indexes().stream().map(Index::projection), Stream.of(projection)));
     return maker.index(
-        table, IndexThroughputRules.addedDraft(asked, key, projection, billing.after()));
+        table, IndexThroughputRules.addedDraft(asked, key, projection, billing.after()).sizedFor(limits, billing.after()));
   }
 
   /**

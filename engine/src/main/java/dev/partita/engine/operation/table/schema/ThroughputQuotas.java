@@ -55,6 +55,11 @@ public final class ThroughputQuotas {
     this.identity = identity;
   }
 
+  /** What one partition gives. */
+  public Capacities.Settings partitionLimits() {
+    return capacities.settings();
+  }
+
   /** The time by which changes are counted, in milliseconds since 1970. */
   public long now() {
     return capacities.clock().wallMillis();
