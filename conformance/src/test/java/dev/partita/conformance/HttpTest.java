@@ -98,7 +98,7 @@ class HttpTest {
     for (String value :
         List.of(
             "{'B':'not base64!'}",
-            "{'B':'YQ'}",
+            "{'B':'Y'}",
             "{'S':5}",
             "{'N':5}",
             "{'L':{}}",

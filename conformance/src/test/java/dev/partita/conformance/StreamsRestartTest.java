@@ -14,6 +14,7 @@ import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.Shard;
 import software.amazon.awssdk.services.dynamodb.model.ShardIteratorType;
 import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
+import software.amazon.awssdk.services.dynamodb.model.Tag;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /** Tests streams and expiry times after the server was killed. */
@@ -31,8 +32,12 @@ class StreamsRestartTest {
             .item(Values.item("p", Values.string(p), "expires", Values.number(expires))));
   }
 
+  private static Tag tag(String key) {
+    return Tag.builder().key(key).value("v").build();
+  }
+
   @Test
-  void recordsShardsIteratorsAndExpiryTimesSurviveAKill() {
+  void recordsShardsIteratorsTagsAndExpiryTimesSurviveAKill() {
     List<Record> before;
     List<Shard> shards;
     List<String> iterators = new ArrayList<>();
@@ -56,6 +61,8 @@ class StreamsRestartTest {
       }
       put(client, "key0", now + HOUR_SECONDS);
       arn = client.describeTable(r -> r.tableName("abc")).table().latestStreamArn();
+      client.tagResource(r -> r.resourceArn(arn).tags(tag("a"), tag("b")));
+      client.untagResource(r -> r.resourceArn(arn).tagKeys("a"));
       StreamReader reader = new StreamReader(streams, arn);
       before = reader.next(CHANGES);
       shards = reader.shards();
@@ -71,6 +78,10 @@ class StreamsRestartTest {
         after.addAll(streams.getRecords(r -> r.shardIterator(iterator)).records());
       }
       assertEquals(before, after);
+      assertEquals(
+          List.of(tag("b")), server.sdk().listTagsOfResource(r -> r.resourceArn(arn)).tags());
+      String table = arn.substring(0, arn.indexOf("/stream/"));
+      assertEquals(List.of(), server.sdk().listTagsOfResource(r -> r.resourceArn(table)).tags());
       StreamReader reader = new StreamReader(streams, arn);
       assertEquals(shards, reader.shards());
       assertEquals(CHANGES, reader.next().size());

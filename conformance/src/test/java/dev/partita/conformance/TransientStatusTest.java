@@ -78,7 +78,7 @@ class TransientStatusTest {
   }
 
   private void update(String table) {
-    client.updateTable(r -> r.tableName(table).deletionProtectionEnabled(false));
+    client.updateTable(r -> r.tableName(table).tableClass("STANDARD"));
     assertEquals(TableStatus.UPDATING, status(table));
     assertEquals(ITEM, client.getItem(r -> r.tableName(table).key(ITEM)).item());
   }

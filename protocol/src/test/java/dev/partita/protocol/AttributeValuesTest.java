@@ -31,12 +31,11 @@ class AttributeValuesTest {
   private static final Map<String, String> BARE =
       Map.ofEntries(
           Map.entry("{}", EMPTY),
-          Map.entry("null", EMPTY),
           Map.entry("{'a':''}", EMPTY),
           Map.entry("{'S':null}", EMPTY),
           Map.entry("{'M':{'a':{}}}", EMPTY),
           Map.entry("{'L':[{}]}", EMPTY),
-          Map.entry("{'L':[null]}", EMPTY),
+          Map.entry("{'L':[null]}", "The supplied Item contains a null AttributeValue"),
           Map.entry("{'S':'a','N':'1'}", SEVERAL));
 
   private static final Map<String, String> NUMBERS =
@@ -158,10 +157,11 @@ class AttributeValuesTest {
     refuses("PutItem", "'Item':{'a':{'M':{'':{'S':'x'}}}}", COUNTED + empty);
     refuses("UpdateItem", "'Key':{},'AttributeUpdates':{'':{}}", COUNTED + empty);
     refuses("GetItem", "'Key':{},'AttributesToGet':['']", empty);
-    String tooLong = INVALID + "Attribute name is too large, must be less than 65536 bytes";
-    refuses("PutItem", "'Item':{'" + "n".repeat(65_536) + "':{'S':'x'}}", tooLong);
-    refuses("PutItem", "'Item':{'" + "é".repeat(32_768) + "':{'S':'x'}}", tooLong);
-    refuses("GetItem", "'Key':{},'AttributesToGet':['" + "n".repeat(65_536) + "']", tooLong);
+    String tooLong = "Attribute name is too large, must be less than 65536 bytes";
+    refuses("PutItem", "'Item':{'" + "n".repeat(65_536) + "':{'S':'x'}}", COUNTED + tooLong);
+    refuses("PutItem", "'Item':{'" + "é".repeat(32_768) + "':{'S':'x'}}", COUNTED + tooLong);
+    refuses(
+        "GetItem", "'Key':{},'AttributesToGet':['" + "n".repeat(65_536) + "']", INVALID + tooLong);
   }
 
   @Test

@@ -35,7 +35,7 @@ class JsonTypesTest {
             "false", "FALSE_VALUE cannot be converted to String",
             "23", "NUMBER_VALUE cannot be converted to String",
             "34.56", "DECIMAL_VALUE cannot be converted to String",
-            "[]", "Unrecognized collection type class java.lang.String",
+            "[]", "",
             "{}", OBJECT));
   }
 
@@ -119,8 +119,10 @@ class JsonTypesTest {
                 "23456", "Base64 encoded length is expected a multiple of 4 bytes but found: 5",
                 "=+/=", "Invalid last non-pad Base64 character dectected",
                 "+/+=", "Invalid last non-pad Base64 character dectected",
-                "YWJj??!!", "Invalid last non-pad Base64 character dectected",
-                "YWJjZB==AAAA", "Invalid last non-pad Base64 character dectected",
+                "YWJj??!!", "",
+                "YWJjZB==AAAA", "",
+"Q", "Buffer is too short for base64 encoding",
+"YR", "Base64 encoded length is expected a multiple of 4 bytes but found: 2",
                 "====", "Invalid last non-pad Base64 character dectected")
             .entrySet()) {
       protocol.cannotRead(
@@ -177,7 +179,6 @@ class JsonTypesTest {
     for (String broken :
         List.of(
             "",
-            "null",
             "[]",
             "7",
             "'a'",

@@ -78,9 +78,12 @@ class RequestChecksTest {
     refuses(
         "Scan",
         "'ProjectionExpression':'a','ExpressionAttributeValues':{}",
+        "ExpressionAttributeValues can only be specified when using expressions");
+    refuses(
+        "Scan",
+        "'ExpressionAttributeValues':{}",
         "ExpressionAttributeValues can only be specified when using expressions:"
-            + " FilterExpression is"
-            + " null");
+            + " FilterExpression is null");
   }
 
   @Test

@@ -172,12 +172,7 @@ class StatementsTest {
                 new BatchStatementRequest("B", null, true, ALL_OLD, NOT_NUMERIC),
                 new BatchStatementRequest("C", null, null, null),
                 new BatchStatementRequest(
-                    "D",
-                    null,
-                    null,
-                    null,
-                    "Supplied AttributeValue is empty, must contain exactly one of the supported"
-                        + " datatypes")),
+                    "D", null, null, null, "The supplied Item contains a null AttributeValue")),
             null),
         protocol.request(
             "BatchExecuteStatement",

@@ -184,21 +184,11 @@ class TransactionsTest {
   void expressionParametersOfEachAction() {
     String start = "{'Put':{'TableName':'abc','Item':" + ITEM_JSON + ",";
     refusesWrites(
-        start + "'ExpressionAttributeNames':{'#a':'a'}}}",
-        "ExpressionAttributeNames can only be specified when using expressions");
-    refusesWrites(
-        put(ITEM_JSON) + "," + start + "'ExpressionAttributeValues':{':a':{'S':'a'}}}}",
-        "ExpressionAttributeValues can only be specified when using expressions:"
-            + " ConditionExpression is null");
-    refusesWrites(
         start + "'ConditionExpression':'a = b','ExpressionAttributeValues':{}}}",
         "ExpressionAttributeValues must not be empty");
     refusesWrites(
         "{'Update':{'TableName':'abc','Key':" + ITEM_JSON + ",'UpdateExpression':''}}",
         "Invalid UpdateExpression: The expression can not be empty;");
-    refusesReads(
-        "{'Get':{'TableName':'abc','Key':" + ITEM_JSON + ",'ExpressionAttributeNames':{'#a':'a'}}}",
-        "ExpressionAttributeNames can only be specified when using expressions");
     refusesReads(
         "{'Get':{'TableName':'abc','Key':" + ITEM_JSON + ",'ProjectionExpression':''}}",
         "Invalid ProjectionExpression: The expression can not be empty;");

@@ -31,14 +31,14 @@ final class DerivedDataFormat {
       }
     }
     for (StreamDescriptor stream : derived.streams()) {
-      fields.nested(
-          STREAM,
+      FieldWriter ofStream =
           new FieldWriter()
               .integer(1, stream.streamId())
               .text(2, stream.label())
               .text(3, stream.viewType().name())
               .integer(4, stream.created())
-              .integer(5, stream.disabled()));
+              .integer(5, stream.disabled());
+      fields.nested(STREAM, TableRecordFormat.addTags(ofStream, 6, stream.tags()));
     }
     derived.subscriptions().forEach(each -> fields.nested(SUBSCRIPTION, each.encode()));
     if (derived.load() != null) {
@@ -99,7 +99,8 @@ final class DerivedDataFormat {
                     stream.text(2),
                     StreamViewType.valueOf(stream.text(3)),
                     stream.integer(4, 0),
-                    stream.integer(5, 0)))
+                    stream.integer(5, 0),
+                    TableRecordFormat.tags(stream, 6)))
             .toList(),
         fields.nested(TIME_TO_LIVE).stream()
             .map(timeToLive ->

@@ -1,6 +1,7 @@
 package dev.partita.engine.metadata;
 
 import dev.partita.model.api.StreamViewType;
+import java.util.Map;
 
 /**
  * A stream of a table: the one that is enabled, or one that was and can still be read.
@@ -11,7 +12,23 @@ import dev.partita.model.api.StreamViewType;
  * @param disabled milliseconds since 1970, 0 while it is enabled
  */
 public record StreamDescriptor(
-    long streamId, String label, StreamViewType viewType, long created, long disabled) {
+    long streamId,
+    String label,
+    StreamViewType viewType,
+    long created,
+    long disabled,
+    Map<String, String> tags) {
+
+  /** A stream without tags. */
+  public StreamDescriptor(
+      long streamId, String label, StreamViewType viewType, long created, long disabled) {
+    this(streamId, label, viewType, created, disabled, Map.of());
+  }
+
+  /** A copy with other tags. */
+  public StreamDescriptor withTags(Map<String, String> newTags) {
+    return new StreamDescriptor(streamId, label, viewType, created, disabled, newTags);
+  }
 
   /** Whether changes are still recorded. */
   public boolean isEnabled() {
@@ -20,6 +37,6 @@ public record StreamDescriptor(
 
   /** A copy that was disabled at {@code now}. */
   public StreamDescriptor disabledAt(long now) {
-    return new StreamDescriptor(streamId, label, viewType, created, now);
+    return new StreamDescriptor(streamId, label, viewType, created, now, tags);
   }
 }

@@ -33,11 +33,23 @@ final class TableRecordFormat {
             .integer(6, table.created());
     SchemaFormat.addKey(fields, 7, table.keySchema());
     fields.nested(8, settings(table.settings()));
-    table
-        .tags()
-        .forEach((key, value) -> fields.nested(9, new FieldWriter().text(1, key).text(2, value)));
+    addTags(fields, 9, table.tags());
     DerivedDataFormat.add(fields, table.derived());
     return fields.toRecord();
+  }
+
+  static FieldWriter addTags(FieldWriter fields, int field, Map<String, String> tags) {
+    tags.forEach(
+        (key, value) -> fields.nested(field, new FieldWriter().text(1, key).text(2, value)));
+    return fields;
+  }
+
+  static Map<String, String> tags(FieldReader fields, int field) {
+    Map<String, String> tags = new LinkedHashMap<>();
+    for (FieldReader tag : fields.nested(field)) {
+      tags.put(tag.text(1), tag.text(2));
+    }
+    return tags;
   }
 
   private static FieldWriter settings(TableSettings settings) {
@@ -106,10 +118,6 @@ final class TableRecordFormat {
   static TableDescriptor decode(byte[] record, TableRecords others) {
     FieldReader fields = FieldReader.ofRecord(record);
     int tableId = (int) fields.integer(2, 0);
-    Map<String, String> tags = new LinkedHashMap<>();
-    for (FieldReader tag : fields.nested(9)) {
-      tags.put(tag.text(1), tag.text(2));
-    }
     return new TableDescriptor(
         fields.text(1),
         fields.text(3),
@@ -118,7 +126,7 @@ final class TableRecordFormat {
         fields.integer(6, 0),
         SchemaFormat.key(fields, 7),
         settings(fields.nested(8).getFirst()),
-        tags,
+        tags(fields, 9),
         others.partitionMap(tableId),
         DerivedDataFormat.read(fields, tableId, others),
         others.version(tableId));

@@ -102,6 +102,11 @@ public final class RequestRouter {
     return latest == null ? table : latest;
   }
 
+  /** See {@link TableCatalog#format}. */
+  public int format() {
+    return catalog.format();
+  }
+
   /** Whether a table exists; {@code tableId} names it in storage keys. */
   public boolean exists(int tableId) {
     return catalog.find(tableId) != null;

@@ -14,6 +14,11 @@ public sealed interface TransactWriteItem {
   /** The condition that must hold; null if there is none. */
   @Nullable String conditionExpression();
 
+  /** Whether it has any expression. AWS ignores the names and values of an action without one. */
+  default boolean hasExpression() {
+    return conditionExpression() != null || this instanceof Update;
+  }
+
   /** Placeholders for names in the expressions. */
   @Nullable Map<String, String> expressionAttributeNames();
 

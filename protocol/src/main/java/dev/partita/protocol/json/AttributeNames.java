@@ -10,11 +10,9 @@ public final class AttributeNames {
 
   static final String EMPTY = "Empty attribute name";
 
-  private static final String TOO_LONG =
-      ErrorTexts.INVALID_VALUES
-          + "Attribute name is too large, must be less than "
-          + (BYTES_MAX + 1)
-          + " bytes";
+  static final String TOO_LARGE =
+      "Attribute name is too large, must be less than " + (BYTES_MAX + 1) + " bytes";
+  private static final String TOO_LONG = ErrorTexts.INVALID_VALUES + TOO_LARGE;
 
   private AttributeNames() {}
 

@@ -39,7 +39,7 @@ public final class AttributeProblems {
     /** A value is nested too deeply. */
     DEPTH,
 
-    /** A value has no type or several, or a name is too long. */
+    /** A value has no type or several. */
     TYPE,
 
     /** A value is nested beyond {@value AttributeValueReader#LEVELS_COUNTED_MAX} levels. */

@@ -76,7 +76,7 @@ final class AttributeValueReader {
   AttributeValue read(int level, boolean inCollection) throws IOException {
     JsonToken token = parser.currentToken();
     if (token == JsonToken.VALUE_NULL) {
-      return problem(ValueRules.EMPTY, Kind.TYPE);
+      return problem(ValueRules.NULL, Kind.TYPE);
     }
     if (token != JsonToken.START_OBJECT) {
       throw JsonTypeErrors.structure(token, "AttributeValue", inCollection);
@@ -216,7 +216,9 @@ final class AttributeValueReader {
     attributes.put(name, value);
     for (; next != null; next = parser.nextFieldName()) {
       memory.add(HeapSizes.MAP_ENTRY);
-      attributes.put(next, readAttribute(next, level));
+      if (attributes.put(next, readAttribute(next, level)) != null) {
+        throw JsonTypeErrors.duplicateKey();
+      }
     }
     return Collections.unmodifiableMap(attributes);
   }
@@ -225,13 +227,22 @@ final class AttributeValueReader {
     checkName(scalars.checked(name));
     memory.add(HeapSizes.ofName(name));
     parser.nextToken();
-    return read(level, true);
+    return readNamed(name, level);
+  }
+
+  /** Like {@link #read}, for the value of the attribute {@code name}. */
+  AttributeValue readNamed(String name, int level) throws IOException {
+    return parser.hasToken(JsonToken.VALUE_NULL)
+        ? problem(ValueRules.NULL + ": " + name + " is null", Kind.TYPE)
+        : read(level, true);
   }
 
   void checkName(String name) {
     String message = AttributeNames.problem(name);
-    if (!message.isEmpty()) {
-      problem(message, name.isEmpty() ? Kind.EMPTY_NAME : Kind.TYPE);
+    if (name.isEmpty()) {
+      problem(message, Kind.EMPTY_NAME);
+    } else if (!message.isEmpty()) {
+      problem(layer == ValueLayer.CURRENT ? AttributeNames.TOO_LARGE : message, Kind.CONTENT);
     }
   }
 

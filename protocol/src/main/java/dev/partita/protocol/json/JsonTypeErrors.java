@@ -25,6 +25,11 @@ final class JsonTypeErrors {
     return error("");
   }
 
+  /** A map has the same key twice. */
+  static ApiException duplicateKey() {
+    return error("Duplicate key found in payload");
+  }
+
   static ApiException error(String message) {
     return new ApiException(new ApiError(ErrorType.SERIALIZATION, message));
   }
@@ -35,7 +40,7 @@ final class JsonTypeErrors {
       return error(OBJECT_FOUND);
     }
     if (token == JsonToken.START_ARRAY) {
-      return error("Unrecognized collection type class java.lang." + type);
+      return type.equals("String") ? malformed() : error("Unrecognized collection type class java.lang." + type);
     }
     return error(tokenName(token) + " cannot be converted to " + type);
   }

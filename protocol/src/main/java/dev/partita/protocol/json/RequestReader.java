@@ -73,7 +73,10 @@ public final class RequestReader {
       JsonParser source, StructureShape shape, boolean mayHoldSurrogates, ParsedMemory memory)
       throws IOException {
     try (JsonParser parser = source) {
-      if (parser.nextToken() != JsonToken.START_OBJECT) {
+      if (parser.nextToken() == JsonToken.VALUE_NULL) {
+        throw JsonTypeErrors.error("Request payload does not contain the input model");
+      }
+      if (!parser.hasToken(JsonToken.START_OBJECT)) {
         throw JsonTypeErrors.malformed();
       }
       AttributeProblems problems = new AttributeProblems();
@@ -175,7 +178,7 @@ public final class RequestReader {
       return text;
     }
 
-    /** A null member is ignored; a null element is an empty attribute value. */
+    /** A null member is ignored; a null element is an error. */
     private @Nullable Object readAttributeValue(boolean inCollection) throws IOException {
       return parser.hasToken(JsonToken.VALUE_NULL) && !inCollection
           ? null
@@ -245,7 +248,13 @@ public final class RequestReader {
         scalars.checked(name);
         memory.add(HeapSizes.MAP_ENTRY + HeapSizes.ofName(name));
         parser.nextToken();
-        entries.put(name, read(map.element(), true));
+        Object value =
+            ofAttributes && map.element() instanceof Shape.Attribute
+                ? attributeValues.readNamed(name, 1)
+                : read(map.element(), true);
+        if (entries.put(name, value) != null) {
+          throw JsonTypeErrors.duplicateKey();
+        }
       }
       return entries;
     }

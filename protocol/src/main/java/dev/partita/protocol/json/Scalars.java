@@ -8,6 +8,7 @@ import dev.partita.protocol.shape.Shape;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the scalar at the parser's current token. Accepts and refuses the same values as AWS. */
 final class Scalars {
@@ -93,16 +94,40 @@ final class Scalars {
     }
     String text = parser.getText();
     if (text.length() % 4 != 0) {
+      return unpadded(text);
+    }
+    if (!hasCleanEnd(text)) {
+      // The spelling mistake is AWS's.
+      throw JsonTypeErrors.error("Invalid last non-pad Base64 character dectected");
+    }
+    Bytes decoded = decode(text);
+    if (decoded == null) {
+      throw JsonTypeErrors.malformed();
+    }
+    return decoded;
+  }
+
+  /**
+   * AWS accepts base64 whose padding is missing or short. Source: dynoxide and ExtendDB, 2026-11.
+   */
+  private static Bytes unpadded(String text) {
+    if (text.length() == 1) {
+      throw JsonTypeErrors.error("Buffer is too short for base64 encoding");
+    }
+    String padded = text + "=".repeat(4 - text.length() % 4);
+    Bytes decoded = hasCleanEnd(padded) ? decode(padded) : null;
+    if (decoded == null) {
       throw JsonTypeErrors.error(
           "Base64 encoded length is expected a multiple of 4 bytes but found: " + text.length());
     }
-    if (!hasCleanEnd(text)) {
-      throw badBase64();
-    }
+    return decoded;
+  }
+
+  private static @Nullable Bytes decode(String text) {
     try {
       return Bytes.wrap(Base64.getDecoder().decode(text));
     } catch (IllegalArgumentException malformed) {
-      throw badBase64();
+      return null;
     }
   }
 
@@ -113,10 +138,5 @@ final class Scalars {
       return end == 2 || (BASE64.indexOf(text.charAt(end - 3)) & 0xF) == 0;
     }
     return !text.endsWith("=") || (BASE64.indexOf(text.charAt(end - 2)) & 0x3) == 0;
-  }
-
-  private static RuntimeException badBase64() {
-    // The spelling mistake is AWS's.
-    return JsonTypeErrors.error("Invalid last non-pad Base64 character dectected");
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 public final class ValueRules {
   public static final String EMPTY =
       "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes";
+  static final String NULL = "The supplied Item contains a null AttributeValue";
   public static final String SEVERAL =
       "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the"
           + " supported datatypes";

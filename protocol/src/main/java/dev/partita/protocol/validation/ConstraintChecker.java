@@ -84,7 +84,10 @@ public final class ConstraintChecker {
       if (value != null && broken != null) {
         String words = words(member.shape());
         problems.addLate(
-            member.name(), words == null ? violation(member, value, member.path(), broken) : words);
+            member.name(),
+            words == null
+                ? violation(member, value, member.path(), broken)
+                : words.replace("{value}", ValueText.quoted(value)));
       }
     }
   }
@@ -261,7 +264,9 @@ public final class ConstraintChecker {
     boolean reported = false;
     for (int index = 0; index < values.size(); index++) {
       Object element = values.get(index);
-      if (element == null) {
+      if (element == null && path.equals("transactItems")) {
+        throw ApiException.validation("TransactItems can't be null");
+      } else if (element == null) {
         violate("null", path + "." + (index + 1) + ".member", Constraints.NOT_NULL);
       } else if (nested) {
         value(list.element(), element, path + "." + (index + 1) + ".", "member", false);

@@ -81,7 +81,7 @@ final class ExpressionParameters {
     if (values != null && !valueExpressionGiven && !valueExpressions.isEmpty()) {
       throw error(
           "ExpressionAttributeValues can only be specified when using expressions"
-              + (SemanticErrorPrefix.of(request).isEmpty() || problems.isBeyondDepth()
+              + (expressionsGiven.isEmpty() && (SemanticErrorPrefix.of(request).isEmpty() || problems.isBeyondDepth())
                   ? missingExpressions()
                   : ""));
     }

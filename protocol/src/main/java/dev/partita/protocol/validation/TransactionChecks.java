@@ -63,8 +63,6 @@ final class TransactionChecks {
       expressions.expression("UpdateExpression", update.updateExpression());
     }
     expressions.expression("ConditionExpression", action.conditionExpression());
-    expressions.checkTogether(
-        action.expressionAttributeNames(), action.expressionAttributeValues());
     String target = action instanceof TransactWriteItem.Put ? "Item" : "Key";
     report(action, problems.firstIn(ITEMS, index, target));
     AttributeProblems.Problem ofValues =
@@ -92,7 +90,6 @@ final class TransactionChecks {
       AttributeProblems problems) {
     ExpressionParameters expressions =
         new ExpressionParameters(transaction, problems).projection(read.projectionExpression());
-    expressions.checkTogether(read.expressionAttributeNames(), null);
     report(problems.firstIn(ITEMS, index));
     expressions.checkContent(read.expressionAttributeNames(), null, null);
   }
@@ -104,6 +101,9 @@ final class TransactionChecks {
   }
 
   private static void parse(TransactWriteItem action) {
+    if (!action.hasExpression()) {
+      return;
+    }
     parse(
         action.expressionAttributeNames(),
         action.expressionAttributeValues(),
@@ -119,15 +119,10 @@ final class TransactionChecks {
   }
 
   private static void parse(TransactGetItem read) {
-    parse(
-        read.expressionAttributeNames(),
-        null,
-        binding -> {
-          String projection = read.projectionExpression();
-          if (projection != null) {
-            binding.projection(projection);
-          }
-        });
+    String projection = read.projectionExpression();
+    if (projection != null) {
+      parse(read.expressionAttributeNames(), null, binding -> binding.projection(projection));
+    }
   }
 
   /** Parses without a cache: only requests that are refused anyway get here. */

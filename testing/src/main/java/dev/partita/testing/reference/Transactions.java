@@ -64,12 +64,17 @@ final class Transactions {
    */
   private record Token(
       List<TransactWrite> actions,
+      Capacity capacity,
       List<Table> tables,
       Optional<SortedMap<String, Consumption>> reads) {
 
     /** Whether a table of the request was replaced by a new one with the same name. */
     boolean hasOutlivedItsTables(TransactWriteItems request, List<Table> present) {
-      return actions.equals(request.writes()) && !tables.equals(present);
+      return isOf(request) && !tables.equals(present);
+    }
+
+    boolean isOf(TransactWriteItems request) {
+      return actions.equals(request.writes()) && capacity == request.capacity();
     }
   }
 
@@ -143,7 +148,8 @@ final class Transactions {
   /** Valid actions of a cancelled transaction cost their usual units, without index rows. */
   private void chargeCancelled(List<Effect> effects) {
     List<Effect> valid = effects.stream().filter(effect -> !effect.isInvalid()).toList();
-    costs(valid, true).forEach((table, cost) -> bill.write(table, Consumption.ofTable(cost.table())));
+    costs(valid, true)
+        .forEach((table, cost) -> bill.write(table, Consumption.ofTable(cost.table())));
   }
 
   private void remember(
@@ -152,7 +158,8 @@ final class Transactions {
       Optional<SortedMap<String, Consumption>> reads) {
     request
         .token()
-        .ifPresent(token -> tokens.put(token, new Token(request.writes(), tables, reads)));
+        .ifPresent(token ->
+            tokens.put(token, new Token(request.writes(), request.capacity(), tables, reads)));
   }
 
   /** The response to a request whose token was used before. */
@@ -160,8 +167,7 @@ final class Transactions {
     if (token.reads().isEmpty()) {
       throw new UndecidedException("the token of a cancelled transaction");
     }
-    if (!token.actions().equals(request.writes())
-        && mutation != Mutation.TRANSACTION_TOKEN_OF_ANOTHER_ACCEPTED) {
+    if (!token.isOf(request) && mutation != Mutation.TRANSACTION_TOKEN_OF_ANOTHER_ACCEPTED) {
       throw new RefusedException("IdempotentParameterMismatchException", "", Json.object());
     }
     token.reads().get().forEach(bill::read);

@@ -75,7 +75,7 @@ public final class TransactGetItems {
       Projection projection =
           expressions.bind(
               request,
-              get.expressionAttributeNames(),
+              get.projectionExpression() == null ? null : get.expressionAttributeNames(),
               null,
               binding -> RequestExpressions.projection(binding, get.projectionExpression(), null));
       gets.add(new Get(get.tableName(), get.key(), projection, false));

@@ -139,7 +139,15 @@ public final class BatchExecuteStatement {
     }
     try {
       BoundStatement statement =
-          statements.bind(request.statement(), RequestStatements.parameters(request.parameters()));
+          statements.bind(
+              request.statement(),
+              RequestStatements.parameters(request.parameters()),
+              source -> {
+                if (source.index() != null) {
+                  StatementReadPlanner.checkKey(
+                      ServingTables.find(router, source.table()), source.index());
+                }
+              });
       return switch (statement) {
         case BoundStatement.Select select ->
             read(select, Boolean.TRUE.equals(request.consistentRead()));

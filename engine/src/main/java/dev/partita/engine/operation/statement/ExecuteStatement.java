@@ -69,9 +69,9 @@ public final class ExecuteStatement {
                 source ->
                     StatementReadPlanner.checkKey(
                         ServingTables.find(router, source.table()), source.index())));
-    StatementPosition start = StatementPosition.of(request);
     switch (statement) {
-      case BoundStatement.Select select -> read(request, select, start, callback);
+      case BoundStatement.Select select ->
+          read(request, select, StatementPosition.of(request), callback);
       case BoundStatement.Write write -> write(request, write, callback);
       case BoundStatement.Exists _ -> throw existsOutsideTransaction();
     }

@@ -1,6 +1,5 @@
 package dev.partita.engine.operation.table;
 
-import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiException;
@@ -36,13 +35,13 @@ public final class ListTagsOfResource implements Operation<ListTagsOfResource.Re
 
   @Override
   public void execute(Request request, ApiCallback callback) {
-    TableDescriptor table = tables.find(name(), request.resourceArn());
+    TaggedTables.Tagged tagged = tables.find(name(), request.resourceArn());
     if (request.nextToken() != null) {
       // There is no second page, so no token was ever given out.
       throw ApiException.validation("Invalid NextToken: " + request.nextToken());
     }
     List<AnswerMembers> tags =
-        table.tags().entrySet().stream()
+        tagged.tags().entrySet().stream()
             .map(tag -> new AnswerMembers().add("Key", tag.getKey()).add("Value", tag.getValue()))
             .toList();
     callback.completed(new AnswerMembers().addStructures("Tags", tags));

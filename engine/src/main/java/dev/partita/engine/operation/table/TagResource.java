@@ -2,7 +2,6 @@ package dev.partita.engine.operation.table;
 
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.TableChange;
-import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.table.schema.TagRules;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiException;
@@ -51,11 +50,11 @@ public final class TagResource implements Operation<TagResource.Request> {
       throw ApiException.validation("Atleast one Tag needs to be provided as Input.");
     }
     controlPlane.submit(
-        tables.find(name(), request.resourceArn()).name(),
+        tables.find(name(), request.resourceArn()).table().name(),
         _ -> {
-          TableDescriptor table = tables.find(name(), request.resourceArn());
+          TaggedTables.Tagged tagged = tables.find(name(), request.resourceArn());
           return new TableChange(
-              table.withTags(TagRules.merge(table.tags(), request.tags())), new EmptyResponse());
+              tagged.withTags(TagRules.merge(tagged.tags(), request.tags())), new EmptyResponse());
         },
         callback);
   }

@@ -1,15 +1,26 @@
 package dev.partita.engine.operation.table;
 
+import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the tables that requests about tags name: by ARN only, and only those of the account. */
+/**
+ * Finds the tables and streams that requests about tags name: by ARN, and only those of the
+ * account.
+ */
 public final class TaggedTables {
   private static final int ARN_ACCOUNT = 4;
+  private static final Pattern ARN = Pattern.compile("(.*?:table/[^/]*)(?:/stream/([^/]+))?");
 
   private final RequestRouter router;
   private final ServerIdentity identity;
@@ -20,16 +31,38 @@ public final class TaggedTables {
   }
 
   /**
-   * The table of an ARN.
+   * What has tags.
+   *
+   * @param stream null for the table itself
+   */
+  record Tagged(TableDescriptor table, @Nullable StreamDescriptor stream) {
+    Map<String, String> tags() {
+      return stream == null ? table.tags() : stream.tags();
+    }
+
+    /** The table after the tags were replaced. */
+    TableDescriptor withTags(Map<String, String> tags) {
+      if (stream == null) {
+        return table.withTags(tags);
+      }
+      List<StreamDescriptor> streams = new ArrayList<>(table.derived().streams());
+      streams.set(streams.indexOf(stream), stream.withTags(tags));
+      return table.withDerived(table.derived().withStreams(streams));
+    }
+  }
+
+  /**
+   * The table or stream of an ARN.
    *
    * @param operation its name, for the error
    * @throws ApiException if there is none, or it is another account's
    */
-  TableDescriptor find(String operation, String arn) {
+  Tagged find(String operation, String arn) {
     if (!arn.startsWith("arn:")) {
       throw ApiException.validation("Invalid ResourceArn: ARNs must start with 'arn:': " + arn);
     }
-    if (!arn.contains(":table/") || arn.substring(arn.indexOf(":table/") + 7).contains("/")) {
+    Matcher resource = ARN.matcher(arn);
+    if (!resource.matches()) {
       throw ApiException.invalidValues("Invalid ResourceArn: " + arn);
     }
     String[] parts = arn.split(":", -1);
@@ -39,13 +72,21 @@ public final class TaggedTables {
               ErrorType.ACCESS_DENIED,
               "User is not authorized to perform: dynamodb:" + operation + " on resource: " + arn));
     }
-    TableDescriptor table = router.findByArn(arn);
-    if (table == null || table.derived().load() != null) {
-      throw new ApiException(
-          new ApiError(
-              ErrorType.RESOURCE_NOT_FOUND,
-              "Requested resource not found: ResourceArn: " + arn + " not found"));
+    TableDescriptor table = router.findByArn(resource.group(1));
+    String label = resource.group(2);
+    if (table != null && table.derived().load() == null) {
+      if (label == null) {
+        return new Tagged(table, null);
+      }
+      for (StreamDescriptor stream : table.derived().streams()) {
+        if (stream.label().equals(label)) {
+          return new Tagged(table, stream);
+        }
+      }
     }
-    return table;
+    throw new ApiException(
+        new ApiError(
+            ErrorType.RESOURCE_NOT_FOUND,
+            "Requested resource not found: ResourceArn: " + arn + " not found"));
   }
 }

@@ -2,7 +2,6 @@ package dev.partita.engine.operation.table;
 
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.TableChange;
-import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.EmptyResponse;
@@ -51,12 +50,12 @@ public final class UntagResource implements Operation<UntagResource.Request> {
       throw ApiException.validation("Atleast one Tag Key needs to be provided as Input.");
     }
     controlPlane.submit(
-        tables.find(name(), request.resourceArn()).name(),
+        tables.find(name(), request.resourceArn()).table().name(),
         _ -> {
-          TableDescriptor table = tables.find(name(), request.resourceArn());
-          Map<String, String> tags = new LinkedHashMap<>(table.tags());
+          TaggedTables.Tagged tagged = tables.find(name(), request.resourceArn());
+          Map<String, String> tags = new LinkedHashMap<>(tagged.tags());
           request.tagKeys().forEach(tags::remove);
-          return new TableChange(table.withTags(tags), new EmptyResponse());
+          return new TableChange(tagged.withTags(tags), new EmptyResponse());
         },
         callback);
   }

@@ -96,7 +96,8 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
         request.tableName(),
         maker -> {
           TableDescriptor table = ExistingTables.findLoaded(router, request.tableName());
-          GlobalIndexUpdates indexUpdates = new GlobalIndexUpdates(table, request, quotas.partitionLimits());
+          GlobalIndexUpdates indexUpdates =
+              new GlobalIndexUpdates(table, request, quotas.partitionLimits());
           indexUpdates.checkOneAtATime();
           ExistingTables.checkChangeable(table);
           // Tests may shift it, to see what AWS allows tomorrow.
@@ -128,8 +129,10 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
               StreamRules.update(
                   changed, request.streamSpecification(), maker, clock.wallMillis()));
     }
-    // What a table takes at once is raised while it stays as it is.
-    boolean staysActive = request.warmThroughput() != null || indexUpdates.changeThroughputOnly();
+    boolean staysActive =
+        request.warmThroughput() != null
+            || request.deletionProtectionEnabled() != null
+            || indexUpdates.changeThroughputOnly();
     return changed.withStatus(staysActive ? TableStatus.ACTIVE : TableStatus.UPDATING);
   }
 }

@@ -5,8 +5,11 @@ import dev.partita.engine.group.TokenClaim;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
 import dev.partita.model.api.ParameterizedStatement;
+import dev.partita.model.api.ReturnConsumedCapacity;
+import dev.partita.model.api.ReturnItemCollectionMetrics;
 import dev.partita.model.api.ReturnValuesOnConditionCheckFailure;
 import dev.partita.model.api.TransactWriteItem;
+import dev.partita.model.api.TransactWriteItemsRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * length, so that different requests never look alike.
  */
 public final class RequestDigest {
+  private static final int RETURN_OPTIONS_FORMAT = 4;
+
   private final MessageDigest digest;
 
   RequestDigest() {
@@ -35,13 +40,23 @@ public final class RequestDigest {
   }
 
   /**
-   * The claim of a TransactWriteItems on its token. The options for what to return are not part of
-   * the digest: AWS answers a repeated request by its own options.
+   * The claim of a TransactWriteItems on its token. As on AWS it covers the options for what to
+   * return, once all nodes compute it that way.
    */
-  static TokenClaim claim(String token, List<TransactWriteItem> actions) {
+  static TokenClaim claim(String token, TransactWriteItemsRequest request, int format) {
     RequestDigest digest = new RequestDigest();
-    for (TransactWriteItem action : actions) {
+    for (TransactWriteItem action : request.transactItems()) {
       digest.add(action);
+    }
+    if (format >= RETURN_OPTIONS_FORMAT) {
+      // The defaults add nothing, so that most tokens of older versions still match.
+      ReturnConsumedCapacity capacity = request.returnConsumedCapacity();
+      if (capacity != null && capacity != ReturnConsumedCapacity.NONE) {
+        digest.text(capacity.name());
+      }
+      if (request.returnItemCollectionMetrics() == ReturnItemCollectionMetrics.SIZE) {
+        digest.mark('Z');
+      }
     }
     return digest.claim("TransactWriteItems", token);
   }

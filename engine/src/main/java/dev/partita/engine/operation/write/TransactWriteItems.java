@@ -94,7 +94,7 @@ public final class TransactWriteItems {
     TokenClaim token =
         request.clientRequestToken() == null
             ? null
-            : RequestDigest.claim(request.clientRequestToken(), request.transactItems());
+            : RequestDigest.claim(request.clientRequestToken(), request, router.format());
     Settings settings =
         new Settings(
             token, request.returnConsumedCapacity(), request.returnItemCollectionMetrics());
@@ -122,8 +122,8 @@ public final class TransactWriteItems {
                 == ReturnValuesOnConditionCheckFailure.ALL_OLD);
     return expressions.bind(
         request,
-        action.expressionAttributeNames(),
-        action.expressionAttributeValues(),
+        action.hasExpression() ? action.expressionAttributeNames() : null,
+        action.hasExpression() ? action.expressionAttributeValues() : null,
         binding -> {
           Condition condition =
               action.conditionExpression() == null

@@ -15,6 +15,7 @@ import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
+import dev.partita.model.api.BillingMode;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.GlobalSecondaryIndex;
 import dev.partita.model.api.GlobalSecondaryIndexUpdate;
@@ -37,7 +38,8 @@ public final class GlobalIndexUpdates {
   private final List<GlobalSecondaryIndexUpdate> updates;
 
   /** The updates of {@code request}, which has passed {@link UpdateTableRules}. */
-  public GlobalIndexUpdates(TableDescriptor table, UpdateTableRequest request, Capacities.Settings limits) {
+  public GlobalIndexUpdates(
+      TableDescriptor table, UpdateTableRequest request, Capacities.Settings limits) {
     this.limits = limits;
     this.table = table;
     this.request = request;
@@ -88,6 +90,9 @@ public final class GlobalIndexUpdates {
         created = update.create();
       }
     }
+    if (billing.switched() && billing.after() == BillingMode.PROVISIONED) {
+      checkAllHaveThroughput(derived, throughputs);
+    }
     List<Index> indexes = new ArrayList<>();
     for (Index index : derived.indexes()) {
       indexes.add(
@@ -100,6 +105,22 @@ public final class GlobalIndexUpdates {
       indexes.add(create(derived, created, billing, maker));
     }
     return derived.withIndexes(indexes);
+  }
+
+  private static void checkAllHaveThroughput(
+      DerivedData derived, Map<String, GlobalSecondaryIndexUpdate.Update> throughputs) {
+    String missing =
+        derived.propagatedIndexes().stream()
+            .map(PropagatedIndex::name)
+            .filter(name -> {
+              GlobalSecondaryIndexUpdate.Update asked = throughputs.get(name);
+              return asked == null || asked.provisionedThroughput() == null;
+            })
+            .collect(Collectors.joining(","));
+    if (!missing.isEmpty()) {
+      throw ApiException.invalidValues(
+          "ProvisionedThroughput must be specified for index: " + missing);
+    }
   }
 
   private GlobalIndex update(
@@ -161,7 +182,9 @@ public final class GlobalIndexUpdates {
     IndexRules.checkProjectedAttributes(
         Stream.concat(derived.indexes().stream().map(Index::projection), Stream.of(projection)));
     return maker.index(
-        table, IndexThroughputRules.addedDraft(asked, key, projection, billing.after()).sizedFor(limits, billing.after()));
+        table,
+        IndexThroughputRules.addedDraft(asked, key, projection, billing.after())
+            .sizedFor(limits, billing.after()));
   }
 
   /**

@@ -163,9 +163,6 @@ public final class IndexThroughputRules {
                   + " when TableThroughputMode is PAY_PER_REQUEST can be to OnDemandThroughput,"
                   + " WarmThroughput");
       case PROVISIONED -> {
-        check(
-            throughput != null || !billing.switched(),
-            "ProvisionedThroughput must be specified for index: " + index.name());
         boolean changesOther =
             asked != null && (asked.warmThroughput() != null || asked.onDemandThroughput() != null);
         check(

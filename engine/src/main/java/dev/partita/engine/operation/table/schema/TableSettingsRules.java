@@ -12,6 +12,7 @@ import dev.partita.model.api.SseType;
 import dev.partita.model.api.TableClass;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,8 +88,9 @@ public final class TableSettingsRules {
     if (asked == null) {
       return present;
     }
-    if (!Boolean.TRUE.equals(asked.enabled())) {
-      if (asked.sseType() != null || asked.kmsMasterKeyId() != null) {
+    boolean isGiven = asked.sseType() != null || asked.kmsMasterKeyId() != null;
+    if (!Objects.requireNonNullElse(asked.enabled(), isGiven)) {
+      if (isGiven) {
         throw ApiException.invalidValues(
             (asked.sseType() == null ? "KMSMasterKeyId" : "SSEType")
                 + " can not be specified if Enabled is false");
@@ -97,6 +99,9 @@ public final class TableSettingsRules {
     }
     if (asked.sseType() == SseType.AES256) {
       throw ApiException.invalidValues("SSEType AES256 is not supported");
+    }
+    if (asked.sseType() == null && asked.kmsMasterKeyId() != null) {
+      throw ApiException.invalidValues("SSEType KMS is required if KMSMasterKeyId is specified");
     }
     String key = asked.kmsMasterKeyId() == null ? "alias/aws/dynamodb" : asked.kmsMasterKeyId();
     String arn =
