@@ -212,7 +212,7 @@ class IndexErrorsTest {
         IntStream.range(0, 6)
             .mapToObj(i -> index("idx" + i, "HASH a,RANGE b", include(i == 0 ? 1 : 20)))
             .toArray(String[]::new);
-    refusals.invalidWith("CreateTable", create(globals(six)), "per-table limit of 100");
+    refusals.invalidWith("CreateTable", create(globals(six)), "all indexes exceeds limit of 100");
   }
 
   private static String projection(String kind, String projection) {

@@ -68,7 +68,7 @@ class ReadErrorsTest {
         .invalidWith(
             "Query",
             query("'KeyConditionExpression':'p = :p OR p = :p'," + VALUES),
-            "Invalid operator used in KeyConditionExpression: OR")
+            "Invalid KeyConditionExpression: Invalid operator used in KeyConditionExpression")
         .invalid(
             "Query",
             byKey("'FilterExpression':'attribute_exists(s)'"),

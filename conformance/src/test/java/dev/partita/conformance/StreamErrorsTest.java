@@ -169,10 +169,14 @@ class StreamErrorsTest {
     String greatest =
         INVALID
             + "One or more parameter values were invalid: Limit should be less than or equal to ";
+    String page =
+        INVALID
+            + "One or more parameter values were invalid: Limit cannot be greater than the maximum"
+            + " allowed size: 100";
     refused("ListStreams", "{'Limit':0}", least)
-        .refused("ListStreams", "{'Limit':101}", greatest + 100)
+        .refused("ListStreams", "{'Limit':101}", page)
         .refused("DescribeStream", "{'StreamArn':'@A','Limit':0}", least)
-        .refused("DescribeStream", "{'StreamArn':'@A','Limit':101}", greatest + 100)
+        .refused("DescribeStream", "{'StreamArn':'@A','Limit':101}", page)
         .refused("GetRecords", "{'ShardIterator':'" + iterator + "','Limit':0}", least)
         .refused("GetRecords", "{'ShardIterator':'" + iterator + "','Limit':1001}", greatest + 1000)
         .verify();

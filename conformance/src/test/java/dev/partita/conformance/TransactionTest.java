@@ -197,7 +197,9 @@ class TransactionTest {
                             Values.item(
                                 "p", Values.string(Actions.name()), "v", Values.bytes(360_000)))))
             .toArray(TransactWriteItem[]::new);
-    assertEquals("Transaction payload size cannot exceed 4 MB", invalid(many));
+    assertEquals(
+        "Transaction payload size cannot exceed 4MB. Payload Size: ",
+        invalid(many).replaceFirst("[0-9]+$", ""));
     write(Arrays.copyOf(many, 11));
   }
 

@@ -62,14 +62,7 @@ class JsonTypesTest {
     cannotRead(
         "'AttributesToGet':?",
         Map.of("'a'", "Unexpected field type", "1", "Unexpected field type", "{}", OBJECT));
-    cannotRead(
-        "'ScanFilter':?",
-        Map.of(
-            "'a'",
-            "Unexpected field type",
-            "[]",
-            "Unrecognized collection type java.util.Map<java.lang.String,"
-                + " com.amazonaws.dynamodb.v20120810.Condition>"));
+    cannotRead("'ScanFilter':?", Map.of("'a'", "Unexpected field type", "[]", ""));
     cannotRead(
         "'ScanFilter':{'a':?}",
         Map.of(
@@ -77,18 +70,10 @@ class JsonTypesTest {
             "Unexpected value type in payload",
             "[]",
             "Unrecognized collection type class com.amazonaws.dynamodb.v20120810.Condition"));
-    cannotRead(
-        "'ExpressionAttributeNames':?",
-        Map.of(
-            "[]",
-            "Unrecognized collection type java.util.Map<java.lang.String, java.lang.String>"));
+    cannotRead("'ExpressionAttributeNames':?", Map.of("[]", ""));
     protocol.cannotRead("BatchGetItem", "{'RequestItems':{'abc':{'Keys':[1]}}}", CAST);
     protocol.cannotRead("BatchWriteItem", "{'RequestItems':{'abc':true}}", CAST);
-    protocol.cannotRead(
-        "BatchWriteItem",
-        "{'RequestItems':[]}",
-        "Unrecognized collection type java.util.Map<java.lang.String,"
-            + " java.util.List<com.amazonaws.dynamodb.v20120810.WriteRequest>>");
+    protocol.cannotRead("BatchWriteItem", "{'RequestItems':[]}", "");
     protocol.cannotRead(
         "BatchWriteItem", "{'RequestItems':{'abc':[{'PutRequest':1}]}}", "Unexpected field type");
   }
@@ -116,14 +101,22 @@ class JsonTypesTest {
   void base64() {
     for (Map.Entry<String, String> entry :
         Map.of(
-                "23456", "Base64 encoded length is expected a multiple of 4 bytes but found: 5",
-                "=+/=", "Invalid last non-pad Base64 character dectected",
-                "+/+=", "Invalid last non-pad Base64 character dectected",
-                "YWJj??!!", "",
-                "YWJjZB==AAAA", "",
-"Q", "Buffer is too short for base64 encoding",
-"YR", "Base64 encoded length is expected a multiple of 4 bytes but found: 2",
-                "====", "Invalid last non-pad Base64 character dectected")
+                "23456",
+                "Base64 encoded length is expected a multiple of 4 bytes but found: 5",
+                "=+/=",
+                "Invalid last non-pad Base64 character dectected",
+                "+/+=",
+                "Invalid last non-pad Base64 character dectected",
+                "YWJj??!!",
+                "",
+                "YWJjZB==AAAA",
+                "",
+                "Q",
+                "Buffer is too short for base64 encoding",
+                "YR",
+                "Base64 encoded length is expected a multiple of 4 bytes but found: 2",
+                "====",
+                "Invalid last non-pad Base64 character dectected")
             .entrySet()) {
       protocol.cannotRead(
           "PutItem",

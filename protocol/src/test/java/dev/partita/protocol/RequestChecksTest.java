@@ -82,8 +82,7 @@ class RequestChecksTest {
     refuses(
         "Scan",
         "'ExpressionAttributeValues':{}",
-        "ExpressionAttributeValues can only be specified when using expressions:"
-            + " FilterExpression is null");
+        "ExpressionAttributeValues can only be specified when using expressions");
   }
 
   @Test

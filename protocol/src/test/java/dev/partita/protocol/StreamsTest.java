@@ -138,8 +138,11 @@ class StreamsTest {
   void limitsHaveAnUpperBoundOutsideTheModel() {
     String limit =
         "One or more parameter values were invalid: Limit should be less than or equal to ";
-    protocol.refuses("ListStreams", "{'Limit':101}", limit + "100");
-    protocol.refuses("DescribeStream", "{'StreamArn':'" + ARN + "','Limit':101}", limit + "100");
+    String page =
+        "One or more parameter values were invalid: Limit cannot be greater than the maximum"
+            + " allowed size: 100";
+    protocol.refuses("ListStreams", "{'Limit':101}", page);
+    protocol.refuses("DescribeStream", "{'StreamArn':'" + ARN + "','Limit':101}", page);
     protocol.refuses("GetRecords", "{'ShardIterator':'x','Limit':1001}", limit + "1000");
   }
 

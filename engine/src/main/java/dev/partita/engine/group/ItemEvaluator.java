@@ -2,6 +2,7 @@ package dev.partita.engine.group;
 
 import dev.partita.base.InvariantBrokenException;
 import dev.partita.engine.index.IndexKeys;
+import dev.partita.engine.index.LocalRowSizes;
 import dev.partita.model.Item;
 import dev.partita.model.ItemSizes;
 import dev.partita.model.api.ApiError;
@@ -47,7 +48,7 @@ final class ItemEvaluator {
           holds(condition, before)
               ? new ItemEffect.Put(item, item.size())
               : new ItemEffect.ConditionFailed();
-      case ItemWrite.Update update -> updated(update, before);
+      case ItemWrite.Update update -> updated(update, before, schema);
       case ItemWrite.Delete(var condition) ->
           holds(condition, before) ? new ItemEffect.Delete() : new ItemEffect.ConditionFailed();
       case ItemWrite.Check(Condition condition) ->
@@ -61,7 +62,8 @@ final class ItemEvaluator {
     return condition == null || condition.matches(before == null ? Item.EMPTY : before.item());
   }
 
-  private static ItemEffect updated(ItemWrite.Update write, @Nullable StoredItem before) {
+  private static ItemEffect updated(
+      ItemWrite.Update write, @Nullable StoredItem before, PartitionSchema schema) {
     String emptyKey = IndexKeys.emptyLiteral(write.indexes(), write.update());
     if (emptyKey != null) {
       return refused(emptyKey);
@@ -75,12 +77,20 @@ final class ItemEvaluator {
     }
     Item updated = write.update().apply(old, write.key());
     int size = updated.size();
-    if (size > ItemSizes.ITEM_SIZE_MAX) {
+    // An item that was stored beyond the limit of a local index can still be updated.
+    if (size > ItemSizes.ITEM_SIZE_MAX
+        || (exceedsIndex(schema, updated) && !exceedsIndex(schema, old))) {
       return refused(ItemWrite.Update.TOO_LARGE);
     }
     String wrongKey =
         IndexKeys.updateProblem(write.indexes(), old == null ? write.key() : old, updated);
     return wrongKey == null ? new ItemEffect.Put(updated, size) : refused(wrongKey);
+  }
+
+  private static boolean exceedsIndex(PartitionSchema schema, @Nullable Item item) {
+    return item != null
+        && !schema.localIndexes().isEmpty()
+        && LocalRowSizes.areExceeded(schema.localIndexes(), schema.requireKey(), item);
   }
 
   private static boolean expires(@Nullable StoredItem before, PartitionSchema schema, long second) {

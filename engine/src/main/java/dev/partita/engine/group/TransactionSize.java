@@ -15,8 +15,9 @@ public final class TransactionSize {
   private TransactionSize() {}
 
   /** The error for a transaction that is too large. */
-  public static ApiError error() {
-    return ApiError.validation("Transaction payload size cannot exceed 4 MB");
+  public static ApiError error(long bytes) {
+    return ApiError.validation(
+        "Transaction payload size cannot exceed 4MB. Payload Size: " + bytes);
   }
 
   /** Whether that many bytes are too many. */
@@ -26,9 +27,7 @@ public final class TransactionSize {
 
   /** The error for a TransactGetItems that reads too much. */
   public static ApiError readError() {
-    return ApiError.validation(
-        "Collection size of items exceeded, which can also be caused by the aggregate size of the"
-            + " items in the transaction exceeding the 4MB limit");
+    return ApiError.validation("Payload in response is too large.");
   }
 
   /**

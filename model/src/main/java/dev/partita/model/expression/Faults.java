@@ -59,7 +59,7 @@ final class Faults {
 
   /** Throws the first error of an update in AWS's order, if there is any. */
   void throwAnyOfUpdate(ExpressionKind kind) {
-    throwFirst(kind, reservedWord, unknownFunction, misusedFunction, section);
+    throwFirst(kind, reservedWord, unknownFunction, misusedFunction, section, parentheses);
   }
 
   private static void throwFirst(ExpressionKind kind, @Nullable String... reasons) {

@@ -2,6 +2,7 @@ package dev.partita.model.expression;
 
 import dev.partita.model.AttributeType;
 import dev.partita.model.AttributeValue;
+import dev.partita.model.ErrorTexts;
 import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import dev.partita.model.api.ComparisonOperator;
@@ -196,6 +197,7 @@ public final class KeyCondition {
 
   private static ExpressionException notIndexable() {
     return new ExpressionException(
-        "Attempted conditional constraint is not an indexable operation");
+        ErrorTexts.INVALID_VALUES
+            + "Attempted conditional constraint is not an indexable operation");
   }
 }

@@ -29,14 +29,14 @@ final class KeyTerms {
   private void take(Condition condition) {
     switch (condition) {
       case Conditions.AllOf(List<Condition> parts) -> parts.forEach(this::take);
-      case Conditions.AnyOf _ -> throw invalidOperator("OR");
-      case Conditions.Not _ -> throw invalidOperator("NOT");
-      case Conditions.In _ -> throw invalidOperator("IN");
-      case Conditions.Exists exists ->
-          throw invalidOperator(exists.wanted() ? "attribute_exists" : "attribute_not_exists");
-      case Conditions.HasType _ -> throw invalidOperator("attribute_type");
-      case Conditions.Contains _ -> throw invalidOperator("contains");
-      case Conditions.LegacyFilter _ -> throw invalidOperator("QueryFilter");
+      case Conditions.AnyOf _,
+          Conditions.Not _,
+          Conditions.In _,
+          Conditions.Exists _,
+          Conditions.HasType _,
+          Conditions.Contains _,
+          Conditions.LegacyFilter _ ->
+          throw invalidOperator();
       case Conditions.Compare compare -> take(compare);
       case Conditions.Between between -> {
         checkKeyFirst("BETWEEN", between.operand());
@@ -61,7 +61,7 @@ final class KeyTerms {
           case LESS_OR_EQUAL -> ComparisonOperator.LE;
           case GREATER -> ComparisonOperator.GT;
           case GREATER_OR_EQUAL -> ComparisonOperator.GE;
-          case NOT_EQUAL -> throw invalidOperator("<>");
+          case NOT_EQUAL -> throw invalidOperator();
         };
     add(operator, List.of(compare.left(), compare.right()));
   }
@@ -111,10 +111,10 @@ final class KeyTerms {
   }
 
   private static ExpressionException nested() {
-    return new ExpressionException(SUBJECT + "s cannot contain nested operations");
+    return ExpressionKind.KEY_CONDITION.invalid(SUBJECT + "s cannot contain nested operations");
   }
 
-  private static ExpressionException invalidOperator(String operator) {
-    return new ExpressionException("Invalid operator used in " + SUBJECT + ": " + operator);
+  private static ExpressionException invalidOperator() {
+    return ExpressionKind.KEY_CONDITION.invalid("Invalid operator used in " + SUBJECT);
   }
 }

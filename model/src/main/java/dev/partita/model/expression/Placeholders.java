@@ -32,8 +32,8 @@ final class Placeholders {
     }
     if (bytes > TOTAL_BYTES_MAX) {
       throw new ExpressionException(
-          "Expression attribute names and values have exceeded the maximum allowed size; size: "
-              + bytes);
+          (values == null ? "ExpressionAttributeNames" : "ExpressionAttributeValues")
+              + " exceeds max size");
     }
     return bytes;
   }
@@ -60,7 +60,8 @@ final class Placeholders {
       if (key.length() > PLACEHOLDER_CHARS_MAX) {
         throw new ExpressionException(
             parameter
-                + " contains invalid key: Key exceeds the maximum allowed size; key size: "
+                + " contains invalid key: The expression attribute map contains a key that is too"
+                + " long; size of key: "
                 + key.length());
       }
     }

@@ -86,8 +86,12 @@ final class UpdateParser {
     if (!tokens.pass("(")) {
       return arithmetic(operand());
     }
+    boolean isGrouped = tokens.peek().is("(");
     OperandSyntax first = operand();
     if (tokens.pass(")")) {
+      if (isGrouped) {
+        faults.redundantParentheses();
+      }
       // The parentheses contain one operand, which may be the first of a sum.
       return arithmetic(first);
     }

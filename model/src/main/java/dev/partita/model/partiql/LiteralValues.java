@@ -106,9 +106,13 @@ final class LiteralValues {
 
   /** The error for an expression where only a literal is allowed. */
   static ExpressionException unsupported(Expression expression, String place) {
+    String what =
+        expression instanceof Expression.Name(SqlToken token, String name)
+                && token.length() == name.length()
+            ? name // Without quotes.
+            : ExpressionNames.of(expression);
     return StatementFaults.at(
-        "Unsupported data type: " + ExpressionNames.of(expression) + " under key " + place,
-        expression.token());
+        "Unsupported data type: " + what + " under key " + place, expression.token());
   }
 
   private static ExpressionException negativeZero(SqlToken token, String place) {

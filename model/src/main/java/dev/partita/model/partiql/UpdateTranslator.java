@@ -138,6 +138,10 @@ final class UpdateTranslator {
       case Expression.Operation(SqlToken _, String operator, List<Expression> operands)
           when operator.equals("+") || operator.equals("-") ->
           new FunctionSyntax(operator, values(operands));
+      case Expression.Operation(SqlToken _, String operator, List<Expression> _)
+          when operator.equals("*") || operator.equals("/") ->
+          throw new ExpressionException(
+              "Unsupported operator in Update Expression. Operator: " + operator);
       case Expression.Call call -> call(call);
       case Expression.IsType _ ->
           throw new ExpressionException("IS operator is not supported in update expressions");

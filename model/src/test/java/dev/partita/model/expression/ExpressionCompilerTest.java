@@ -85,8 +85,8 @@ class ExpressionCompilerTest {
     Expressions.bind(Map.of("#_0aZ", "any thing at all: . [ #"), map(":9", n(1)));
     Expressions.bind(Map.of("#" + "a".repeat(254), "x"), null);
     Expressions.assertFault(
-        "ExpressionAttributeNames contains invalid key: Key exceeds the maximum allowed size; key"
-            + " size: 256",
+        "ExpressionAttributeNames contains invalid key: The expression attribute map contains a key"
+            + " that is too long; size of key: 256",
         () -> Expressions.bind(Map.of("#" + "a".repeat(255), "x"), null));
   }
 
@@ -94,8 +94,7 @@ class ExpressionCompilerTest {
   void placeholdersAreTwoMegabytesAtMost() {
     Expressions.bind(null, map(":v", s("x".repeat(2 * 1024 * 1024 - 2))));
     Expressions.assertFault(
-        "Expression attribute names and values have exceeded the maximum allowed size; size:"
-            + " 2097153",
+        "ExpressionAttributeValues exceeds max size",
         () -> Expressions.bind(null, map(":v", s("x".repeat(2 * 1024 * 1024 - 1)))));
   }
 

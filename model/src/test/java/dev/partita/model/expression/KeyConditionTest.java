@@ -73,16 +73,26 @@ class KeyConditionTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p = :p OR c = :1 | Invalid operator used in KeyConditionExpression: OR",
-        "NOT c = :1 AND p = :p | Invalid operator used in KeyConditionExpression: NOT",
-        "NOT NOT p = :p | Invalid operator used in KeyConditionExpression: NOT",
-        "p = :p AND c <> :1 | Invalid operator used in KeyConditionExpression: <>",
-        "p = :p AND c IN (:1) | Invalid operator used in KeyConditionExpression: IN",
-        "p = :p AND attribute_exists(c) | Invalid operator used in KeyConditionExpression: attribute_exists",
-        "p = :p AND attribute_not_exists(c) | Invalid operator used in KeyConditionExpression: attribute_not_exists",
-        "p = :p AND contains(c, :a) | Invalid operator used in KeyConditionExpression: contains",
-        "p = :p AND size(c) = :1 | KeyConditionExpressions cannot contain nested operations",
-        "p = :p AND c > size(d) | KeyConditionExpressions cannot contain nested operations",
+        "p = :p OR c = :1 | Invalid KeyConditionExpression: Invalid operator"
+            + " used in KeyConditionExpression",
+        "NOT c = :1 AND p = :p | Invalid KeyConditionExpression: Invalid operator"
+            + " used in KeyConditionExpression",
+        "NOT NOT p = :p | Invalid KeyConditionExpression: Invalid operator"
+            + " used in KeyConditionExpression",
+        "p = :p AND c <> :1 | Invalid KeyConditionExpression: Invalid operator"
+            + " used in KeyConditionExpression",
+        "p = :p AND c IN (:1) | Invalid KeyConditionExpression: Invalid operator"
+            + " used in KeyConditionExpression",
+        "p = :p AND attribute_exists(c) | Invalid KeyConditionExpression: Invalid operator"
+            + " used in KeyConditionExpression",
+        "p = :p AND attribute_not_exists(c) | Invalid KeyConditionExpression: Invalid operator"
+            + " used in KeyConditionExpression",
+        "p = :p AND contains(c, :a) | Invalid KeyConditionExpression: Invalid operator"
+            + " used in KeyConditionExpression",
+        "p = :p AND size(c) = :1 | Invalid KeyConditionExpression: KeyConditionExpressions cannot"
+            + " contain nested operations",
+        "p = :p AND c > size(d) | Invalid KeyConditionExpression: KeyConditionExpressions cannot"
+            + " contain nested operations",
         "p = c | Invalid condition in KeyConditionExpression: Multiple attribute names used in one condition",
         ":a = :b | Invalid condition in KeyConditionExpression: No key attribute specified",
         "p = :p AND :1 BETWEEN c AND :2 | Invalid condition in KeyConditionExpression: BETWEEN operator must have the key attribute as its first operand",

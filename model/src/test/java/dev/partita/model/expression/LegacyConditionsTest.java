@@ -241,7 +241,8 @@ class LegacyConditionsTest {
             ComparisonOperator.CONTAINS,
             ComparisonOperator.NOT_CONTAINS)) {
       Expressions.assertFault(
-          "Attempted conditional constraint is not an indexable operation",
+          "One or more parameter values were invalid: Attempted conditional constraint is not an"
+              + " indexable operation",
           () ->
               LegacyConditions.keyConditions(Map.of("p", partition, "c", api(operator, n(1))))
                   .resolve(key));

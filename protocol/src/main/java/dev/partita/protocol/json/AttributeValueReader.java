@@ -199,7 +199,7 @@ final class AttributeValueReader {
   /** Reads a map of attribute values that itself is at {@code level}. */
   Map<String, AttributeValue> readAttributes(int level, boolean inCollection) throws IOException {
     if (!parser.hasToken(JsonToken.START_OBJECT)) {
-      throw JsonTypeErrors.map(parser.currentToken(), RequestReader.ATTRIBUTE_SHAPE, inCollection);
+      throw JsonTypeErrors.map(parser.currentToken(), inCollection);
     }
     String name = parser.nextFieldName();
     if (name == null) {

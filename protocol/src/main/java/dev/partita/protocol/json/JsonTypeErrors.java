@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
-import dev.partita.protocol.shape.Shape;
-import dev.partita.protocol.shape.StructureShape;
 
 /** AWS's errors for JSON of the wrong type. */
 final class JsonTypeErrors {
@@ -40,7 +38,9 @@ final class JsonTypeErrors {
       return error(OBJECT_FOUND);
     }
     if (token == JsonToken.START_ARRAY) {
-      return type.equals("String") ? malformed() : error("Unrecognized collection type class java.lang." + type);
+      return type.equals("String")
+          ? malformed()
+          : error("Unrecognized collection type class java.lang." + type);
     }
     return error(tokenName(token) + " cannot be converted to " + type);
   }
@@ -64,11 +64,10 @@ final class JsonTypeErrors {
     return error(inCollection ? CAST : "Unexpected field type");
   }
 
-  /** {@code token} is not the expected map from names to {@code element}. */
-  static ApiException map(JsonToken token, Shape element, boolean inCollection) {
+  /** {@code token} is not the expected map. */
+  static ApiException map(JsonToken token, boolean inCollection) {
     if (token == JsonToken.START_ARRAY) {
-      return error(
-          "Unrecognized collection type java.util.Map<java.lang.String, " + type(element) + ">");
+      return malformed();
     }
     return error(inCollection ? CAST : "Unexpected field type");
   }
@@ -79,20 +78,6 @@ final class JsonTypeErrors {
       return error("Unrecognized collection type class " + PACKAGE + name);
     }
     return error(inCollection ? "Unexpected value type in payload" : "Unexpected field type");
-  }
-
-  private static String type(Shape shape) {
-    return switch (shape) {
-      case Shape.Text _ -> "java.lang.String";
-      case Shape.Enumeration _ -> "java.lang.String";
-      case Shape.Bool _ -> "java.lang.Boolean";
-      case Shape.Numeric number -> "java.lang." + number.kind().printed();
-      case Shape.Blob _ -> "java.nio.ByteBuffer";
-      case Shape.Listing list -> "java.util.List<" + type(list.element()) + ">";
-      case Shape.Mapping map -> "java.util.Map<java.lang.String, " + type(map.element()) + ">";
-      case Shape.Attribute attribute -> PACKAGE + attribute.name();
-      case StructureShape structure -> PACKAGE + structure.name();
-    };
   }
 
   private static String tokenName(JsonToken token) {

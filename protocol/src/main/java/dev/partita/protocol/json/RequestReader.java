@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * Reads request bodies. Thread-safe. Reuse one instance, because it caches the names of members.
  */
 public final class RequestReader {
-  static final Shape.Attribute ATTRIBUTE_SHAPE = new Shape.Attribute("AttributeValue");
-
   /** The estimated memory of a structure as read, plus the typed one made from it. */
   private static final int STRUCTURE_BYTES = 64;
 
@@ -229,7 +227,7 @@ public final class RequestReader {
         return null;
       }
       if (!parser.hasToken(JsonToken.START_OBJECT)) {
-        throw JsonTypeErrors.map(parser.currentToken(), map.element(), inCollection);
+        throw JsonTypeErrors.map(parser.currentToken(), inCollection);
       }
       boolean reportsKey = ofRequest || problems.isInElement();
       if (map.element() instanceof Shape.Attribute && !reportsKey) {

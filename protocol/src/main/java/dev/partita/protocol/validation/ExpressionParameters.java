@@ -3,7 +3,6 @@ package dev.partita.protocol.validation;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiRequest;
-import dev.partita.model.api.SemanticErrorPrefix;
 import dev.partita.protocol.json.AttributeNames;
 import dev.partita.protocol.json.AttributeProblems;
 import java.util.ArrayList;
@@ -81,13 +80,13 @@ final class ExpressionParameters {
     if (values != null && !valueExpressionGiven && !valueExpressions.isEmpty()) {
       throw error(
           "ExpressionAttributeValues can only be specified when using expressions"
-              + (expressionsGiven.isEmpty() && (SemanticErrorPrefix.of(request).isEmpty() || problems.isBeyondDepth())
-                  ? missingExpressions()
-                  : ""));
+              + (problems.isBeyondDepth() ? missingExpressions() : ""));
     }
   }
 
-  /** AWS names the missing expressions only in errors without a count. */
+  /**
+   * AWS names the missing expressions only if a value is nested too deeply for its newer checks.
+   */
   private String missingExpressions() {
     return ": "
         + String.join(" and ", valueExpressions)

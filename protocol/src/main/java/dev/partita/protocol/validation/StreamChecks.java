@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The rules of DynamoDB Streams that can be checked without a stream: the limits of requests, and
  * which iterators have a sequence number.
  *
- * <p>Source: responses of AWS, September and October 2026. The message for a Limit over 100 is a
- * guess.
+ * <p>Source: responses of AWS, September and October 2026. The message for a Limit over 100 is
+ * known only for ListStreams.
  */
 final class StreamChecks {
 
@@ -24,7 +24,11 @@ final class StreamChecks {
   /** Checks the upper bound of {@code limit}; the model checks the lower one. */
   static void checkLimit(@Nullable Integer limit, int limitMax) {
     if (limit != null && limit > limitMax) {
-      throw ApiException.invalidValues("Limit should be less than or equal to " + limitMax);
+      throw ApiException.invalidValues(
+          (limitMax == PAGE_LIMIT_MAX
+                  ? "Limit cannot be greater than the maximum allowed size: "
+                  : "Limit should be less than or equal to ")
+              + limitMax);
     }
   }
 

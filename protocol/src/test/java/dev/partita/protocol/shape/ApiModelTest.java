@@ -59,7 +59,8 @@ class ApiModelTest {
   @Test
   void someOperationsAreCheckedInSteps() {
     StructureShape query = Objects.requireNonNull(model.input("Query"));
-    assertEquals(List.of("Limit", "TableName", "IndexName"), names(query.bounds()));
+    assertEquals(
+        List.of("Limit", "TableName", "IndexName", "AttributesToGet"), names(query.bounds()));
     assertEquals(List.of("Select", "ConditionalOperator"), names(query.late()));
     assertEquals(2, query.steps().size());
     assertEquals(List.of("TableName", "ReturnConsumedCapacity"), names(query.steps().getFirst()));

@@ -34,6 +34,18 @@ final class IndexRules {
       }
     }
     checks.finish();
+    if (isTooLarge(table, item)) {
+      throw RefusedException.validation(Writes.TOO_LARGE);
+    }
+  }
+
+  /** Whether an item and its entry in a local index have more than 400 KB together. */
+  boolean isTooLarge(TableDefinition table, MapValue item) {
+    ItemSize size = new ItemSize(mutation);
+    return table.indexes().stream()
+        .filter(index -> !index.global())
+        .flatMap(index -> new Index(index, table, mutation).entry(item).stream())
+        .anyMatch(entry -> size.ofItem(item) + size.ofItem(entry) > ItemSize.ITEM_BYTES_MAX);
   }
 
   /** What is known about an attribute's new value from the update alone. */

@@ -128,6 +128,11 @@ final class Writes {
     }
     Checks checks = new Checks();
     changed.ifPresent(item -> checks.check(() -> checkItemSize(item, UPDATE_TOO_LARGE)));
+    if (changed.filter(item -> indexRules.isTooLarge(table, item)).isPresent()) {
+      checks.check(() -> {
+        throw RefusedException.validation(UPDATE_TOO_LARGE);
+      });
+    }
     changed.ifPresent(
         item -> checks.check(() -> checkIndexKeys(table, old.orElse(key), item, update)));
     checks.finish();

@@ -59,7 +59,6 @@ final class StatementWrites {
     check(table, statement);
     BoundWrite write =
         RequestExpressions.checked(() -> bind(table.keySchema(), statement, expressionBytes));
-    write.checkSize();
     return write.answering(content).plan(table);
   }
 

@@ -2,7 +2,6 @@ package dev.partita.engine.operation.write;
 
 import dev.partita.base.Bytes;
 import dev.partita.engine.group.Outcome;
-import dev.partita.engine.index.IndexKeys;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.ConsumedCapacities;
@@ -96,8 +95,8 @@ public final class BatchWriteItem {
       case WriteRequest.Put(Item item) -> {
         // A batch reports a wrong key type with the schema error of Key parameters.
         byte[] key = ItemKeys.ofKey(table, ItemKeys.keyOf(table.keySchema(), item));
-        IndexKeys.check(table.derived().indexDefinitions(), item);
         BoundWrite write = BoundWrite.put(item, null).answering(content);
+        write.checkIndexes(table);
         write.checkSize();
         yield new PlannedWrite(table, key, write, write.write());
       }

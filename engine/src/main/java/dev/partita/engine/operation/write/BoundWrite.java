@@ -3,7 +3,10 @@ package dev.partita.engine.operation.write;
 import dev.partita.engine.group.ItemWrite;
 import dev.partita.engine.index.IndexDefinition;
 import dev.partita.engine.index.IndexKeys;
+import dev.partita.engine.index.LocalRowSizes;
 import dev.partita.engine.item.ItemKeys;
+import dev.partita.engine.metadata.Index;
+import dev.partita.engine.metadata.LocalIndex;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.RequestExpressions;
 import dev.partita.model.Item;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BoundWrite(
     Item keyOrItem, ItemWrite write, int expressionBytes, AnswerContent content) {
+  private static final String TOO_LARGE = "Item size has exceeded the maximum allowed size";
 
   private BoundWrite(Item keyOrItem, ItemWrite write, int expressionBytes) {
     this(keyOrItem, write, expressionBytes, AnswerContent.SIZES);
@@ -58,7 +62,18 @@ public record BoundWrite(
   /** Throws ApiException if it puts an item that is too large for any table. */
   public void checkSize() {
     if (write instanceof ItemWrite.Put && keyOrItem.size() > ItemSizes.ITEM_SIZE_MAX) {
-      throw ApiException.validation("Item size has exceeded the maximum allowed size");
+      throw ApiException.validation(TOO_LARGE);
+    }
+  }
+
+  /** Throws ApiException if the item that it puts does not fit an index of {@code table}. */
+  void checkIndexes(TableDescriptor table) {
+    IndexKeys.check(table.derived().indexDefinitions(), keyOrItem);
+    for (Index index : table.derived().indexes()) {
+      if (index instanceof LocalIndex(IndexDefinition local)
+          && LocalRowSizes.isExceeded(local, table.keySchema(), keyOrItem)) {
+        throw ApiException.validation(TOO_LARGE);
+      }
     }
   }
 
@@ -74,8 +89,9 @@ public record BoundWrite(
   public PlannedWrite plan(TableDescriptor table) {
     return switch (write) {
       case ItemWrite.Put _ -> {
+        checkSize();
         byte[] key = ItemKeys.ofItem(table, keyOrItem);
-        IndexKeys.check(table.derived().indexDefinitions(), keyOrItem);
+        checkIndexes(table);
         yield new PlannedWrite(table, key, this, write);
       }
       case ItemWrite.Update(Item key, Update update, var condition, var _) -> {

@@ -36,7 +36,6 @@ public final class PutItem {
                     request.returnValues(),
                     request.returnConsumedCapacity(),
                     request.returnValuesOnConditionCheckFailure()));
-    write.checkSize();
     writer.write(
         request.tableName(),
         write,

@@ -218,7 +218,7 @@ public final class TransactWriteItems {
       bytes += action.write().bound().requestBytes();
     }
     if (TransactionSize.isExceeded(bytes)) {
-      throw new ApiException(TransactionSize.error());
+      throw new ApiException(TransactionSize.error(bytes));
     }
   }
 

@@ -52,15 +52,16 @@ final class IndexRules {
 
   /**
    * Checks how many attributes all indexes of a table name together. AWS counts an attribute as
-   * often as it is named; its words for this are not known.
+   * often as it is named.
    */
   static void checkProjectedAttributes(Stream<ProjectedAttributes> projections) {
     int count = projections.mapToInt(projection -> projection.nonKeyAttributes().size()).sum();
     if (count > PROJECTED_ATTRIBUTES_MAX) {
       throw ApiException.invalidValues(
-          "Number of attributes in NonKeyAttributes of all indexes exceeds the per-table"
-              + " limit of "
-              + PROJECTED_ATTRIBUTES_MAX);
+          "Number of projected attributes in all indexes exceeds limit of "
+              + PROJECTED_ATTRIBUTES_MAX
+              + ", number of projected attributes:"
+              + count);
     }
   }
 }

@@ -31,8 +31,8 @@ public final class TagRules {
       merged.put(tag.key(), tag.value());
     }
     if (merged.size() > TAGS_MAX) {
-      throw ApiException.invalidValues(
-          "Too many tags: the limit is " + TAGS_MAX + " tags for a resource");
+      throw ApiException.validation(
+          "Number of Tags exceed the current limit for the provided ResourceArn");
     }
     return merged;
   }
