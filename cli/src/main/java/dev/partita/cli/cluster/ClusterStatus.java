@@ -160,7 +160,7 @@ final class ClusterStatus {
 
   private String verdictText() {
     StringBuilder text = new StringBuilder("\nverdict: " + verdict + "\n");
-    problems.forEach(problem -> text.append("  ").append(Printable.line(problem)).append('\n'));
+    problems.forEach(problem -> text.append("  ").append(Printable.line(problem.toString())).append('\n'));
     return verdict.isEmpty() ? "" : text + "next step: " + nextStep + "\n";
   }
 
