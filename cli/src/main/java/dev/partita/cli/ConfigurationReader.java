@@ -7,6 +7,7 @@ import dev.partita.cli.SettingValues.Value;
 import dev.partita.dax.DaxConfiguration;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.testcontrol.AwsHabits;
+import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.peer.certificate.CertificateFiles;
 import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
@@ -83,6 +84,7 @@ final class ConfigurationReader {
     @Nullable AwsHabits likeAws = likeAws(value(values, Setting.LIKE_AWS));
     Capacities.Settings capacity =
         capacity(value(values, Setting.CAPACITY), value(values, Setting.PARTITION_LIMIT));
+    NotificationSettings notifications = notifications(values);
     boolean logRequests = bool(value(values, Setting.LOG_REQUESTS));
     boolean testControls = bool(value(values, Setting.TEST_CONTROLS));
     @Nullable ClusterConfiguration cluster = cluster(values);
@@ -103,6 +105,7 @@ final class ConfigurationReader {
             .testControls(testControls)
             .likeAws(likeAws)
             .capacity(capacity)
+            .notifications(notifications)
             .logRequests(logRequests)
             .cluster(cluster)
             .backup(backup)
@@ -307,6 +310,15 @@ final class ConfigurationReader {
         directory.resolve("authority.pem"),
         directory.resolve(node + ".pem"),
         directory.resolve(node + ".key"));
+  }
+
+  private NotificationSettings notifications(Map<Setting, Value> values) {
+    NotificationSettings settings =
+        new NotificationSettings(
+            value(values, Setting.ALARM_WEBHOOK).text(),
+            value(values, Setting.ALARM_COMMAND).text());
+    errors.addAll(settings.errors());
+    return settings;
   }
 
   private Durability durability(Value value) {

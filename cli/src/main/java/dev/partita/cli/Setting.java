@@ -19,6 +19,8 @@ enum Setting {
   LIKE_AWS("false"),
   CAPACITY("observed"),
   PARTITION_LIMIT("1000"),
+  ALARM_WEBHOOK(""),
+  ALARM_COMMAND(""),
   LOG_REQUESTS("false"),
   TEST_CONTROLS("false"),
   OBJECT_STORE(""),

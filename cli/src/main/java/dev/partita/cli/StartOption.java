@@ -49,6 +49,9 @@ enum StartOption {
       Setting.PARTITION_LIMIT,
       "UNITS",
       "Write units a second of a partition; read units are three times as many. Default: 1000."),
+  ALARM_WEBHOOK(Setting.ALARM_WEBHOOK, "URL", "POST the notifications of alarms to this URL."),
+  ALARM_COMMAND(
+      Setting.ALARM_COMMAND, "FILE", "Run this program with each alarm notification as input."),
   LOG_REQUESTS(Setting.LOG_REQUESTS, "", "Log every request on one line."),
   TEST_CONTROLS(
       Setting.TEST_CONTROLS, "", "Enable fault injection for tests; see docs/use/testing.md."),

@@ -89,6 +89,15 @@ class ConfigurationReaderTest {
     assertTrue(failure.errors().getFirst().contains(key));
   }
 
+  @ParameterizedTest
+  @CsvSource({"alarm-webhook,mailto:nobody", "alarm-command,no-such-file"})
+  void rejectsInvalidAlarmDestinations(String key, String value) {
+    ConfigurationException failure =
+        assertThrows(
+            ConfigurationException.class, () -> read(Map.of(), Map.of(), key + ": " + value));
+    assertTrue(failure.errors().getFirst().startsWith(key + " must be"));
+  }
+
   @Test
   void optionsWinOverEnvironmentOverFile() throws Exception {
     String[] lines = {"port = 1", "region = file-1", "host = h1", "durability = async"};
@@ -120,7 +129,8 @@ class ConfigurationReaderTest {
                 + ": unknown key colour; known are host, port, data, in-memory, init,"
                 + " durability, region,"
                 + " replication-groups, memory, time-to-live-interval, cors, like-aws,"
-                + " capacity, partition-limit, log-requests, test-controls,"
+                + " capacity, partition-limit, alarm-webhook, alarm-command,"
+                + " log-requests, test-controls,"
                 + " object-store, archive-bucket, kinesis-endpoint, change-backlog-max,"
                 + " dax, dax-port, dax-advertise, dax-item-ttl, dax-query-ttl, dax-certificate,"
                 + " dax-key, cluster, node, nodes,"

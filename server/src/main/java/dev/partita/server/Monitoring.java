@@ -14,6 +14,7 @@ import dev.partita.monitoring.history.MetricHistory;
 import dev.partita.monitoring.history.MetricRecorder;
 import dev.partita.monitoring.insights.InsightRecorder;
 import dev.partita.monitoring.insights.InsightReports;
+import dev.partita.monitoring.notification.Notifications;
 import dev.partita.monitoring.requests.TableRequestPoints;
 import dev.partita.monitoring.scaling.RecentScaling;
 import dev.partita.monitoring.scaling.Scaler;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps what tables do, and answers for Amazon CloudWatch and Application Auto Scaling. Their
  * classes are loaded when they are needed.
  */
-final class Monitoring {
+final class Monitoring implements AutoCloseable {
   private final NodeBasics basics;
   private final TableCatalog catalog;
   private final InternalTable records;
@@ -46,6 +47,8 @@ final class Monitoring {
 
   /** Made when the first request comes, or the first alarm is looked at. */
   private volatile @Nullable Services services;
+
+  private volatile @Nullable Notifications notifications;
 
   /** What needs settings that users have made. */
   private record Services(
@@ -137,7 +140,9 @@ final class Monitoring {
   private Services create() {
     Clock clock = basics.capacities().clock();
     Documents documents = new Documents(records);
-    Alarms alarms = new Alarms(documents, basics.identity(), clock);
+    Notifications destinations = new Notifications(basics.configuration().notifications());
+    notifications = destinations;
+    Alarms alarms = new Alarms(documents, basics.identity(), clock, destinations);
     TableUpdates updates = new TableUpdates(Objects.requireNonNull(protocol));
     Scaler scaler = new Scaler(catalog, documents, alarms, updates, clock);
     ScalingService scaling =
@@ -151,6 +156,15 @@ final class Monitoring {
   List<Operation<?>> operations() {
     return new TableReplicaAutoScaling(catalog, basics.identity(), () -> services().scaling)
         .operations();
+  }
+
+  /** Stops the delivery of alarm notifications. */
+  @Override
+  public void close() {
+    Notifications started = notifications;
+    if (started != null) {
+      started.close();
+    }
   }
 
   /** What auto scaling did lately. */

@@ -130,7 +130,7 @@ public final class Node implements AutoCloseable {
         new TableRequestPoints(new RequestTables(groups.catalog(), engine, flows.streams()));
     RequestCounter requests = new RequestCounter(database, points, clock);
     Monitoring monitoring =
-        Monitoring.start(basics, groups.catalog(), engine, controlPlane, flows, points);
+        open(Monitoring.start(basics, groups.catalog(), engine, controlPlane, flows, points));
     BackupWiring backups =
         open(BackupWiring.start(basics, directory, groups, controlPlane, flows, engine));
     operations =

@@ -5,6 +5,7 @@ import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.stream.UpkeepSettings;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.engine.ttl.ExpirySettings;
+import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxSettings;
 import dev.partita.storage.Durability;
@@ -54,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the node's part in a cluster; null for a node that is alone; default null
  * @param backup the object store and the Kinesis endpoint; default a folder in the data directory
  * @param dax the DAX endpoint; null for none; default null
+ * @param notifications where the actions of alarms go; default nowhere
  */
 public record NodeConfiguration(
     String host,
@@ -79,7 +81,8 @@ public record NodeConfiguration(
     Formats formats,
     @Nullable ClusterConfiguration cluster,
     BackupSettings backup,
-    @Nullable DaxSettings dax) {
+    @Nullable DaxSettings dax,
+    NotificationSettings notifications) {
   /** The minimum memory of a node. */
   public static final long MEMORY_BYTES_MIN = 256L << 20;
 
@@ -141,7 +144,7 @@ public record NodeConfiguration(
         BackupSettings.DEFAULT);
   }
 
-  /** A configuration without DAX. */
+  /** A configuration without DAX and alarm notifications. */
   public NodeConfiguration(
       String host,
       int port,
@@ -190,7 +193,8 @@ public record NodeConfiguration(
         formats,
         cluster,
         backup,
-        null);
+        null,
+        NotificationSettings.NONE);
   }
 
   /** Whether {@code text} is an origin as browsers write it, or *. */
@@ -250,6 +254,7 @@ public record NodeConfiguration(
         errors,
         cluster == null || dataDirectory != null,
         "a node of a cluster needs a data directory");
+    errors.addAll(notifications.errors());
     require(errors, eventLoops >= 1, "eventLoops must be at least 1, is " + eventLoops);
     errors.addAll(backup.errors(dataDirectory));
     if (dax != null) {
@@ -296,6 +301,7 @@ public record NodeConfiguration(
     private @Nullable AwsHabits likeAws;
     private Capacities.Settings capacity = Capacities.Settings.OBSERVED;
     private boolean logRequests;
+    private NotificationSettings notifications = NotificationSettings.NONE;
     private long memoryBytes = Math.max(MEMORY_BYTES_MIN, 2 * HEAP_BYTES);
     private int readThreads =
         Math.max(4, Math.min(2 * PROCESSORS, (int) (HEAP_BYTES / READ_BYTES_MAX)));
@@ -385,6 +391,11 @@ public record NodeConfiguration(
       return this;
     }
 
+    public Builder notifications(NotificationSettings value) {
+      notifications = value;
+      return this;
+    }
+
     public Builder memoryBytes(long value) {
       memoryBytes = value;
       return this;
@@ -456,7 +467,8 @@ public record NodeConfiguration(
           formats,
           cluster,
           backup,
-          dax);
+          dax,
+          notifications);
     }
   }
 }
