@@ -1,7 +1,7 @@
 package dev.partita.cli;
 
-import dev.partita.cli.text.Printable;
 import dev.partita.cli.options.ServerOptions;
+import dev.partita.cli.text.Printable;
 import dev.partita.client.Endpoint;
 import dev.partita.triggers.CommandTarget;
 import dev.partita.triggers.EventName;

@@ -2,9 +2,9 @@ package dev.partita.cli.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.partita.cli.text.Printable;
 import dev.partita.base.Clock;
 import dev.partita.cli.options.AdminClient;
+import dev.partita.cli.text.Printable;
 import dev.partita.client.ApiClient;
 import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;

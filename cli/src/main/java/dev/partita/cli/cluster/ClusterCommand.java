@@ -1,8 +1,8 @@
 package dev.partita.cli.cluster;
 
-import dev.partita.cli.text.Printable;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.text.Printable;
 import dev.partita.dax.DaxConfiguration;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package dev.partita.cli.cluster;
 
-import dev.partita.cli.text.Printable;
 import dev.partita.cli.text.Columns;
+import dev.partita.cli.text.Printable;
 import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
 import java.io.IOException;
@@ -160,7 +160,8 @@ final class ClusterStatus {
 
   private String verdictText() {
     StringBuilder text = new StringBuilder("\nverdict: " + verdict + "\n");
-    problems.forEach(problem -> text.append("  ").append(Printable.line(problem.toString())).append('\n'));
+    problems.forEach(
+        problem -> text.append("  ").append(Printable.line(problem.toString())).append('\n'));
     return verdict.isEmpty() ? "" : text + "next step: " + nextStep + "\n";
   }
 

@@ -67,7 +67,9 @@ final class HeatAdvice {
 
   private static String ofPartition(String name, PartitionHeat partition, boolean several) {
     String busy =
-        several ? "several partitions of " + name + " are busy" : "one partition of " + name + " is busy";
+        several
+            ? "several partitions of " + name + " are busy"
+            : "one partition of " + name + " is busy";
     String key =
         partition.hotKeys().entrySet().stream()
             .max(Map.Entry.comparingByValue())
