@@ -7,6 +7,7 @@ are neither used nor marked as unsupported in the overlay.
 """
 import json
 import pathlib
+from typing import Any
 
 import botocore
 import botocore.loaders
@@ -23,16 +24,16 @@ OPERATIONS = {
 }
 
 
-def lines(entries):
+def lines(entries: dict[str, dict[str, Any]]) -> str:
     return ",\n".join(f'"{name}": {json.dumps(entries[name])}' for name in sorted(entries))
 
 
-def reduce(service, operation_names):
+def reduce(service: str, operation_names: str) -> None:
     model = botocore.loaders.Loader().load_service_model(service, "service-2")
     overlay = json.loads((RESOURCES / f"{service}-overlay.json").read_text())
-    shapes = {}
+    shapes: dict[str, dict[str, Any]] = {}
 
-    def keep(reference):
+    def keep(reference: dict[str, str]) -> str:
         name = reference["shape"]
         source = model["shapes"][name]
         shape = {key: source[key] for key in ("type", "min", "max", "pattern", "enum") if key in source}
@@ -47,7 +48,7 @@ def reduce(service, operation_names):
         shapes[name] = shape
         return name
 
-    operations = {}
+    operations: dict[str, dict[str, Any]] = {}
     for name in operation_names.split():
         source = model["operations"][name]
         operations[name] = {"input": keep(source["input"])}
