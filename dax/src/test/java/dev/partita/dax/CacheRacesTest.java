@@ -62,6 +62,22 @@ class CacheRacesTest extends ServerFixture {
   }
 
   @Test
+  void theFillAfterAnEvictedWriteIsStrong() throws Exception {
+    put("x".repeat(4 << 20));
+    assertTrue(miss("refilled").isStrong());
+  }
+
+  @Test
+  void moreInvalidationsThanAreRememberedMakeAllFillsStrong() throws Exception {
+    for (int key = 0; key < 5_000; key++) {
+      server.invalidate("items", Bytes.wrap(new byte[] {0, (byte) (key >> 8), (byte) key}));
+    }
+    assertTrue(miss("x").isStrong());
+    clock.shift(itemTtl);
+    assertFalse(miss("x").isStrong());
+  }
+
+  @Test
   void anItemStaysUncachedWhileALostWriteMayStillBeApplied() throws Exception {
     put("old");
     one.put("k", "new");

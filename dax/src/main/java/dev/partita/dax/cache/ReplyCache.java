@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The end of a write, and an invalidation, detach the fill that is in progress.
  *   <li>Writes that overlap cannot be ordered, so they invalidate the item.
- *   <li>After an invalidation, fills use strongly consistent reads, because a replica may lag.
+ *   <li>After an invalidation, or the eviction of a recent write, fills use strongly consistent
+ *       reads, because a replica may lag.
  *   <li>A write with an unknown outcome may still be applied, so its item stays uncached for a
  *       while.
  * </ul>
@@ -55,9 +56,10 @@ public final class ReplyCache {
   /** Item entries of earlier epochs are invalid. */
   private volatile long epoch;
 
-  private long epochStartNanos;
+  /** Until then every item counts as lately invalidated. */
+  private volatile long settledNanos;
 
-  private record Entry(CachedReply reply, long storedNanos, long epoch) {}
+  private record Entry(CachedReply reply, long storedNanos, long epoch, boolean written) {}
 
   private static final class Writers {
     private int count;
@@ -68,9 +70,23 @@ public final class ReplyCache {
   public ReplyCache(
       long bytesMax, Duration itemTtl, Duration queryTtl, DaxPorts ports, DaxCounters counters) {
     this.clock = ports.clock();
+    this.settledNanos = clock.monotonicNanos();
     this.cluster = ports.cluster();
     this.itemTtlNanos = itemTtl.isZero() ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(itemTtl);
     this.pageTtlNanos = TimeUnit.NANOSECONDS.convert(queryTtl);
+    this.unsettled =
+        Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .ticker(clock::monotonicNanos)
+            .expireAfterWrite(SETTLING_TIME)
+            .maximumWeight(bytesMax / 16)
+            .weigher((CacheKey key, Boolean _) -> key.heapBytes())
+            .evictionListener((@Nullable CacheKey _, @Nullable Boolean _, RemovalCause cause) -> {
+              if (cause == RemovalCause.SIZE) {
+                unsettleAll();
+              }
+            })
+            .build();
     this.entries =
         Caffeine.newBuilder()
             .executor(Runnable::run)
@@ -79,16 +95,12 @@ public final class ReplyCache {
             .evictionListener((@Nullable CacheKey key, @Nullable Entry entry, RemovalCause _) -> {
               if (key != null && entry != null) {
                 counters.add(DaxMetric.EVICTED_BYTES, weight(key, entry));
+                if (entry.written
+                    && clock.monotonicNanos() - entry.storedNanos < SETTLING_TIME.toNanos()) {
+                  unsettled.asMap().putIfAbsent(key, false);
+                }
               }
             })
-            .build();
-    this.unsettled =
-        Caffeine.newBuilder()
-            .executor(Runnable::run)
-            .ticker(clock::monotonicNanos)
-            .expireAfterWrite(SETTLING_TIME)
-            .maximumWeight(bytesMax / 16)
-            .weigher((CacheKey key, Boolean _) -> key.heapBytes())
             .build();
   }
 
@@ -133,8 +145,7 @@ public final class ReplyCache {
     if (running != null && running.table == table) {
       return new Fill(table, key, running.result, false, false);
     }
-    boolean allUnsettled =
-        epoch > 0 && clock.monotonicNanos() - epochStartNanos < SETTLING_TIME.toNanos();
+    boolean allUnsettled = clock.monotonicNanos() - settledNanos < 0;
     boolean strong = !key.isPage() && (allUnsettled || unsettled.getIfPresent(key) != null);
     Fill fill = new Fill(table, key, new CompletableFuture<>(), true, strong);
     fills.put(key, fill);
@@ -165,9 +176,13 @@ public final class ReplyCache {
   @SuppressWarnings("NonAtomicVolatileUpdate")
   public synchronized void invalidateAll() {
     epoch++;
-    epochStartNanos = clock.monotonicNanos();
+    unsettleAll();
     fills.keySet().removeIf(key -> !key.isPage());
     writers.values().forEach(running -> running.overlapped = true);
+  }
+
+  private void unsettleAll() {
+    settledNanos = clock.monotonicNanos() + SETTLING_TIME.toNanos();
   }
 
   private void drop(CacheKey key, boolean outcomeUnknown) {
@@ -182,9 +197,9 @@ public final class ReplyCache {
     return Boolean.TRUE.equals(unsettled.getIfPresent(key));
   }
 
-  private void store(CacheKey key, CachedReply reply) {
+  private void store(CacheKey key, CachedReply reply, boolean written) {
     if (!isUncacheable(key)) {
-      entries.put(key, new Entry(reply, clock.monotonicNanos(), epoch));
+      entries.put(key, new Entry(reply, clock.monotonicNanos(), epoch, written));
     }
   }
 
@@ -228,7 +243,7 @@ public final class ReplyCache {
     public void complete(CachedReply reply) {
       synchronized (ReplyCache.this) {
         if (fills.remove(key, this)) {
-          store(key, reply);
+          store(key, reply, /* written= */ false);
         }
       }
       result.complete(Optional.of(reply));
@@ -280,7 +295,7 @@ public final class ReplyCache {
           drop(key, false);
         } else {
           fills.remove(key);
-          store(key, reply);
+          store(key, reply, /* written= */ true);
         }
       }
       tellPeers(false);
