@@ -2,6 +2,7 @@ package dev.partita.dax;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.dax.cbor.Cbor;
@@ -131,14 +132,24 @@ class ConnectionsTest extends ServerFixture {
         Method.PUT_ITEM.request().head(Cbor.BYTES, 15 << 20).raw(new byte[12 << 20]);
     two.send(upload);
     String key = "k".repeat(100);
-    assertTrue(one.get(key).error().startsWith("ThrottlingException"));
-    assertEquals("small", one.get("k").value());
-    while (metric(DaxMetric.CLIENT_CONNECTIONS) == 2) {
-      one.get(key).skipReply();
-      Thread.sleep(20);
-    }
-    two.awaitClosed();
     assertEquals(large, one.get(key).value());
+    assertEquals("small", one.get("k").value());
+    one.put("k", large.repeat(5)).payload();
+    two.awaitClosed();
+  }
+
+  @Test
+  void concurrentLargeWritesWaitForMemory() throws Exception {
+    backend.automatic = (_, _) -> TestBackend.response(200, "{}");
+    long list = one.define("v");
+    List<TestClient> clients = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      clients.add(connect(TestClient.PREAMBLE).put("key" + i, list, "x".repeat(400_000)));
+    }
+    for (TestClient client : clients) {
+      client.payload();
+    }
+    assertEquals(0, metric(DaxMetric.FAILED_REQUESTS));
   }
 
   @Test
@@ -157,13 +168,37 @@ class ConnectionsTest extends ServerFixture {
     }
   }
 
+  /** Opens another connection, and returns whether it is served. */
+  private boolean tryConnect() {
+    try {
+      TestClient client = connect(TestClient.PREAMBLE);
+      client.send(Method.ENDPOINTS.request()).payload();
+      one = client;
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
   @Test
   void idleConnectionsMakeRoomForNewOnes() throws Exception {
-    for (int i = 0; i < 300; i++) {
-      one = connect(TestClient.PREAMBLE);
-      one.send(Method.ENDPOINTS.request()).payload();
+    tick = Duration.ofMillis(50);
+    restart();
+    for (int i = 0; i < 1100; i++) {
+      await(this::tryConnect);
     }
-    assertTrue(metric(DaxMetric.CLIENT_CONNECTIONS) <= 256);
+    assertTrue(metric(DaxMetric.CLIENT_CONNECTIONS) <= 1024);
     miss("served");
+  }
+
+  @Test
+  void connectionsInUseAreNotEvicted() throws Exception {
+    tick = Duration.ofHours(1);
+    restart();
+    for (int i = 2; i < 1024; i++) {
+      assertTrue(tryConnect());
+    }
+    assertFalse(tryConnect());
+    two.send(Method.ENDPOINTS.request()).payload();
   }
 }

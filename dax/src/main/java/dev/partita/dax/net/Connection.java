@@ -4,6 +4,7 @@ import dev.partita.dax.cbor.CborException;
 import dev.partita.dax.cbor.CborReader;
 import dev.partita.dax.codec.DaxException;
 import dev.partita.dax.codec.Method;
+import dev.partita.dax.codec.RequestMemory;
 import dev.partita.dax.operation.Client;
 import dev.partita.dax.operation.Request;
 import dev.partita.dax.port.Caller;
@@ -14,8 +15,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +61,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final Channel channel;
   private final MemoryPool.Account memory;
   private final RequestFramer framer;
+
+  /** Input that waits for memory. Nothing more is read meanwhile. */
+  private final Queue<ByteBuf> waiting = new ArrayDeque<>(2);
+
   private @Nullable Client client;
   private boolean closed;
   private volatile State state = State.RECEIVING;
@@ -100,21 +108,32 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    ByteBuf input = (ByteBuf) message;
-    try {
-      if (!closed) {
-        framer.append(input);
-      }
-    } catch (DaxException e) {
-      refuse(e);
-    } finally {
-      input.release();
-    }
-    if (isBusy()) {
-      channel.config().setAutoRead(false);
+    waiting.add((ByteBuf) message);
+    if (waiting.size() == 1) {
+      appendWaiting();
     } else {
-      process();
+      channel.config().setAutoRead(false);
     }
+  }
+
+  private void appendWaiting() {
+    for (ByteBuf input = waiting.peek(); input != null; input = waiting.peek()) {
+      if (!closed && !framer.append(input)) {
+        // The delay is the server's, so it does not count against the client.
+        since = listener.tick();
+        channel.config().setAutoRead(false);
+        channel
+            .eventLoop()
+            .schedule(
+                this::appendWaiting,
+                RequestMemory.RETRY_INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
+        return;
+      }
+      waiting.remove().release();
+    }
+    channel.config().setAutoRead(!isBusy());
+    process();
   }
 
   private void process() {

@@ -47,6 +47,10 @@ public final class Listener implements AutoCloseable {
   private static final int CONTENDED_TICKS_MAX = 4;
 
   private static final int IDLE_TICKS_MAX = 2400;
+
+  /** How long a connection is safe from eviction after its last request or reply. */
+  private static final int EVICTION_TICKS_MIN = 20;
+
   private static final int LOOPS_MAX = 8;
 
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -74,7 +78,7 @@ public final class Listener implements AutoCloseable {
     this.operations = operations;
     this.discovery = new Discovery(cluster, advertised);
     this.memory = new MemoryPool(bytesMax / 2);
-    this.connectionsMax = Math.clamp(bytesMax / 2 / MemoryPool.ALLOWANCE_BYTES, 256, 16_384);
+    this.connectionsMax = Math.clamp(bytesMax / 2 / MemoryPool.ALLOWANCE_BYTES, 1024, 16_384);
     this.loops =
         new MultiThreadIoEventLoopGroup(
             Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, LOOPS_MAX),
@@ -142,6 +146,7 @@ public final class Listener implements AutoCloseable {
     Optional<Connection> oldest =
         connections.stream()
             .filter(connection -> connection.state() != Connection.State.EXECUTING)
+            .filter(connection -> tick.get() - connection.since() >= EVICTION_TICKS_MIN)
             .min(Comparator.comparingLong(Connection::since));
     oldest.ifPresent(connection -> {
       connections.remove(connection);

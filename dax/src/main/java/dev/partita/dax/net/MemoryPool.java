@@ -2,6 +2,7 @@ package dev.partita.dax.net;
 
 import dev.partita.dax.codec.RequestMemory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory for requests and replies. Each connection has a small allowance, so large requests
@@ -14,6 +15,9 @@ final class MemoryPool {
   private final AtomicBoolean refused = new AtomicBoolean();
   private long shared;
 
+  /** The account that exceeds the limit. Its use is not part of {@link #shared}. */
+  private @Nullable Account oversized;
+
   MemoryPool(long sharedBytesMax) {
     this.sharedBytesMax = sharedBytesMax;
   }
@@ -24,10 +28,22 @@ final class MemoryPool {
   }
 
   /** A single connection may exceed the limit, so that the largest request can always succeed. */
-  private synchronized boolean resize(long from, long to, boolean force) {
-    if (to > from && !force && shared > from && shared - from + to > sharedBytesMax) {
-      refused.set(true);
-      return false;
+  @SuppressWarnings("ReferenceEquality")
+  private synchronized boolean resize(Account account, long from, long to, boolean force) {
+    if (account == oversized) {
+      oversized = to == 0 ? null : account;
+      return true;
+    }
+    if (to > from && shared - from + to > sharedBytesMax) {
+      if (oversized == null) {
+        oversized = account;
+        shared -= from;
+        return true;
+      }
+      if (!force) {
+        refused.set(true);
+        return false;
+      }
     }
     shared += to - from;
     return true;
@@ -54,7 +70,7 @@ final class MemoryPool {
     private boolean set(long bytes, boolean force) {
       long from = Math.max(0, used - ALLOWANCE_BYTES);
       long to = Math.max(0, bytes - ALLOWANCE_BYTES);
-      if (from != to && !resize(from, to, force)) {
+      if (from != to && !resize(this, from, to, force)) {
         return false;
       }
       used = bytes;

@@ -40,24 +40,23 @@ final class RequestFramer {
     scanner.expect(PREAMBLE_VALUES, HANDSHAKE_BYTES_MAX);
   }
 
-  /**
-   * Copies input to the buffer.
-   *
-   * @throws DaxException if there is no memory for it
-   */
-  void append(ByteBuf input) {
+  /** Copies input to the buffer, or returns false if there is no memory for it. */
+  boolean append(ByteBuf input) {
     int more = input.readableBytes();
     if (more > buffer.length - end) {
       int needed = end - start + more;
       int size = buffer.length;
       if (needed > size) {
         size = Math.max(needed, Math.clamp(2L * size, BUFFER_BYTES_MIN, REQUEST_BYTES_MAX));
-        memory.reserve(size - buffer.length);
+        if (!memory.tryReserve(size - buffer.length)) {
+          return false;
+        }
       }
       moveTo(size == buffer.length ? buffer : new byte[size]);
     }
     input.readBytes(buffer, end, more);
     end += more;
+    return true;
   }
 
   private void moveTo(byte[] target) {
