@@ -53,7 +53,8 @@ enum Setting {
 
   /** Whether the value may name a file or directory. */
   boolean isPath() {
-    return EnumSet.of(DATA, INIT, ALARM_COMMAND, OBJECT_STORE, CERTIFICATES, DAX_CERTIFICATE, DAX_KEY)
+    return EnumSet.of(
+            DATA, INIT, ALARM_COMMAND, OBJECT_STORE, CERTIFICATES, DAX_CERTIFICATE, DAX_KEY)
         .contains(this);
   }
 

@@ -29,7 +29,7 @@ public final class TextReader extends Reader {
   private final String name;
   private final @Nullable Charset encoding;
   private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE).flip();
-  private final CharBuffer chars = CharBuffer.allocate(BUFFER_SIZE).flip();
+  private CharBuffer chars = CharBuffer.allocate(BUFFER_SIZE).flip();
   private @Nullable CharsetDecoder decoder;
   private boolean ended;
   private long bytesRead;
@@ -128,6 +128,20 @@ public final class TextReader extends Reader {
       more = decode();
     }
     return chars.toString();
+  }
+
+  /** Like {@link #peek}, but with the whole first line, up to about {@code charsMax} characters. */
+  public String peekLine(int charsMax) throws IOException {
+    String start = peek();
+    while (!ended
+        && invalidBytes == 0
+        && start.length() < charsMax
+        && start.indexOf('\n') < 0
+        && start.indexOf('\r') < 0) {
+      chars = CharBuffer.allocate(2 * chars.capacity()).put(chars).flip();
+      start = peek();
+    }
+    return start;
   }
 
   /** Throws if undecodable bytes follow the text that {@link #peek} returned. */

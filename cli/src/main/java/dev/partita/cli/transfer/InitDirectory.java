@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The directory of {@code partita start --init}: schemas and items for tables that are missing.
@@ -163,18 +166,52 @@ public final class InitDirectory {
     for (TableSchema schema : schemas.values()) {
       String table = schema.name();
       boolean created = !maker.exists(table) && maker.create(unfinished(schema));
-      JsonTree arn = client.describe(table).get("TableArn");
+      JsonTree described = client.describe(table);
+      JsonTree arn = described.get("TableArn");
       if (!created && !isUnfinished(client, arn)) {
         report.accept("table " + table + " already exists");
         continue;
       }
+      if (!shape(described).equals(shape(schema.request()))) {
+        throw new IOException(
+            "table "
+                + table
+                + " is unfinished and has other keys or indexes than its schema;"
+                + " start without --init and delete it");
+      }
       maker.configure(schema);
+      long writeUnits =
+          described.get("ProvisionedThroughput").get("WriteCapacityUnits").number().longValue();
+      if (writeUnits > 0 && items.containsKey(table)) {
+        report.accept(
+            "filling table %s; enforced capacity would limit it to %d write units per second"
+                .formatted(table, writeUnits));
+      }
       report.accept("table " + table + " filled: " + fill(client, table, out));
       client.send(
           "UntagResource",
           new JsonTree(Map.of("ResourceArn", arn, "TagKeys", List.of(UNFINISHED_TAG))));
     }
     out.flush();
+  }
+
+  /** The keys, key types and index names of a table's description or CreateTable request. */
+  private static Set<String> shape(JsonTree table) {
+    Set<String> shape = new HashSet<>();
+    for (String list :
+        List.of(
+            "KeySchema",
+            "AttributeDefinitions",
+            "LocalSecondaryIndexes",
+            "GlobalSecondaryIndexes")) {
+      for (JsonTree part : table.get(list).elements()) {
+        shape.add(
+            Stream.of("AttributeName", "KeyType", "AttributeType", "IndexName")
+                .map(member -> part.get(member).isThere() ? part.get(member).text() : "")
+                .collect(Collectors.joining(" ")));
+      }
+    }
+    return shape;
   }
 
   private static JsonTree unfinished(TableSchema schema) {

@@ -269,6 +269,28 @@ class TransferTest {
   }
 
   @Test
+  void initFillsEachTableFromItsOwnRequests() throws Exception {
+    write("tables.json", SCHEMA.formatted("users", "") + SCHEMA.formatted("orders", ""));
+    String request = "{'%s':[{'PutRequest':{'Item':{'id':{'S':'%s'}}}}]}";
+    write(
+        "seed.json",
+        "[" + request.formatted("users", "u") + "," + request.formatted("orders", "o") + "]");
+    init();
+    assertEquals(Set.of("u"), items("users").keySet());
+    assertEquals(Set.of("o"), items("orders").keySet());
+  }
+
+  @Test
+  void initRefusesAnUnfinishedTableWhoseSchemaChanged() throws Exception {
+    write("tables.json", SCHEMA.formatted("things", "").replace("'id'", "'Id'"));
+    write("things.csv", "id\na");
+    assertThrows(IOException.class, this::init);
+    write("tables.json", SCHEMA.formatted("things", ""));
+    String message = assertThrows(IOException.class, this::init).getMessage();
+    assertTrue(message.contains("other keys or indexes"), message);
+  }
+
+  @Test
   void initReadsAWorkbenchModel() throws Exception {
     write(
         "model.json",

@@ -35,7 +35,7 @@ final class CsvItems {
 
   static void read(TextReader text, TargetTable target, ItemFile.Options options, Records records)
       throws IOException {
-    String start = text.peek();
+    String start = text.peekLine(Records.SIZE_MAX);
     text.requireDecodable();
     if (target.keys().isEmpty()) {
       throw new MalformedFileException("reading CSV requires permission for DescribeTable");
@@ -55,7 +55,7 @@ final class CsvItems {
 
   private void readRows(TextReader text, Records records) throws IOException {
     CsvRows rows = new CsvRows(text, header.delimiter(), Records.SIZE_MAX, header.padded());
-    rows.next();
+    List<String> names = rows.next();
     // The parser also counts the LF of a CRLF that ended the last line of the title.
     long linesAbove = header.line() - rows.line();
     for (List<String> row = next(rows, linesAbove); !row.isEmpty(); row = next(rows, linesAbove)) {
@@ -63,6 +63,10 @@ final class CsvItems {
         continue;
       }
       Position position = records.next(linesAbove + rows.line());
+      if (row.size() > 1 && row.equals(names)) {
+        records.sink().note("skipped a repeated header in " + position.text());
+        continue;
+      }
       JsonTree item;
       try {
         item = item(row);
@@ -103,7 +107,9 @@ final class CsvItems {
       }
       JsonTree value;
       try {
-        value = CsvCells.value(header.typed() ? CsvCells.unguarded(cell) : cell, types.get(index));
+        // Base64 has no apostrophe, so one in a binary cell can only be the formula guard.
+        boolean isGuarded = header.typed() || types.get(index) == ValueType.B;
+        value = CsvCells.value(isGuarded ? CsvCells.unguarded(cell) : cell, types.get(index));
       } catch (SyntaxException invalid) {
         throw new SyntaxException("column " + name + ": " + invalid.getMessage());
       }

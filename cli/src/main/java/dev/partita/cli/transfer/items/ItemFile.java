@@ -5,7 +5,7 @@ import dev.partita.itemfile.MalformedFileException;
 import dev.partita.itemfile.RecordReader;
 import dev.partita.itemfile.TextReader;
 import java.io.IOException;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -120,10 +120,8 @@ public final class ItemFile {
 
   /** The tables that a batch-write request or a Workbench model names; empty for other files. */
   public static Set<String> namedTables(TextReader text) throws IOException {
-    JsonScanner json = new JsonScanner(text);
-    if (json.peek() == '[') {
-      json.expect('[', "an array");
-    }
-    return JsonOutline.of(json, new TargetTable("", List.of(), Map.of())).tables();
+    Set<String> tables = new LinkedHashSet<>();
+    JsonOutline.collectTables(new JsonScanner(text), tables);
+    return tables;
   }
 }

@@ -7,9 +7,11 @@ import dev.partita.itemfile.MalformedFileException;
 import dev.partita.itemfile.TextReader;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads items from JSON: lines, arrays or concatenated values, each an item or one of the
@@ -19,6 +21,8 @@ import java.util.Set;
 final class JsonItems {
   /** If none of this many first records has the key, the file is not meant for the table. */
   private static final int KEYLESS_MAX = 100;
+
+  private static final int SKIPPED_TABLES_NAMED_MAX = 100;
 
   private static final Set<String> RESPONSE_MEMBERS =
       Set.of("Item", "ConsumedCapacity", "ResponseMetadata", "$metadata");
@@ -31,6 +35,9 @@ final class JsonItems {
   private final List<Position> keyless = new ArrayList<>();
   private Set<String> firstAttributes = Set.of();
   private boolean hasSeenKey;
+  private final Set<String> skippedTables = new LinkedHashSet<>();
+  private @Nullable String chosen;
+  private boolean hasSeenChosen;
 
   JsonItems(TextReader text, TargetTable target, Records records) {
     this.json = new JsonScanner(text);
@@ -57,6 +64,11 @@ final class JsonItems {
     if (!keyless.isEmpty()) {
       throw wrongTable();
     }
+    if (!skippedTables.isEmpty() && !hasSeenChosen) {
+      throw new MalformedFileException(
+          "the file has items for the tables %s, but none for %s"
+              .formatted(skippedTables, target.name()));
+    }
   }
 
   private void value(boolean inArray) throws IOException {
@@ -69,17 +81,13 @@ final class JsonItems {
     }
   }
 
-  /** The file's table that is meant: the one with the target's name, or the only one. */
-  private String choose(JsonOutline outline) throws MalformedFileException {
-    if (outline.tables().contains(target.name())) {
-      return target.name();
+  /** The file's table that is meant: its only one, or else the one with the target's name. */
+  private String choose(JsonOutline outline) throws IOException {
+    if (chosen == null) {
+      String only = outline.tables().contains(target.name()) ? null : JsonOutline.onlyTable(json);
+      chosen = only == null ? target.name() : only;
     }
-    if (outline.tables().size() > 1) {
-      throw new MalformedFileException(
-          "the file has items for the tables %s, but none for %s"
-              .formatted(outline.tables(), target.name()));
-    }
-    return outline.tables().getFirst();
+    return chosen;
   }
 
   private boolean pageMember(String name) throws IOException {
@@ -99,6 +107,7 @@ final class JsonItems {
   private void batch(String table) throws IOException {
     json.members(name -> {
       if (json.peek() == '[') {
+        hasSeenChosen |= name.equals(table);
         return name.equals(table) ? items() : skipTable(name);
       }
       if (name.equals("RequestItems")) {
@@ -110,7 +119,9 @@ final class JsonItems {
   }
 
   private boolean skipTable(String name) throws IOException {
-    records.sink().note("skipped the items for table " + name);
+    if (skippedTables.size() < SKIPPED_TABLES_NAMED_MAX && skippedTables.add(name)) {
+      records.sink().note("skipped the items for table " + name);
+    }
     return skip();
   }
 
@@ -122,6 +133,7 @@ final class JsonItems {
       json.elements(() -> {
         String name = modelTableName();
         if (name.equals(table)) {
+          hasSeenChosen = true;
           json.members(this::modelMember);
         } else {
           skipTable(name);

@@ -3,7 +3,11 @@ package dev.partita.cli.transfer.items;
 import dev.partita.cli.transfer.items.JsonScanner.SyntaxException;
 import java.io.IOException;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks ahead at an object to find out whether it is one record or contains many. An object that
@@ -21,10 +25,25 @@ final class JsonOutline {
     MODEL
   }
 
+  private static final TargetTable ANY_TABLE = new TargetTable("", List.of(), Map.of());
+
+  /** The members beside Items in the responses of the API, the AWS CLI and the SDKs. */
+  private static final Set<String> PAGE_MEMBERS =
+      Set.of(
+          "Items",
+          "Count",
+          "ScannedCount",
+          "LastEvaluatedKey",
+          "NextToken",
+          "ConsumedCapacity",
+          "ResponseMetadata",
+          "$metadata");
+
   private final JsonScanner json;
   private final TargetTable target;
   private final SequencedSet<String> tables = new LinkedHashSet<>();
   private Kind kind = Kind.RECORD;
+  private boolean mayBePage = true;
 
   private JsonOutline(JsonScanner json, TargetTable target) {
     this.json = json;
@@ -44,8 +63,45 @@ final class JsonOutline {
     return outline;
   }
 
+  /**
+   * The table for which the rest of the file is meant, without consuming anything. Null if there
+   * are several, or if the rest is too long to tell.
+   */
+  static @Nullable String onlyTable(JsonScanner json) throws IOException {
+    Set<String> tables = new LinkedHashSet<>();
+    JsonScanner.Mark start = json.mark();
+    boolean isComplete = collectTables(json, tables);
+    json.reset(start);
+    return isComplete && tables.size() == 1 ? tables.iterator().next() : null;
+  }
+
+  /**
+   * Consumes batches and models and adds the tables that they name. Returns whether the file ends
+   * after them.
+   */
+  static boolean collectTables(JsonScanner json, Set<String> tables) throws IOException {
+    for (int next = json.peekValue(); next != JsonScanner.END; next = json.peekValue()) {
+      if (next == '[' || next == ']') {
+        json.expect((char) next, "an array");
+        continue;
+      }
+      JsonOutline outline = new JsonOutline(json, ANY_TABLE);
+      try {
+        json.members(outline::member);
+      } catch (SyntaxException _) {
+        return false;
+      } finally {
+        tables.addAll(outline.tables);
+      }
+      if (tables.isEmpty()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   Kind kind() {
-    return kind;
+    return kind == Kind.PAGE && !mayBePage ? Kind.RECORD : kind;
   }
 
   /** The tables that a batch or a model names. */
@@ -59,6 +115,7 @@ final class JsonOutline {
       kind = Kind.RECORD;
       return false;
     }
+    mayBePage &= PAGE_MEMBERS.contains(name);
     if (first == '{' && name.equals("RequestItems")) {
       json.members(this::member);
     } else if (first == '[') {

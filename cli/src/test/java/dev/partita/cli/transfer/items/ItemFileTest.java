@@ -40,6 +40,9 @@ class ItemFileTest {
           "{'live':[{'PutRequest':{'Item':<A>}},\n{'PutRequest':{'Item':<B>}}]}",
           "{'RequestItems':{'other':[{'PutRequest':{'Item':<B>}}],'teas':[{'PutRequest':{'Item':<A>}},{'PutRequest':{'Item':<B>}}]}}",
           "{'DataModel':[{'TableName':'other','TableData':[<B>]},{'TableData':[<A>],'TableFacets':[{'TableData':[<B>]}],'TableName':'teas'}]}",
+          "[{'x':[{'PutRequest':{'Item':<B>}}]},{'teas':[{'PutRequest':{'Item':<A>}},{'PutRequest':{'Item':<B>}}]}]",
+          "{'live':[{'PutRequest':{'Item':<A>}}]}\n{'live':[{'PutRequest':{'Item':<B>}}]}",
+          "id,n\né,1.5\nid,n\nb,2",
           "$ion_1_0 {Item:{id:'é',n:1.5}}\n$ion_1_0 {Item:{id:'b',n:2.}}",
           "id,n\né,1.5\nb,2",
           "'id (S)','n (N)'\n'é','1.5'\n'b','2'\n",
@@ -114,6 +117,8 @@ class ItemFileTest {
             "{'id':'x','n':1e99999999999}",
             "{'id':'x','n':NaN}",
             "{'n':1}",
+            "{'name':'cart','Items':[]}",
+            "{'Items':[{'id':'sku'}],'name':'cart'}",
             "7",
             "{'DeleteRequest':{'Key':<A>}}",
             "{'Item':<A>,'ConditionExpression':'x'}",
@@ -166,6 +171,7 @@ class ItemFileTest {
             "{'pk':'a'}\n{'pk':'b'}", "no record has the key id of table teas; line 1 has [pk]",
             "{'Table':{}}", "--schema",
             "{'x':[{'PutRequest':{}}],'y':[{'PutRequest':{}}]}", "[x, y], but none for teas",
+            "[{'x':[{'PutRequest':{}}]},{'z':[{'PutRequest':{}}]}]", "[x, z], but none for teas",
             "PK\3\4", "save it as CSV");
     causes.forEach((file, cause) -> {
       String message = assertThrows(MalformedFileException.class, () -> read(file)).getMessage();
@@ -173,6 +179,16 @@ class ItemFileTest {
       assertEquals(List.of(), items);
       assertEquals(List.of(), problems);
     });
+  }
+
+  @Test
+  void aLongHeaderAndAGuardedBinaryKeyAreRead() throws IOException {
+    String name = "x".repeat(40_000);
+    read("id,a" + name + ",b" + name + ",n\nb,,,2");
+    assertEquals(List.of(B), items);
+    table = new TargetTable("teas", List.of("id"), Map.of("id", ValueType.B));
+    read("id\n'+A==".getBytes(UTF_8), Options.DETECT);
+    assertEquals(List.of("{'id':{'B':'+A=='}}"), items);
   }
 
   @Test
