@@ -94,7 +94,7 @@ public record NodeConfiguration(
 
   private static final Pattern ORIGIN = Pattern.compile("\\*|(?i)[a-z][a-z0-9+.-]*://[^/,\\s]+");
 
-  /** A configuration with the default backup settings. */
+  /** A configuration with the default backup settings, without DAX and alarm notifications. */
   public NodeConfiguration(
       String host,
       int port,
@@ -141,58 +141,7 @@ public record NodeConfiguration(
         openFilesMax,
         formats,
         cluster,
-        BackupSettings.DEFAULT);
-  }
-
-  /** A configuration without DAX and alarm notifications. */
-  public NodeConfiguration(
-      String host,
-      int port,
-      @Nullable Path dataDirectory,
-      Durability durability,
-      String region,
-      String accountId,
-      int replicationGroups,
-      Duration transitionDelay,
-      Duration timeToLiveInterval,
-      Duration expiryPollInterval,
-      Duration shardLifetime,
-      boolean testControls,
-      @Nullable AwsHabits likeAws,
-      Capacities.Settings capacity,
-      boolean logRequests,
-      long memoryBytes,
-      int readThreads,
-      int eventLoops,
-      List<String> allowedOrigins,
-      long openFilesMax,
-      Formats formats,
-      @Nullable ClusterConfiguration cluster,
-      BackupSettings backup) {
-    this(
-        host,
-        port,
-        dataDirectory,
-        durability,
-        region,
-        accountId,
-        replicationGroups,
-        transitionDelay,
-        timeToLiveInterval,
-        expiryPollInterval,
-        shardLifetime,
-        testControls,
-        likeAws,
-        capacity,
-        logRequests,
-        memoryBytes,
-        readThreads,
-        eventLoops,
-        allowedOrigins,
-        openFilesMax,
-        formats,
-        cluster,
-        backup,
+        BackupSettings.DEFAULT,
         null,
         NotificationSettings.NONE);
   }
