@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -35,6 +36,7 @@ import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledExcepti
  * All writes of the first set pass the item cache and the query cache is off, so only the capacity
  * of cacheable reads may differ. {@code -Dpartita.dax.operations=N} sets their number.
  */
+@Tag("slow")
 class DaxComparisonTest {
   private static final int OPERATIONS = Integer.getInteger("partita.dax.operations", 2000);
   private static final int PAGES_MAX = 3;
