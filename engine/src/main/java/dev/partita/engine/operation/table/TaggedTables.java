@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaggedTables {
   private static final int ARN_ACCOUNT = 4;
+
+  /** A node of an earlier format would drop the tags of a stream when it rewrites the table. */
+  private static final int STREAM_TAGS_FORMAT = 4;
+
   private static final Pattern ARN = Pattern.compile("(.*?:table/[^/]*)(?:/stream/([^/]+))?");
 
   private final RequestRouter router;
@@ -62,7 +66,8 @@ public final class TaggedTables {
       throw ApiException.validation("Invalid ResourceArn: ARNs must start with 'arn:': " + arn);
     }
     Matcher resource = ARN.matcher(arn);
-    if (!resource.matches()) {
+    if (!resource.matches()
+        || (resource.group(2) != null && router.format() < STREAM_TAGS_FORMAT)) {
       throw ApiException.invalidValues("Invalid ResourceArn: " + arn);
     }
     String[] parts = arn.split(":", -1);
