@@ -184,6 +184,13 @@ final class PartitionInstaller {
     send(emptying, StepOutcome.then(() -> removeIndexes(table, end), end));
   }
 
+  /** Whether this node has a replica of the table whose disk is full. */
+  boolean isShortOfSpaceHere(TableDescriptor table) {
+    return own(table).stream()
+        .map(partition -> groups.here(partition.group))
+        .anyMatch(group -> group != null && group.isShortOfSpace());
+  }
+
   private static List<Placed> own(TableDescriptor table) {
     List<Placed> own = new ArrayList<>(ofTable(table));
     own.addAll(ofRetired(table, table.partitionMap().retired()));

@@ -28,10 +28,12 @@ final class TableDeletions {
     this.turns = turns;
   }
 
-  /** Frees the items and the name of a table that is DELETING. */
+  /** Frees the items and the name of a table that is DELETING; on a full disk also its streams. */
   void delete(Turn turn, TableDescriptor table, Consumer<StepOutcome> end) {
     CatalogWriter writer = turn.writer();
-    if (table.derived().streams().isEmpty() || writer.format() < DeletedTable.FORMAT) {
+    if (table.derived().streams().isEmpty()
+        || writer.format() < DeletedTable.FORMAT
+        || installer.isShortOfSpaceHere(table)) {
       remove(turn, table, end);
       return;
     }

@@ -384,13 +384,19 @@ final class TableJobs implements Backfill.Listener {
           table.name(),
           turn -> {
             TableDescriptor current = turn.look();
-            if (current != null && !installer.lostSplits().recover(current, 0).equals(current)) {
+            if (current != null && hasLostChanges(current)) {
               repair(turn);
             } else {
               advance(turn, table.name(), () -> {});
             }
           });
     }
+  }
+
+  /** Whether the groups have carried out a split or a deletion that the catalog does not know. */
+  private boolean hasLostChanges(TableDescriptor table) {
+    return !installer.lostSplits().recover(table, 0).equals(table)
+        || (table.servesItems() && !installer.emptiedHere(table).isEmpty());
   }
 
   private static boolean isAtRest(TableDescriptor table) {

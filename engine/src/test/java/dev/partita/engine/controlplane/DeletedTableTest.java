@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams outlive their table, while its items and its name are freed at once. */
 class DeletedTableTest {
@@ -145,7 +147,19 @@ class DeletedTableTest {
   }
 
   @Test
-  void aTableWhoseDeletionTheCatalogLostTakesWritesAgain() throws MetadataUnavailableException {
+  void aDeletionOnAFullDiskFreesTheStreamToo() throws MetadataUnavailableException {
+    try (TestNode node = node(DeletedTable.FORMAT)) {
+      node.dataLogs.forEach(log -> log.setShortOfSpace(true));
+      node.deleteTable(TABLE);
+      assertEquals(List.of(), node.catalog.deletedTables().named(TABLE));
+      assertEquals(0, node.size(ColumnFamily.CHANGES));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aTableWhoseDeletionTheCatalogLostTakesWritesAgain(boolean restartsAsync)
+      throws MetadataUnavailableException {
     try (TestNode node = node(DeletedTable.FORMAT)) {
       TableDescriptor table = node.table(TABLE);
       for (PartitionPlacement placement : table.partitionMap().withShards()) {
@@ -153,7 +167,7 @@ class DeletedTableTest {
             .submit(
                 new GroupCommand.EmptyPartition(placement.partition(), table.tableId(), _ -> {}));
       }
-      node.restart(true);
+      node.restart(restartsAsync);
       node.runSideFlows();
       assertInstanceOf(Outcome.Applied.class, node.put(TABLE, "k0", "again", 0));
     }

@@ -82,6 +82,7 @@ final class TestNode implements AutoCloseable {
   /** Entries that the logs still take. */
   private final AtomicInteger entriesLeft = new AtomicInteger(Integer.MAX_VALUE);
 
+  final List<MemoryLog> dataLogs = new ArrayList<>();
   MemoryLog metadataLog = new MemoryLog(metadataStore);
   ManualScheduler scheduler = new ManualScheduler(new SettableClock());
   TableCatalog catalog;
@@ -140,6 +141,7 @@ final class TestNode implements AutoCloseable {
   private ReplicationGroup openGroup(int index, IndexPropagation propagation) {
     MemoryLog log = new MemoryLog(stores.get(index));
     log.refuseWhen(this::refuses);
+    dataLogs.add(log);
     return new ReplicationGroup(
         new ReplicationGroupId(index + 1),
         stores.get(index),
