@@ -31,6 +31,10 @@
     <module>itemfile</module>
     <module>backup</module>
     <module>dax</module>
+    <module>iam</module>
+    <module>access</module>
+    <module>global</module>
+    <module>console</module>
     <module>server</module>
     <module>client</module>
     <module>bench</module>
@@ -110,6 +114,10 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-itemfile</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-iam</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-access</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-global</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.amazon.ion</groupId><artifactId>ion-java</artifactId><version>${ion.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>

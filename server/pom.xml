@@ -15,6 +15,9 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-backup</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-access</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-global</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-console</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-monitoring</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-peer</artifactId></dependency>
