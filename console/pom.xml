@@ -12,6 +12,9 @@
 
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>
+    <!-- console/check reads these versions. Neither library has dependencies. -->
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.26.4</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>1.6.30</version><scope>runtime</scope></dependency>
   </dependencies>
 
   <profiles>

@@ -1,0 +1,112 @@
+package dev.partita.console;
+
+import dev.partita.http.HttpRequest;
+import dev.partita.http.HttpResponse;
+import dev.partita.http.Responder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the console's files from the class path. */
+public final class ConsoleFiles {
+  /** The prefix of the console's route. A constant, so that using it does not load this class. */
+  public static final String PATH = "/console";
+
+  /** The hash allows the import map in {@code index.html}, the only inline script. */
+  private static final String POLICY =
+      "default-src 'none'; style-src 'self';"
+          + " script-src 'self' 'sha256-NkMOEMiUS9lkTPLYRp27LA8XvNdz6Oq8evm1vUayQ6A=';"
+          + " img-src 'self'; connect-src 'self'; frame-ancestors 'none'; base-uri 'none';"
+          + " form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
+
+  private static final Pattern FILE =
+      Pattern.compile("/console/((?:[a-z]{1,20}/)?[a-z0-9-]{1,40}\\.(html|js|css|svg))");
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "html", "text/html; charset=utf-8",
+          "js", "text/javascript; charset=utf-8",
+          "css", "text/css; charset=utf-8",
+          "svg", "image/svg+xml");
+  private static final Map<String, WebJarFile> LIBRARIES =
+      Map.of(
+          "lib/preact.js", new WebJarFile("preact", "dist/preact.module.js"),
+          "lib/hooks.js", new WebJarFile("preact", "hooks/dist/hooks.module.js"),
+          "lib/uplot.js", new WebJarFile("uplot", "dist/uPlot.esm.js"),
+          "lib/uplot.css", new WebJarFile("uplot", "dist/uPlot.min.css"));
+
+  private record WebJarFile(String artifact, String path) {}
+
+  private ConsoleFiles() {}
+
+  /** Responds to a request whose path starts with {@link #PATH}. Does not block. */
+  public static void serve(HttpRequest request, Responder responder) {
+    Thread.startVirtualThread(
+        () -> {
+          HttpResponse response;
+          try {
+            response = response(request);
+          } catch (IOException failed) {
+            response = HttpResponse.text(500, "text/plain", "Failed to read the file");
+          }
+          HttpResponse complete =
+              response
+                  .withHeader("Content-Security-Policy", POLICY)
+                  .withHeader("X-Content-Type-Options", "nosniff")
+                  .withHeader("Referrer-Policy", "no-referrer")
+                  .withHeader("Cross-Origin-Opener-Policy", "same-origin")
+                  .withHeader("Cache-Control", "no-cache");
+          responder.respond(() -> complete);
+        });
+  }
+
+  private static HttpResponse response(HttpRequest request) throws IOException {
+    String path = request.path();
+    if (!request.method().equals("GET")) {
+      return HttpResponse.text(405, "text/plain", "Method not allowed").withHeader("Allow", "GET");
+    }
+    if (path.equals(PATH)) {
+      return HttpResponse.empty(301).withHeader("Location", PATH + "/");
+    }
+    Matcher file = FILE.matcher(path.equals(PATH + "/") ? path + "index.html" : path);
+    byte[] content = file.matches() ? find(file.group(1)) : null;
+    if (content == null) {
+      return HttpResponse.text(404, "text/plain", "Not found");
+    }
+    CRC32C checksum = new CRC32C();
+    checksum.update(content);
+    String tag = "W/\"%x-%x\"".formatted(content.length, checksum.getValue());
+    HttpResponse response =
+        tag.equals(request.header("If-None-Match"))
+            ? HttpResponse.empty(304)
+            : new HttpResponse(200, TYPES.getOrDefault(file.group(2), ""), content);
+    return response.withHeader("ETag", tag);
+  }
+
+  private static byte @Nullable [] find(String name) throws IOException {
+    WebJarFile library = LIBRARIES.get(name);
+    if (library == null) {
+      return read("web/" + name);
+    }
+    byte[] pom = read("/META-INF/maven/org.webjars.npm/" + library.artifact + "/pom.properties");
+    if (pom == null) {
+      return null;
+    }
+    Properties properties = new Properties();
+    properties.load(new ByteArrayInputStream(pom));
+    return read(
+        "/META-INF/resources/webjars/%s/%s/%s"
+            .formatted(library.artifact, properties.getProperty("version"), library.path));
+  }
+
+  private static byte @Nullable [] read(String resource) throws IOException {
+    try (InputStream in = ConsoleFiles.class.getResourceAsStream(resource)) {
+      return in == null ? null : in.readAllBytes();
+    }
+  }
+}
