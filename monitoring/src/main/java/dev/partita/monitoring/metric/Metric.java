@@ -48,6 +48,7 @@ public enum Metric {
   ACCOUNT_WRITE_SHARE(34, "AccountProvisionedWriteCapacityUtilization", Of.ACCOUNT),
   TABLE_READ_SHARE(35, "MaxProvisionedTableReadCapacityUtilization", Of.ACCOUNT),
   TABLE_WRITE_SHARE(36, "MaxProvisionedTableWriteCapacityUtilization", Of.ACCOUNT),
+  REPLICATION_LATENCY(37, "ReplicationLatency", Of.REPLICA),
   DAX_ITEM_CACHE_HITS(101, "ItemCacheHits", Of.DAX),
   DAX_ITEM_CACHE_MISSES(102, "ItemCacheMisses", Of.DAX),
   DAX_QUERY_CACHE_HITS(103, "QueryCacheHits", Of.DAX),
@@ -96,7 +97,9 @@ public enum Metric {
     /** All DAX nodes, a cluster, or a node as {@code CLUSTER/NODE}. */
     DAX,
     /** Not even a table. */
-    ACCOUNT
+    ACCOUNT,
+    /** The region that receives the writes of a global table. */
+    REPLICA
   }
 
   Metric(int code, String awsName, Of of) {
@@ -133,7 +136,7 @@ public enum Metric {
   /** The unit as CloudWatch names it. */
   public String unit() {
     return switch (this) {
-      case LATENCY -> "Milliseconds";
+      case LATENCY, REPLICATION_LATENCY -> "Milliseconds";
       case STREAM_BYTES, DAX_EVICTED_BYTES, DAX_CACHED_BYTES -> "Bytes";
       case INDEX_PROGRESS,
           ACCOUNT_READ_SHARE,
@@ -147,7 +150,7 @@ public enum Metric {
 
   /** Whether its values are recorded in a {@link Histogram}, which percentiles need. */
   public boolean hasHistogram() {
-    return this == LATENCY;
+    return this == LATENCY || this == REPLICATION_LATENCY;
   }
 
   /** Whether there is a value for each minute, 0 if nothing happened. */

@@ -76,6 +76,11 @@ public final class TableRequestPoints {
     this.sources = sources;
   }
 
+  /** Records the time from a write in this region until another region had merged it. */
+  public void replicated(String table, String receivingRegion, long millis) {
+    count(table, new MetricKey(Metric.REPLICATION_LATENCY, receivingRegion), (double) millis);
+  }
+
   void answered(ApiRequest request, ApiResponse response, long tookNanos) {
     double millis = tookNanos / NANOS_PER_MILLI;
     switch (request) {

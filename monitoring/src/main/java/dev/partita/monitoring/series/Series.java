@@ -28,6 +28,7 @@ public record Series(String table, MetricKey key) {
   private static final String INDEX = "GlobalSecondaryIndexName";
   private static final String OPERATION = "Operation";
   private static final String STREAM = "StreamLabel";
+  private static final String RECEIVING_REGION = "ReceivingRegion";
   private static final String GET_RECORDS = "GetRecords";
 
   /**
@@ -60,6 +61,7 @@ public record Series(String table, MetricKey key) {
           case OPERATION -> dimensions.remove(OPERATION);
           case STREAM ->
               GET_RECORDS.equals(dimensions.remove(OPERATION)) ? dimensions.remove(STREAM) : null;
+          case REPLICA -> dimensions.remove(RECEIVING_REGION);
           case TABLE, DAX, ACCOUNT -> "";
         };
     boolean isOfTable = named.of() != Metric.Of.ACCOUNT;
@@ -99,6 +101,7 @@ public record Series(String table, MetricKey key) {
     if (!key.detail().isEmpty()) {
       switch (key.metric().of()) {
         case OPERATION -> dimensions.put(OPERATION, key.detail());
+        case REPLICA -> dimensions.put(RECEIVING_REGION, key.detail());
         case STREAM -> {
           dimensions.put(STREAM, key.detail());
           dimensions.put(OPERATION, GET_RECORDS);
