@@ -56,6 +56,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Nullable Connection newer;
 
+  /** Whether TLS is not established yet. Nothing can be sent until then. */
+  boolean handshaking;
+
   /** Requests whose responses have not been written yet, oldest first. */
   private @Nullable Exchange first;
 
@@ -73,6 +76,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     this.loop = loop;
     this.channel = channel;
     this.refused = refused;
+    this.handshaking = loop.isSecure();
     this.decoder = new RequestDecoder(this, loop.configuration().headerBytesMax());
     this.output = new ConnectionOutput(loop, channel, this);
     this.receiver = new RequestReceiver(loop, this);
@@ -118,11 +122,24 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    if (refused) {
+    if (refused && !handshaking) {
       fail(loop.errorPages().overloaded());
     } else if (loop.isClosing()) {
       closeNow();
     }
+  }
+
+  /** Called when the TLS handshake has succeeded. Further calls have no effect. */
+  void established() {
+    boolean isNew = handshaking;
+    handshaking = false;
+    if (isNew && refused) {
+      fail(loop.errorPages().overloaded());
+    }
+  }
+
+  String remoteAddress() {
+    return remoteAddress;
   }
 
   /** Called when input is being read: responses are flushed after that. */
@@ -163,15 +180,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Ends a connection on which the client speaks TLS. The client cannot read the reason, but
-   * otherwise it would wait for a response that never comes.
-   */
-  void refuseTls() {
-    loop.reportTls();
-    fail(loop.errorPages().badRequest("This port does not speak TLS"));
-  }
-
-  /**
    * Handles a complete request: a small one on this thread, a large one on a thread for large
    * bodies.
    */
@@ -193,7 +201,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private void callHandler(Exchange exchange, byte[] bytes) {
     try {
-      loop.handler().handle(exchange.request(bytes, remoteAddress), exchange);
+      loop.handler().handle(exchange.request(bytes), exchange);
     } catch (RuntimeException | Error e) {
       LOGGER.error("A request failed unexpectedly: request={}", exchange.id().text(), e);
       exchange.respondOnce(loop.errorPages()::internalError);
@@ -400,7 +408,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   /** Called when the client has ended its output. It may still be reading. */
   private void inputEnded() {
-    if (output.isLingering()) {
+    if (output.isLingering() || handshaking) {
       closeNow();
       return;
     }
@@ -434,7 +442,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   /** Completes the requests in flight, then closes. */
   void closeWhenDone() {
-    if (first == null) {
+    if (handshaking) {
+      closeNow();
+    } else if (first == null) {
       ended = true;
       output.closeWhenWritten(/* linger= */ false);
     } else {

@@ -57,6 +57,7 @@ final class ConnectionLoop {
   private final ResponseEncoder encoder;
   private final HeaderNames headerNames = new HeaderNames();
   private final long tickMillis;
+  private final boolean secure;
   private final AtomicReference<@Nullable Exchange> delivered = new AtomicReference<>();
   private final Runnable takeOver = this::takeOver;
   private final List<Connection> toFlush = new ArrayList<>();
@@ -86,7 +87,9 @@ final class ConnectionLoop {
       ByteBudget budget,
       SlowClients slowClients,
       LargeBodyThreads largeBodies,
+      boolean secure,
       long seed) {
+    this.secure = secure;
     this.eventLoop = eventLoop;
     this.configuration = configuration;
     this.handler = handler;
@@ -135,6 +138,11 @@ final class ConnectionLoop {
           "A client uses TLS, which this port does not support: use http:// instead of"
               + " https://");
     }
+  }
+
+  /** Whether clients must use TLS. */
+  boolean isSecure() {
+    return secure;
   }
 
   HttpServerConfiguration configuration() {

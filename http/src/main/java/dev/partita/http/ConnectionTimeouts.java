@@ -37,7 +37,7 @@ final class ConnectionTimeouts {
     Pace upload = receiver.measure();
     Pace download = output.measure();
     boolean idle = idleTicks() >= loop.ticks(loop.configuration().idleTimeout());
-    if (output.isStuck(loop.tick()) || (!output.isLingering() && idle)) {
+    if (isHandshakeLate() || output.isStuck(loop.tick()) || (!output.isLingering() && idle)) {
       LOGGER.debug("A connection timed out: idle={} {}", idle, connection);
       connection.closeNow();
     } else if (!output.isLingering() && (upload.isStalled() || isRequestLate())) {
@@ -54,6 +54,11 @@ final class ConnectionTimeouts {
               receiver.slowBytes() + output.slowBytes(),
               Math.max(upload.bytesPerSecond(), download.bytesPerSecond())));
     }
+  }
+
+  private boolean isHandshakeLate() {
+    return connection.handshaking
+        && loop.tick() - idleSince >= loop.ticks(loop.configuration().uploadTimeout());
   }
 
   private boolean isRequestLate() {

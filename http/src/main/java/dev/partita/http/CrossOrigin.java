@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *       browsers send neither Origin nor Sec-Fetch-Site and are always allowed.
  *   <li>If the server can be reached only from this machine, the Host header must be an address, a
  *       name that cannot be registered, or one that was configured. Otherwise a page could make its
- *       own name point to this machine (DNS rebinding) and look like a local page.
+ *       own name point to this machine (DNS rebinding) and look like a local page. With TLS, the
+ *       browser checks the name against the certificate instead.
  * </ul>
  */
 final class CrossOrigin {
@@ -70,16 +71,17 @@ final class CrossOrigin {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
     if (origin != null) {
       if (!allows(origin)) {
-        return errorPages.foreignPage(origin);
-      }
-      if (!exchange.isPrivate() && HttpResponse.isPrintable(origin)) {
+        if (!isOwnPage(exchange, origin)) {
+          return errorPages.foreignPage(origin);
+        }
+      } else if (!exchange.isPrivate() && HttpResponse.isPrintable(origin)) {
         exchange.allow(origin);
       }
     } else if (!everyOrigin && isFromOtherSite(headers) && !isVisit(exchange)) {
       return errorPages.foreignPage("");
     }
     String host = headers.get(HttpHeaderNames.HOST);
-    if (everyHost || host == null || host.equals(passedHost)) {
+    if (everyHost || host == null || host.equals(passedHost) || isSecure(exchange)) {
       return null;
     }
     if (!answersTo(HostName.of(host))) {
@@ -87,6 +89,22 @@ final class CrossOrigin {
     }
     passedHost = host;
     return null;
+  }
+
+  /**
+   * Whether a page of this server sent the request. A name proves that only with TLS, where the
+   * certificate rules out DNS rebinding.
+   */
+  private static boolean isOwnPage(Exchange exchange, String origin) {
+    String host = exchange.headers().get(HttpHeaderNames.HOST);
+    boolean secure = isSecure(exchange);
+    return host != null
+        && canonical(origin).equals(canonical((secure ? "https://" : "http://") + host))
+        && (secure || HostName.of(host).isAddress());
+  }
+
+  private static boolean isSecure(Exchange exchange) {
+    return exchange.connection().loop().isSecure();
   }
 
   /** Browsers send this header even where they send no Origin, such as in requests for images. */

@@ -46,6 +46,7 @@ final class Exchange implements Responder {
   private final boolean http10;
   private boolean keepAlive;
   private boolean continueExpected;
+  private byte @Nullable [] compressedBodySha256;
 
   /** Set once by {@link #respond}. Later changes only release or replace the response. */
   private volatile @Nullable ResponseSource source;
@@ -342,8 +343,20 @@ final class Exchange implements Responder {
     return bytes;
   }
 
-  dev.partita.http.HttpRequest request(byte[] body, String remoteAddress) {
+  /** Keeps the digest of a compressed body, which a signature covers as it was sent. */
+  void compressedBodySha256(byte[] digest) {
+    compressedBodySha256 = digest;
+  }
+
+  dev.partita.http.HttpRequest request(byte[] body) {
     return new dev.partita.http.HttpRequest(
-        method.name(), target, headers, body, remoteAddress, id);
+        method.name(),
+        target,
+        headers,
+        body,
+        connection.remoteAddress(),
+        id,
+        connection.loop().isSecure(),
+        compressedBodySha256);
   }
 }

@@ -1,6 +1,7 @@
 package dev.partita.http;
 
 import dev.partita.base.Clock;
+import dev.partita.http.tls.ServerTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +49,7 @@ public final class HttpServer implements AutoCloseable {
   private static final long FORCED_CLOSE_MILLIS_MAX = 5_000;
 
   private final HttpServerConfiguration configuration;
+  private final @Nullable ServerTls tls;
   private final SocketTransport transport;
   private final EventLoopGroup eventLoops;
   private final LargeBodyThreads largeBodies;
@@ -69,7 +72,23 @@ public final class HttpServer implements AutoCloseable {
       ErrorPages errorPages,
       Clock clock,
       RandomGenerator random) {
-    this(configuration, handler, errorPages, clock, random, SocketTransport.best());
+    this(configuration, handler, errorPages, clock, random, null, SocketTransport.best());
+  }
+
+  /**
+   * Creates a server that does not listen yet.
+   *
+   * @param tls if not null, the port serves only HTTPS, and a client has {@code uploadTimeout} for
+   *     its handshake. The caller closes it
+   */
+  public HttpServer(
+      HttpServerConfiguration configuration,
+      @Nullable ServerTls tls,
+      RequestHandler handler,
+      ErrorPages errorPages,
+      Clock clock,
+      RandomGenerator random) {
+    this(configuration, handler, errorPages, clock, random, tls, SocketTransport.best());
   }
 
   HttpServer(
@@ -79,6 +98,18 @@ public final class HttpServer implements AutoCloseable {
       Clock clock,
       RandomGenerator random,
       SocketTransport transport) {
+    this(configuration, handler, errorPages, clock, random, null, transport);
+  }
+
+  HttpServer(
+      HttpServerConfiguration configuration,
+      RequestHandler handler,
+      ErrorPages errorPages,
+      Clock clock,
+      RandomGenerator random,
+      @Nullable ServerTls tls,
+      SocketTransport transport) {
+    this.tls = tls;
     this.configuration = configuration;
     this.transport = transport;
     this.eventLoops =
@@ -104,6 +135,7 @@ public final class HttpServer implements AutoCloseable {
               budget,
               slowClients,
               largeBodies,
+              tls != null,
               random.nextLong()));
     }
   }
@@ -193,6 +225,9 @@ public final class HttpServer implements AutoCloseable {
       boolean refused = channel.attr(BEYOND_LIMIT).get() && !loop.closeIdlest();
       Connection connection = new Connection(loop, channel, refused);
       channel.pipeline().addLast(connection.decoder(), connection);
+      if (tls != null) {
+        TlsHandshake.install(channel, tls, connection);
+      }
     }
   }
 

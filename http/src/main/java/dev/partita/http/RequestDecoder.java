@@ -21,7 +21,7 @@ final class RequestDecoder extends HttpRequestDecoder {
   static final long NOT_RECEIVING = -1;
 
   /** The first byte that any TLS client sends. No HTTP request begins with it. */
-  private static final byte TLS_HANDSHAKE = 0x16;
+  static final byte TLS_HANDSHAKE = 0x16;
 
   private static final int PIECE_BYTES_MAX = 64 << 10;
 
@@ -153,7 +153,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     }
     if (betweenRequests) {
       if (input.isReadable() && input.getByte(input.readerIndex()) == TLS_HANDSHAKE) {
-        connection.refuseTls();
+        refuseTls();
         input.skipBytes(input.readableBytes());
         return;
       }
@@ -172,6 +172,20 @@ final class RequestDecoder extends HttpRequestDecoder {
     betweenRequests = out.getLast() instanceof LastHttpContent;
     if (betweenRequests) {
       receivingSince = input.isReadable() ? connection.loop().tick() : NOT_RECEIVING;
+    }
+  }
+
+  /**
+   * Ends a connection on which the client speaks TLS. The client cannot read the reason, but
+   * otherwise it would wait for a response that never comes.
+   */
+  private void refuseTls() {
+    ConnectionLoop loop = connection.loop();
+    if (loop.isSecure()) {
+      connection.fail(loop.errorPages().badRequest("The request is not well-formed HTTP/1.1"));
+    } else {
+      loop.reportTls();
+      connection.fail(loop.errorPages().badRequest("This port does not speak TLS"));
     }
   }
 

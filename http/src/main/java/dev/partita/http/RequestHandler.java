@@ -1,5 +1,7 @@
 package dev.partita.http;
 
+import org.jspecify.annotations.Nullable;
+
 /** Receives every complete and valid request. */
 @FunctionalInterface
 public interface RequestHandler {
@@ -14,4 +16,16 @@ public interface RequestHandler {
    * in the order of the requests. The server responds to {@code OPTIONS} requests itself.
    */
   void handle(HttpRequest request, Responder responder);
+
+  /**
+   * Lets the handler refuse a request before its body takes memory. Called on an event loop when
+   * the head has arrived, if the body is longer than 64 KiB, chunked or compressed. Must not block.
+   *
+   * @param head the request with an empty body
+   * @return the response, for which the body is read and discarded and {@link #handle} is not
+   *     called; null to receive the body
+   */
+  default @Nullable HttpResponse refuseHead(HttpRequest head) {
+    return null;
+  }
 }

@@ -7,6 +7,9 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,8 +131,20 @@ final class RequestReceiver {
     HttpResponse notServed = loop.crossOrigin().refusal(exchange);
     if (notServed != null) {
       refuse(exchange, notServed);
+    } else if (refusal == null && receiving == exchange && mayBeLarge(exchange)) {
+      HttpResponse unwanted = loop.handler().refuseHead(exchange.request(new byte[0]));
+      if (unwanted != null) {
+        refuse(exchange, unwanted);
+      }
     }
     connection.sendContinueIfExpected();
+  }
+
+  private boolean mayBeLarge(Exchange exchange) {
+    return !exchange.isOptions()
+        && (coding != null
+            || declaredBytes == BodyBuffer.UNKNOWN_LENGTH
+            || declaredBytes > HttpServerConfiguration.SMALL_BODY_BYTES_MAX);
   }
 
   /** The declared length of the expected body; 0 for none. */
@@ -231,13 +246,25 @@ final class RequestReceiver {
       return;
     }
     exchange.charge(worst);
+    Supplier<BodyInflater.Result> work =
+        () -> {
+          exchange.compressedBodySha256(sha256(bytes, length));
+          return BodyInflater.inflate(by, bytes, length, bytesMax);
+        };
     if (inline) {
-      inflated(exchange, BodyInflater.inflate(by, bytes, length, bytesMax));
-    } else if (!loop.offload(
-        connection.id(),
-        () -> BodyInflater.inflate(by, bytes, length, bytesMax),
-        result -> inflated(exchange, result))) {
+      inflated(exchange, work.get());
+    } else if (!loop.offload(connection.id(), work, result -> inflated(exchange, result))) {
       connection.answer(exchange, loop.errorPages().overloaded());
+    }
+  }
+
+  private static byte[] sha256(byte[] bytes, int length) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update(bytes, 0, length);
+      return digest.digest();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Every JDK has SHA-256", e);
     }
   }
 

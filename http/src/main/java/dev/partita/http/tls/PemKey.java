@@ -1,0 +1,100 @@
+package dev.partita.http.tls;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Arrays;
+import java.util.List;
+
+/** Reads a private key in the forms that OpenSSL, certbot and cert-manager write. */
+final class PemKey {
+  private static final int SEQUENCE = 0x30;
+  private static final int OCTET_STRING = 0x04;
+  private static final String MISMATCH = "the key does not match the certificate";
+
+  private PemKey() {}
+
+  /**
+   * The private key of {@code publicKey}.
+   *
+   * @throws IOException if {@code text} does not contain it; the message shows nothing of the key
+   */
+  static PrivateKey read(String text, PublicKey publicKey) throws IOException {
+    if (text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED")) {
+      throw new IOException("the key has a password; remove it with openssl pkey");
+    }
+    String signature =
+        switch (publicKey.getAlgorithm()) {
+          case "RSA" -> "SHA256withRSA";
+          case "EC" -> "SHA256withECDSA";
+          case "EdDSA", "Ed25519", "Ed448" -> "EdDSA";
+          default ->
+              throw new IOException(
+                  "the certificate needs an RSA, EC or EdDSA key, not " + publicKey.getAlgorithm());
+        };
+    try {
+      PrivateKey key =
+          KeyFactory.getInstance(publicKey.getAlgorithm())
+              .generatePrivate(new PKCS8EncodedKeySpec(pkcs8(text, publicKey)));
+      if (matches(signature, key, publicKey)) {
+        return key;
+      }
+    } catch (GeneralSecurityException _) {
+      // A key of another type or curve.
+    }
+    throw new IOException(MISMATCH);
+  }
+
+  private static byte[] pkcs8(String text, PublicKey publicKey) throws IOException {
+    for (String label : List.of("PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY")) {
+      List<byte[]> blocks = PemBlocks.read(label, text);
+      if (!blocks.isEmpty()) {
+        return label.equals("PRIVATE KEY") ? blocks.getFirst() : wrap(blocks.getFirst(), publicKey);
+      }
+    }
+    throw new IOException("no private key in PEM format");
+  }
+
+  /** PKCS #8 is the older forms' content after a version and the public key's algorithm. */
+  private static byte[] wrap(byte[] key, PublicKey publicKey) {
+    byte[] info = publicKey.getEncoded();
+    int start = 2 + (info[1] < 0 ? info[1] & 0x7f : 0);
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    content.writeBytes(new byte[] {2, 1, 0});
+    // The identifiers of RSA and of named curves are shorter than 128 bytes.
+    content.writeBytes(Arrays.copyOfRange(info, start, start + 2 + (info[start + 1] & 0x7f)));
+    content.writeBytes(der(OCTET_STRING, key));
+    return der(SEQUENCE, content.toByteArray());
+  }
+
+  private static byte[] der(int tag, byte[] content) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write(tag);
+    int length = content.length;
+    int lengthBytes = length < 128 ? 0 : Math.ceilDiv(32 - Integer.numberOfLeadingZeros(length), 8);
+    out.write(lengthBytes == 0 ? length : 0x80 | lengthBytes);
+    for (int i = lengthBytes - 1; i >= 0; i--) {
+      out.write(length >>> (8 * i));
+    }
+    out.writeBytes(content);
+    return out.toByteArray();
+  }
+
+  private static boolean matches(String algorithm, PrivateKey key, PublicKey publicKey)
+      throws GeneralSecurityException {
+    byte[] sample = "partita".getBytes(StandardCharsets.US_ASCII);
+    Signature signer = Signature.getInstance(algorithm);
+    signer.initSign(key);
+    signer.update(sample);
+    Signature verifier = Signature.getInstance(algorithm);
+    verifier.initVerify(publicKey);
+    verifier.update(sample);
+    return verifier.verify(signer.sign());
+  }
+}
