@@ -20,6 +20,9 @@ public final class HttpRequest {
   private final byte[] body;
   private final String remoteAddress;
   private final RequestId id;
+  private final boolean secure;
+  private final byte @Nullable [] sentBodyHash;
+  private @Nullable Object verification;
 
   HttpRequest(
       String method,
@@ -28,6 +31,20 @@ public final class HttpRequest {
       byte[] body,
       String remoteAddress,
       RequestId id) {
+    this(method, target, headers, body, remoteAddress, id, /* secure= */ false, null);
+  }
+
+  HttpRequest(
+      String method,
+      String target,
+      HttpHeaders headers,
+      byte[] body,
+      String remoteAddress,
+      RequestId id,
+      boolean secure,
+      byte @Nullable [] sentBodyHash) {
+    this.secure = secure;
+    this.sentBodyHash = sentBodyHash;
     this.method = method;
     this.target = originForm(target);
     this.headers = headers;
@@ -97,6 +114,34 @@ public final class HttpRequest {
   /** The complete, decompressed body; may be empty. */
   public byte[] body() {
     return body;
+  }
+
+  /** The SHA-256 of a compressed body as it was sent; null if {@link #body()} was sent as it is. */
+  public byte @Nullable [] sentBodyHash() {
+    return sentBodyHash;
+  }
+
+  /** Whether the request arrived over TLS. */
+  public boolean isSecure() {
+    return secure;
+  }
+
+  /** What access control has established about the sender; null if nothing. */
+  public @Nullable Object verification() {
+    return verification;
+  }
+
+  /** Sets {@link #verification()}. Call it before the request is passed to the next handler. */
+  public void verified(Object result) {
+    verification = result;
+  }
+
+  /** The same request, with the same verification, for another path and query. */
+  public HttpRequest withTarget(String next) {
+    HttpRequest copy =
+        new HttpRequest(method, next, headers, body, remoteAddress, id, secure, sentBodyHash);
+    copy.verification = verification;
+    return copy;
   }
 
   /** The client's address as text, without the port. */

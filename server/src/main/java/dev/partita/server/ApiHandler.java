@@ -34,7 +34,9 @@ final class ApiHandler implements RequestHandler {
   public void handle(HttpRequest request, Responder responder) {
     String authorization = request.header(AUTHORIZATION);
     entry.handle(
-        new HttpContext(authorization, request.header(HOST), request.lazyRequestId()),
+        request.verification() instanceof RequestContext verified
+            ? verified
+            : new HttpContext(authorization, request.header(HOST), request.lazyRequestId()),
         new WireRequest(
             request.header(HttpRequest.TARGET),
             request.header(CONTENT_TYPE),

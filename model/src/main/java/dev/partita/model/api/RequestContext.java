@@ -22,6 +22,28 @@ public interface RequestContext {
   /** The HTTP host, with its port if any, that the client called; null if it is unknown. */
   @Nullable String endpoint();
 
+  /**
+   * The verified identity and origin of the caller, in a form that another node of the cluster can
+   * resolve; null if no signature was verified. It contains no secret.
+   */
+  default @Nullable String verifiedCaller() {
+    return null;
+  }
+
+  /** The context of a verified request that another node forwarded. */
+  record Forwarded(Caller caller, @Nullable String region, String verifiedCaller)
+      implements RequestContext {
+    @Override
+    public @Nullable String requestId() {
+      return null;
+    }
+
+    @Override
+    public @Nullable String endpoint() {
+      return null;
+    }
+  }
+
   /** A context whose parts are known. */
   record Parsed(
       Caller caller, @Nullable String region, @Nullable String requestId, @Nullable String endpoint)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * If the server listens on all addresses, any address and any name that cannot be registered is
  * accepted.
  */
-final class AdminAccess {
+public final class AdminAccess {
   /** A header that shows that a request is intended for this endpoint. */
   static final String MEANT_HEADER = "X-Partita-Admin";
 
@@ -35,13 +35,16 @@ final class AdminAccess {
    *
    * @param host as configured
    */
-  AdminAccess(String host, InetSocketAddress address) {
+  public AdminAccess(String host, InetSocketAddress address) {
     this.listenHost = host.toLowerCase(Locale.ROOT);
     this.everyAddress = address.getAddress() != null && address.getAddress().isAnyLocalAddress();
   }
 
   /** Why the request is refused; null if it is allowed. */
-  @Nullable String refusal(HttpRequest request) {
+  public @Nullable String refusal(HttpRequest request) {
+    if (request.verification() != null) {
+      return null; // A foreign page has no credentials.
+    }
     if (request.isFromPage()) {
       return "requests from web pages are refused here";
     }

@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 public final class TableRequests implements WireHandler {
   private static final int KIND = PeerMessage.TABLE_REQUEST.kind();
 
+
+  /** Precedes a verified caller (format 5). A client's header is never forwarded as it is. */
+  private static final String VERIFIED = "verified ";
+
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
   /** The control plane waits up to 30 seconds for a replication group. */
@@ -113,7 +117,7 @@ public final class TableRequests implements WireHandler {
   private void receive(NodeId from, Transport.Request request, Transport.Responder responder) {
     WireRequest forwarded = decode(request.body());
     protocol.handle(
-        WireAuthorization.ofPeer(forwarded.authorization()),
+        context(forwarded.authorization()),
         forwarded,
         new WireCallback() {
           @Override
@@ -130,11 +134,23 @@ public final class TableRequests implements WireHandler {
         });
   }
 
+  private static RequestContext context(@Nullable String authorization) {
+    if (authorization == null || !authorization.startsWith(VERIFIED)) {
+      return WireAuthorization.ofPeer(authorization);
+    }
+    int end = authorization.indexOf(' ', VERIFIED.length());
+    RequestContext claimed = WireAuthorization.ofClient(authorization.substring(end + 1));
+    return new RequestContext.Forwarded(
+        claimed.caller(), claimed.region(), authorization.substring(VERIFIED.length(), end));
+  }
+
   private static byte[] encode(RequestContext context, WireRequest request) {
     return write(out -> {
       writeText(out, request.target());
       writeText(out, request.contentType());
-      writeText(out, WireAuthorization.forPeer(context));
+      String verified = context.verifiedCaller();
+      String caller = WireAuthorization.forPeer(context);
+      writeText(out, verified == null ? caller : VERIFIED + verified + " " + caller);
       out.write(request.body());
     });
   }
