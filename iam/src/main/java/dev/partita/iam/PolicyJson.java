@@ -1,0 +1,121 @@
+package dev.partita.iam;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the JSON of a policy into maps, lists and strings. */
+final class PolicyJson {
+  /** The deepest element is a list of condition values, at level 6. */
+  private static final int DEPTH_MAX = 8;
+
+  /** Field names are not shared between documents, so that they cannot fill a symbol table. */
+  private static final JsonFactory JSON =
+      JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
+
+  /** A number or boolean. Only conditions accept them, as text. */
+  record Scalar(String text) {}
+
+  private PolicyJson() {}
+
+  static Object read(String json) {
+    if (json.chars().anyMatch(letter -> letter > 0xff)) {
+      throw new PolicyException(
+          "The policy contains characters above U+00FF; write them as JSON escapes");
+    }
+    try (JsonParser parser = JSON.createParser(json)) {
+      if (parser.nextToken() == null) {
+        throw invalidJson();
+      }
+      Object value = value(parser, 1);
+      if (parser.nextToken() != null) {
+        throw invalidJson();
+      }
+      return value;
+    } catch (IOException malformed) {
+      throw invalidJson();
+    }
+  }
+
+  private static Object value(JsonParser parser, int depth) throws IOException {
+    JsonToken token = parser.currentToken();
+    if (depth > DEPTH_MAX || token == JsonToken.VALUE_NULL) {
+      throw syntaxError(parser);
+    }
+    if (token == JsonToken.START_OBJECT) {
+      Map<String, Object> members = new LinkedHashMap<>();
+      while (parser.nextToken() != JsonToken.END_OBJECT) {
+        String name = parser.currentName();
+        if (members.containsKey(name)) {
+          throw syntaxError(parser);
+        }
+        parser.nextToken();
+        members.put(name, value(parser, depth + 1));
+      }
+      return members;
+    }
+    if (token == JsonToken.START_ARRAY) {
+      List<Object> elements = new ArrayList<>();
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        elements.add(value(parser, depth + 1));
+      }
+      return elements;
+    }
+    return token == JsonToken.VALUE_STRING ? parser.getText() : new Scalar(parser.getText());
+  }
+
+  private static PolicyException invalidJson() {
+    return new PolicyException("This policy contains invalid Json");
+  }
+
+  private static PolicyException syntaxError(JsonParser parser) {
+    return new PolicyException(
+        "Syntax error at position ("
+            + parser.currentLocation().getLineNr()
+            + ","
+            + parser.currentLocation().getColumnNr()
+            + ")");
+  }
+
+  /** Removes the white space between the tokens of valid JSON. */
+  static String compact(String json) {
+    StringBuilder compact = new StringBuilder(json.length());
+    boolean inString = false;
+    boolean escaped = false;
+    for (int at = 0; at < json.length(); at++) {
+      char letter = json.charAt(at);
+      if (inString || letter > ' ') {
+        compact.append(letter);
+      }
+      if (letter == '"' && !escaped) {
+        inString = !inString;
+      }
+      escaped = letter == '\\' && !escaped;
+    }
+    return compact.toString();
+  }
+
+  /** The elements of a list; any other value stands for a list of one. */
+  static List<?> elements(Object value) {
+    return value instanceof List<?> list ? list : List.of(value);
+  }
+
+  static List<String> strings(Object value, String field) {
+    List<String> strings = new ArrayList<>();
+    for (Object element : elements(value)) {
+      if (!(element instanceof String text)) {
+        throw new PolicyException(field + " must be a string or a list of strings");
+      }
+      strings.add(text);
+    }
+    if (strings.isEmpty()) {
+      throw new PolicyException(field + " must not be empty");
+    }
+    return List.copyOf(strings);
+  }
+}

@@ -1,0 +1,91 @@
+package dev.partita.iam;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The Principal or NotPrincipal element of a statement.
+ *
+ * @param arns of accounts, users, roles and role sessions; services and identity providers never
+ *     call Partita and are left out
+ */
+record Principals(boolean negated, boolean everyone, Set<String> arns) {
+  private static final int ACCOUNT_DIGITS = 12;
+  private static final Set<String> OTHER_TYPES = Set.of("Service", "Federated", "CanonicalUser");
+
+  /** How closely a statement names a caller, from not at all to exactly. */
+  enum Match {
+    NONE,
+    /** Its account, which delegates the decision to identity policies. */
+    ACCOUNT,
+    /** The role of its session; boundaries and session policies still apply. */
+    ROLE,
+    CALLER
+  }
+
+  static Principals parse(Object element, boolean negated) {
+    if (element.equals("*")) {
+      return new Principals(negated, /* everyone= */ true, Set.of());
+    }
+    if (!(element instanceof Map<?, ?> types) || types.isEmpty()) {
+      throw PolicyException.invalidPrincipal();
+    }
+    Set<String> arns = new HashSet<>();
+    for (Map.Entry<?, ?> type : types.entrySet()) {
+      List<String> names = PolicyJson.strings(type.getValue(), "Principal");
+      if (type.getKey().equals("AWS")) {
+        names.forEach(name -> arns.add(canonical(name)));
+      } else if (!OTHER_TYPES.contains(type.getKey().toString())
+          || names.stream().anyMatch(name -> name.contains("*"))) {
+        throw PolicyException.invalidPrincipal();
+      }
+    }
+    boolean everyone = arns.remove("*");
+    return new Principals(negated, everyone, Set.copyOf(arns));
+  }
+
+  private static String canonical(String name) {
+    if (name.equals("*")) {
+      return name;
+    }
+    if (isAccount(name)) {
+      return Principal.rootArn(name);
+    }
+    String[] parts = name.split(":", Glob.ARN_COLONS + 1);
+    if (parts.length <= Glob.ARN_COLONS || !isAccount(parts[4]) || name.contains("*") || name.contains("?")) {
+      throw PolicyException.invalidPrincipal();
+    }
+    String resource = parts[5];
+    boolean valid =
+        name.startsWith("arn:aws:iam::")
+            ? resource.equals("root") || resource.startsWith("user/") || resource.startsWith("role/")
+            : name.startsWith("arn:aws:sts::")
+                && resource.startsWith("assumed-role/")
+                && resource.indexOf('/') != resource.lastIndexOf('/');
+    if (!valid || resource.endsWith("/")) {
+      throw PolicyException.invalidPrincipal();
+    }
+    return name;
+  }
+
+  private static boolean isAccount(String text) {
+    return text.length() == ACCOUNT_DIGITS
+        && text.chars().allMatch(digit -> digit >= '0' && digit <= '9');
+  }
+
+  Match match(Principal caller) {
+    boolean account = everyone || arns.contains(Principal.rootArn(caller.account()));
+    boolean role = everyone || arns.contains(caller.principalArn());
+    boolean itself = everyone || arns.contains(caller.arn());
+    if (negated) {
+      // Naming the account exempts only its root user.
+      return role || itself ? Match.NONE : Match.CALLER;
+    }
+    if (everyone) {
+      return caller.type() == Principal.Type.ROLE_SESSION ? Match.ROLE : Match.CALLER;
+    }
+    return itself ? Match.CALLER : role ? Match.ROLE : account ? Match.ACCOUNT : Match.NONE;
+  }
+}
