@@ -9,9 +9,12 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ final class MetricsCommand implements AdminCommand.Action {
   private final @Nullable ReplicaAdmin replicas;
   private final @Nullable BackupRoutes backups;
   private final @Nullable DaxNode dax;
+  private final List<Consumer<MetricsText>> sections = new CopyOnWriteArrayList<>();
 
   MetricsCommand(
       NodeParts parts,
@@ -35,6 +39,11 @@ final class MetricsCommand implements AdminCommand.Action {
     this.backups = backups;
     this.replicas = replicas;
     this.parts = parts;
+  }
+
+  /** Appends the metrics of an optional feature to every response. */
+  void add(Consumer<MetricsText> section) {
+    sections.add(section);
   }
 
   @Override
@@ -57,6 +66,7 @@ final class MetricsCommand implements AdminCommand.Action {
     if (dax != null) {
       DaxMetrics.write(text, dax);
     }
+    sections.forEach(section -> section.accept(text));
     reply.done(MetricsText.CONTENT_TYPE, text.toString());
   }
 
