@@ -40,6 +40,7 @@
     <module>bench</module>
     <module>triggers</module>
     <module>cli</module>
+    <module>junit</module>
     <module>testing</module>
     <module>conformance</module>
     <module>tidy</module>

@@ -1,0 +1,55 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+  xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.partita</groupId>
+    <artifactId>partita-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>partita-junit</artifactId>
+  <description>A JUnit extension that runs Partita in a child process.</description>
+
+  <properties>
+    <maven.compiler.release>17</maven.compiler.release>
+    <bundle>${project.build.outputDirectory}/dev/partita/junit/server.zip</bundle>
+  </properties>
+
+  <!-- Users bring their own JUnit and SDK. The server must stay off their class path. -->
+  <dependencies>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>dynamodb</artifactId><scope>provided</scope>
+      <exclusions>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-cli</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>bundle-server</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <zip destfile="${bundle}" basedir="${project.basedir}/../cli/target/partita-${project.version}"
+                     includes="lib/*.jar,lib/native/**,LICENSE,NOTICE" compress="false"
+                     modificationtime="${project.build.outputTimestamp}"/>
+                <checksum file="${bundle}" algorithm="SHA-256" fileext=".sha256" forceoverwrite="true"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

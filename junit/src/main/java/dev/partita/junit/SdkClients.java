@@ -1,0 +1,36 @@
+package dev.partita.junit;
+
+import java.net.URI;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
+
+/** Creates clients of the AWS SDK for Java 2. Loaded only if a test asks for one. */
+final class SdkClients {
+  static final String DYNAMODB = "software.amazon.awssdk.services.dynamodb.DynamoDbClient";
+  static final String STREAMS =
+      "software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient";
+
+  private SdkClients() {}
+
+  static AutoCloseable create(Class<?> type, URI endpoint) {
+    return type == DynamoDbClient.class
+        ? build(DynamoDbClient.builder(), endpoint)
+        : build(DynamoDbStreamsClient.builder(), endpoint);
+  }
+
+  /** Sets everything that the SDK would otherwise look up in profiles or instance metadata. */
+  private static <B extends AwsClientBuilder<B, C>, C> C build(B builder, URI endpoint) {
+    return builder
+        .endpointOverride(endpoint)
+        .region(Region.US_EAST_1)
+        .defaultsMode(DefaultsMode.LEGACY)
+        .credentialsProvider(
+            StaticCredentialsProvider.create(AwsBasicCredentials.create("partita", "partita")))
+        .build();
+  }
+}

@@ -1,0 +1,38 @@
+package dev.partita.junit;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Builds the command line of the server process. */
+final class ServerCommand {
+  private ServerCommand() {}
+
+  static List<String> create() throws IOException {
+    Path home = Path.of(System.getProperty("user.home"));
+    Path java = new JavaLocator(System.getenv(), System.getProperties()).find();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                java.toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow"));
+    String classPath = System.getProperty("partita.server.classpath");
+    if (classPath == null) {
+      String cache = System.getProperty("partita.cache");
+      Path lib =
+          ServerBundle.unpack(cache == null ? home.resolve(".cache/partita") : Path.of(cache))
+              .resolve("lib");
+      Path natives = lib.resolve("native").resolve(ServerBundle.platform());
+      command.add("-Djava.library.path=" + natives);
+      classPath = lib + File.separator + "*";
+    }
+    command.addAll(List.of("-cp", classPath, "dev.partita.cli.SupervisedServer"));
+    return command;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.partita.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ChildServerTest {
+  /** A test JVM whose first start fails. It prints the URL of the next start. */
+  public static void main(String[] arguments) throws Exception {
+    ServerClassPath.use();
+    ChildServer server = new ChildServer(ServerCommand::create);
+    IOException failed =
+        assertThrows(IOException.class, () -> server.restart(List.of("--no such", "option")));
+    assertTrue(failed.getMessage().contains("--no such"), failed.getMessage());
+    URI first = server.restart(List.of());
+    assertEquals(first, server.restart(List.of()));
+    System.out.println(first);
+    System.in.read();
+  }
+
+  @Test
+  void theServerRecoversFromAFailedStartAndEndsWithAKilledParent() throws Exception {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String classPath = System.getProperty("java.class.path");
+    Process parent =
+        new ProcessBuilder(java, "-cp", classPath, ChildServerTest.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    try {
+      URI endpoint = URI.create(parent.inputReader(UTF_8).readLine());
+      List<ProcessHandle> children = parent.children().toList();
+      assertEquals(1, children.size());
+      parent.destroyForcibly().waitFor();
+      // An orphan that nobody reaps counts as alive, but has no command.
+      while (children.get(0).info().command().isPresent()) {
+        Thread.sleep(20);
+      }
+      assertThrows(
+          ConnectException.class, () -> new Socket(endpoint.getHost(), endpoint.getPort()).close());
+    } finally {
+      parent.destroyForcibly();
+    }
+  }
+}
