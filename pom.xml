@@ -87,6 +87,8 @@
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
     <test.tags>!slow</test.tags>
+    <!-- Whether the servers of black-box tests share a class data archive; a single test does not repay it. -->
+    <test.class-archive>true</test.class-archive>
     <!-- Quick tests end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- So that -Dtest=NAME works together with -am. -->
@@ -202,7 +204,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC ${test.jit} ${test.jvm.options}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC -Dpartita.class-archive=${test.class-archive} ${test.jit} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.forks}</forkCount>
           <properties>
@@ -335,7 +337,7 @@
     <profile>
       <id>selected-tests</id>
       <activation><property><name>test</name></property></activation>
-      <properties><test.tags/><test.jit/></properties>
+      <properties><test.tags/><test.jit/><test.class-archive>false</test.class-archive></properties>
     </profile>
     <!-- Tests the classes of the previous build without compiling. -->
     <profile>
