@@ -18,6 +18,7 @@ public enum PeerMessage {
   TEST_CONTROLS(24),
   INDEX_CHECK(25),
   HEAT(26),
+  ACCESS(29),
   ADDRESS(30),
   RECOVERY(31),
   DAX_GOSSIP(32);

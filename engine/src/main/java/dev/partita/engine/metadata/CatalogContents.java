@@ -36,6 +36,9 @@ final class CatalogContents {
 
   volatile byte @Nullable [] secret;
 
+  /** See {@link AccessRecords}. Immutable. */
+  volatile Map<String, byte[]> access = Map.of();
+
   /** The nodes of the cluster, and where replicas should be. */
   volatile Membership membership = Membership.NONE;
 
@@ -68,6 +71,7 @@ final class CatalogContents {
     }
     contents.membership = membership;
     contents.draft = membership;
+    contents.access = AccessRecords.load(store);
     contents.readSettings(store.get(ColumnFamily.META, TableCatalog.SETTINGS_KEY), ids);
     contents.readSecret(store.get(ColumnFamily.META, TableCatalog.SECRET_KEY));
     return contents;

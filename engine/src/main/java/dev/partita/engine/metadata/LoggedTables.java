@@ -43,6 +43,7 @@ final class LoggedTables {
       }
     });
     contents.readSettings(changed.byKey.get(Bytes.wrap(TableCatalog.SETTINGS_KEY)), ids);
+    contents.access = AccessRecords.changed(contents.access, changed.byKey);
     contents.readSecret(changed.byKey.get(Bytes.wrap(TableCatalog.SECRET_KEY)));
   }
 

@@ -1,0 +1,154 @@
+package dev.partita.access.signature;
+
+import dev.partita.access.signature.AuthenticationException.Kind;
+import dev.partita.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The Authorization header of a request, after every check that needs neither key nor body. */
+public record AuthorizationHeader(
+    Credential credential, String time, List<String> signedHeaders, String signature) {
+  /** The header that carries a session token. */
+  public static final String TOKEN = "x-amz-security-token";
+
+  private static final String DATE = "x-amz-date";
+  private static final String TARGET = "x-amz-target";
+  private static final String QUERY_ALGORITHM = "X-Amz-Algorithm";
+  private static final int SIGNED_HEADERS_MAX = 100;
+
+  /** Parses and checks the header, with AWS's errors in AWS's order. */
+  public static AuthorizationHeader of(HttpRequest request, Scope expected, long nowMillis)
+      throws AuthenticationException {
+    String header = request.header("authorization");
+    String query = request.query();
+    if (query != null && query.contains(QUERY_ALGORITHM)) {
+      refuseSignedQuery(QueryString.values(query), header != null);
+    }
+    if (header == null || !header.startsWith("AWS4-")) {
+      throw new AuthenticationException(Kind.MISSING, "Request is missing Authentication Token");
+    }
+    String amzDate = request.header(DATE);
+    String time = amzDate == null ? request.header("date") : amzDate;
+    int algorithmEnd = wordEnd(header, 0);
+    String credential = null;
+    String signature = null;
+    String names = null;
+    for (int start = algorithmEnd + 1; start < header.length(); ) {
+      int end = wordEnd(header, start);
+      credential = parameter(header, start, end, "Credential=", credential);
+      signature = parameter(header, start, end, "Signature=", signature);
+      names = parameter(header, start, end, "SignedHeaders=", names);
+      start = end + 1;
+    }
+    if (credential == null || signature == null || names == null || time == null) {
+      throw incomplete(header, credential, signature, names, time);
+    }
+    SigningTime.check(time, nowMillis);
+    List<String> signed = signedHeaders(request, names, amzDate == null ? "date" : DATE);
+    return new AuthorizationHeader(
+        Credential.parse(header.substring(0, algorithmEnd), credential, time, expected),
+        time,
+        signed,
+        signature);
+  }
+
+  private static int wordEnd(String header, int start) {
+    int end = start;
+    while (end < header.length() && header.charAt(end) != ' ' && header.charAt(end) != ',') {
+      end++;
+    }
+    return end;
+  }
+
+  private static @Nullable String parameter(
+      String header, int start, int end, String prefix, @Nullable String found)
+      throws AuthenticationException {
+    if (!header.startsWith(prefix, start)) {
+      return found;
+    }
+    if (found != null) {
+      throw new AuthenticationException(
+          Kind.INCOMPLETE, "Authorization header has more than one '" + prefix + "' parameter.");
+    }
+    return header.substring(start + prefix.length(), end);
+  }
+
+  private static List<String> signedHeaders(HttpRequest request, String names, String date)
+      throws AuthenticationException {
+    List<String> signed = Arrays.asList(names.split(";", SIGNED_HEADERS_MAX + 1));
+    if (signed.size() > SIGNED_HEADERS_MAX) {
+      throw new AuthenticationException(
+          Kind.INCOMPLETE, "At most " + SIGNED_HEADERS_MAX + " headers can be signed.");
+    }
+    requireSigned(signed, "host", "Host");
+    requireSigned(signed, date, date.equals(DATE) ? "X-Amz-Date" : "Date");
+    if (request.header(HttpRequest.TARGET) != null) {
+      requireSigned(signed, TARGET, "X-Amz-Target");
+    }
+    return signed;
+  }
+
+  private static void requireSigned(List<String> signed, String name, String shown)
+      throws AuthenticationException {
+    if (!signed.contains(name)) {
+      throw new AuthenticationException(
+          Kind.INVALID, "'" + shown + "' must be a 'SignedHeader' in the AWS Authorization.");
+    }
+  }
+
+  private static AuthenticationException incomplete(
+      String header,
+      @Nullable String credential,
+      @Nullable String signature,
+      @Nullable String names,
+      @Nullable String time) {
+    String requires = "Authorization header requires ";
+    byte[] hash = Digests.sha256(header.getBytes(StandardCharsets.ISO_8859_1));
+    return new AuthenticationException(
+        Kind.INCOMPLETE,
+        (credential == null ? requires + "'Credential' parameter. " : "")
+            + (signature == null ? requires + "'Signature' parameter. " : "")
+            + (names == null ? requires + "'SignedHeaders' parameter. " : "")
+            + (time == null
+                ? requires + "existence of either a 'X-Amz-Date' or a 'Date' header. "
+                : "")
+            + "(Hashed with SHA-256 and encoded with Base64) Authorization="
+            + Base64.getEncoder().encodeToString(hash));
+  }
+
+  /** Presigned URLs get AWS's errors; none is accepted. */
+  private static void refuseSignedQuery(Map<String, String> query, boolean hasHeader)
+      throws AuthenticationException {
+    if (!query.containsKey(QUERY_ALGORITHM)) {
+      return;
+    }
+    if (hasHeader) {
+      throw new AuthenticationException(
+          Kind.INVALID,
+          "Found both 'X-Amz-Algorithm' as a query-string param and 'Authorization' as HTTP"
+              + " header.");
+    }
+    String missing =
+        Stream.of("Algorithm", "Credential", "Signature", "SignedHeaders", "Date")
+            .filter(name -> query.getOrDefault("X-Amz-" + name, "").isEmpty())
+            .map(name -> "AWS query-string parameters must include 'X-Amz-" + name + "'. ")
+            .collect(Collectors.joining());
+    throw new AuthenticationException(
+        Kind.INCOMPLETE,
+        missing.isEmpty()
+            ? "Partita does not accept signatures in the query string. Use the Authorization header."
+            : missing + "Re-examine the query-string parameters.");
+  }
+
+  /** Leaves out the signature, which could be replayed. */
+  @Override
+  public String toString() {
+    return credential.toString();
+  }
+}
