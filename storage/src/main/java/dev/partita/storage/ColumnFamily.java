@@ -13,7 +13,7 @@ public enum ColumnFamily {
   LOCAL_INDEX_ROWS(2),
   /** The change logs of partitions. */
   CHANGES(3),
-  /** Items with an expiry time, ordered by it. */
+  /** Items with an expiry time, ordered by it, and the tombstones of replicated tables. */
   EXPIRY(4),
   /** Prepared transactions, the ledger and idempotency tokens. */
   TRANSACTIONS(5);

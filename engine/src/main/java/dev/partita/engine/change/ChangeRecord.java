@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * Integers are big-endian. The item key is the storage key; keys (an item body) is there if no
  * image is. The checksum is over the record's key and everything before it, checked on every read.
+ * A record with a version has format 2: the origin region is the version's member, and the
+ * version's time (8) precedes the item key.
  *
  * @param itemKey the storage key of the item
  * @param keys the key attributes, null if an image has them
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param oldImage null if there was no item or it is not needed
  * @param newSize bytes by AWS's rules, -1 if there is no item
  * @param newImage null if there is no item or it is not needed
+ * @param version null unless the change was made in this region and must be replicated to others
  */
 public record ChangeRecord(
     Kind kind,
@@ -37,11 +40,13 @@ public record ChangeRecord(
     int oldSize,
     @Nullable Item oldImage,
     int newSize,
-    @Nullable Item newImage) {
+    @Nullable Item newImage,
+    @Nullable Version version) {
   /** A size where there is no item. */
   public static final int NO_ITEM = -1;
 
   private static final byte FORMAT_VERSION = 1;
+  private static final byte VERSIONED_FORMAT = 2;
   private static final int HEADER_LENGTH = 44;
   private static final int CHECKSUM_LENGTH = Integer.BYTES;
 
@@ -52,7 +57,9 @@ public record ChangeRecord(
     /** Time to live deleted it. */
     EXPIRY((byte) 2),
     /** Nothing changed: the item as it is, for an index that is being filled. */
-    REFRESH((byte) 3);
+    REFRESH((byte) 3),
+    /** Only the version changed: a replicated table rewrote an item or deleted an absent one. */
+    UNCHANGED((byte) 4);
 
     private final byte code;
 
@@ -60,14 +67,34 @@ public record ChangeRecord(
       this.code = code;
     }
 
+    /** Whether streams, archives and Kinesis destinations get the record. */
+    public boolean isVisible() {
+      return this == CHANGE || this == EXPIRY;
+    }
+
     private static Kind of(byte code) {
       return switch (code) {
         case 1 -> CHANGE;
         case 2 -> EXPIRY;
         case 3 -> REFRESH;
+        case 4 -> UNCHANGED;
         default -> throw new InvariantBrokenException("change record of unknown kind " + code);
       };
     }
+  }
+
+  /** A change that is not replicated. */
+  public ChangeRecord(
+      Kind kind,
+      long writeTime,
+      long transaction,
+      byte[] itemKey,
+      @Nullable Item keys,
+      int oldSize,
+      @Nullable Item oldImage,
+      int newSize,
+      @Nullable Item newImage) {
+    this(kind, writeTime, transaction, itemKey, keys, oldSize, oldImage, newSize, newImage, null);
   }
 
   /** Whether the item was there before. */
@@ -88,15 +115,20 @@ public record ChangeRecord(
     ByteBuffer out =
         ByteBuffer.allocate(
             HEADER_LENGTH
+                + (version == null ? 0 : Long.BYTES)
                 + itemKey.length
                 + keyBody.length
                 + oldBody.length
                 + newBody.length
                 + CHECKSUM_LENGTH);
-    out.put(FORMAT_VERSION).put(kind.code).putShort((short) 0);
+    out.put(version == null ? FORMAT_VERSION : VERSIONED_FORMAT).put(kind.code);
+    out.putShort((short) (version == null ? 0 : version.member()));
     out.putLong(writeTime).putLong(transaction).putInt(oldSize).putInt(newSize);
     out.putInt(itemKey.length).putInt(keyBody.length).putInt(oldBody.length);
     out.putInt(newBody.length);
+    if (version != null) {
+      out.putLong(version.time());
+    }
     out.put(itemKey).put(keyBody).put(oldBody).put(newBody);
     out.putInt(checksum(key, out.array(), out.position()));
     return out.array();
@@ -114,11 +146,12 @@ public record ChangeRecord(
       throw new InvariantBrokenException(
           "change record fails its checksum key=" + HexFormat.of().formatHex(key));
     }
-    if (in.get() != FORMAT_VERSION) {
+    byte format = in.get();
+    if (format != FORMAT_VERSION && format != VERSIONED_FORMAT) {
       throw new InvariantBrokenException("change record of unknown format " + value[0]);
     }
     Kind kind = Kind.of(in.get());
-    in.getShort();
+    int member = Short.toUnsignedInt(in.getShort());
     long writeTime = in.getLong();
     long transaction = in.getLong();
     int oldSize = in.getInt();
@@ -127,6 +160,7 @@ public record ChangeRecord(
     int keysLength = in.getInt();
     int oldLength = in.getInt();
     int newLength = in.getInt();
+    Version version = format == VERSIONED_FORMAT ? new Version(in.getLong(), member) : null;
     byte[] itemKey = new byte[itemKeyLength];
     in.get(itemKey);
     int keysOffset = in.position();
@@ -141,7 +175,8 @@ public record ChangeRecord(
         oldSize,
         item(value, oldOffset, oldLength, oldSize),
         newSize,
-        item(value, newOffset, newLength, newSize));
+        item(value, newOffset, newLength, newSize),
+        version);
   }
 
   private static @Nullable Item item(byte[] value, int offset, int length, int size) {

@@ -4,6 +4,7 @@ import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.GroupCommand.AdvanceChangeLog;
 import dev.partita.engine.group.GroupCommand.ApplyIndexRows;
 import dev.partita.engine.group.GroupCommand.InstallPartition;
+import dev.partita.engine.group.GroupCommand.MergeItems;
 import dev.partita.engine.group.GroupCommand.RefreshItems;
 import dev.partita.engine.group.GroupCommand.RemovePartition;
 import dev.partita.engine.group.GroupCommand.RollShard;
@@ -50,6 +51,8 @@ final class CommandFormat {
   private static final int CLOSE_TIME = 17;
   private static final int CONFIRM_CHANGES = 18;
   private static final int EMPTY_PARTITION = 19;
+  private static final int MERGE_ITEMS = 20;
+  private static final int COLLECT_TOMBSTONES = 21;
 
   private static final int BEFORE = 1;
   private static final int AFTER = 2;
@@ -118,8 +121,25 @@ final class CommandFormat {
               .list(
                   confirm.positions(),
                   position -> out.number(position.partition().value()).number(position.sequence()));
+      case MergeItems merge -> merge(out.tag(MERGE_ITEMS), merge);
+      case GroupCommand.CollectTombstones collect ->
+          out.tag(COLLECT_TOMBSTONES).number(collect.tableId()).number(collect.through());
       case TransactionCommand step -> writeStep(out, step);
     }
+  }
+
+  private static void merge(MessageWriter out, MergeItems merge) {
+    String subscription = merge.subscription();
+    out.number(merge.tableId())
+        .list(
+            merge.writes(),
+            each -> VersionedWriteFormat.write(out.number(each.partition().value()), each.write()))
+        .flag(merge.isMetered())
+        .flag(subscription != null);
+    if (subscription != null) {
+      out.text(subscription);
+    }
+    out.number(merge.queuedBytes());
   }
 
   private static void writeStep(MessageWriter out, TransactionCommand step) {
@@ -255,6 +275,9 @@ final class CommandFormat {
               in.text(),
               in.list(() -> new GroupCommand.ConfirmChanges.Position(partition(), in.number())),
               callback);
+      case MERGE_ITEMS -> mergeItems();
+      case COLLECT_TOMBSTONES ->
+          new GroupCommand.CollectTombstones(in.count(), in.number(), callback);
       case TRANSACT_WRITE -> new TransactWrite(id(), items(), token(), in.count(), callback);
       case PREPARE_TRANSACTION ->
           new PrepareTransaction(
@@ -267,6 +290,16 @@ final class CommandFormat {
       case FORGET_TRANSACTIONS -> new ForgetTransactions(in.list(this::id), callback);
       default -> throw MessageReader.unknown(tag);
     };
+  }
+
+  private MergeItems mergeItems() {
+    return new MergeItems(
+        in.count(),
+        in.list(() -> new MergeItems.Write(partition(), VersionedWriteFormat.read(in))),
+        in.flag(),
+        in.flag() ? in.text() : null,
+        in.count(),
+        callback);
   }
 
   private PartitionId partition() {

@@ -18,6 +18,7 @@ import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.group.ThrottledException;
 import dev.partita.engine.group.UnreachableException;
+import dev.partita.engine.group.VersionsPart;
 import dev.partita.engine.group.WrongPartitionException;
 import dev.partita.model.Item;
 import java.nio.ByteBuffer;
@@ -184,6 +185,16 @@ final class FoundFormat {
 
   static KeysPart keys(MessageReader in) {
     return new KeysPart(in.list(in::bytes), in.number(), in.number(), in.number());
+  }
+
+  static void versions(MessageWriter out, VersionsPart part) {
+    out.tag(FOUND)
+        .list(part.writes(), write -> VersionedWriteFormat.write(out, write))
+        .flag(part.hasMore());
+  }
+
+  static VersionsPart versions(MessageReader in) {
+    return new VersionsPart(in.list(() -> VersionedWriteFormat.read(in)), in.flag());
   }
 
   static void tooLong(MessageWriter out, int bytes) {

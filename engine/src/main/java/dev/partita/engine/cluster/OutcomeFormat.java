@@ -49,6 +49,7 @@ final class OutcomeFormat {
   private static final int NOT_READY = 23;
   private static final int ITEMS_APPLIED = 24;
   private static final int TIME_CLOSED = 25;
+  private static final int MERGED = 26;
 
   /** Room for the outcome of a command about one item or none, without images. */
   static final int LEAST_BYTES_MAX = 16 << 10;
@@ -79,6 +80,7 @@ final class OutcomeFormat {
           apply.items().getFirst().images().equals(Images.NONE)
               ? IMAGE_BYTES_MAX
               : 12 * IMAGE_BYTES_MAX;
+      case GroupCommand.MergeItems _ -> IMAGE_BYTES_MAX;
       case GroupCommand _ -> LEAST_BYTES_MAX;
     };
   }
@@ -159,6 +161,7 @@ final class OutcomeFormat {
       case Outcome.ItemsApplied(var items) -> each(out.tag(ITEMS_APPLIED), items, ofPlace);
       case Outcome.TimeClosed(long closed, long now) ->
           out.tag(TIME_CLOSED).number(closed).number(now);
+      case Outcome.Merged(var result) -> out.tag(MERGED).text(result.name());
       case Outcome.TokenReplayed(var readUnits, var unfinished) ->
           out.tag(TOKEN_REPLAYED)
               .list(readUnits, units -> out.number(units))
@@ -272,6 +275,7 @@ final class OutcomeFormat {
       case TRANSACTION_FINISHED -> new Outcome.TransactionFinished();
       case ITEMS_APPLIED -> new Outcome.ItemsApplied(in.list(() -> ofItem(in)));
       case TIME_CLOSED -> new Outcome.TimeClosed(in.number(), in.number());
+      case MERGED -> new Outcome.Merged(Outcome.Merged.Result.valueOf(in.text()));
       case SWEPT -> new Outcome.Swept(in.flag());
       default -> throw MessageReader.unknown(tag);
     };

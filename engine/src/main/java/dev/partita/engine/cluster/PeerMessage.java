@@ -21,7 +21,8 @@ public enum PeerMessage {
   ACCESS(29),
   ADDRESS(30),
   RECOVERY(31),
-  DAX_GOSSIP(32);
+  DAX_GOSSIP(32),
+  REPLICATION_REPORT(40);
 
   private final int kind;
 

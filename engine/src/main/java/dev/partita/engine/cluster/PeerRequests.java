@@ -260,6 +260,10 @@ public final class PeerRequests {
                   .resultNow();
           answer.send(out -> FoundFormat.expiring(out, page));
         }
+        case Read.Versions(PartitionId partition, KeyRange range, long bytesMax) -> {
+          var part = group.readVersions(partition, range, bytesMax).resultNow();
+          answer.send(out -> FoundFormat.versions(out, part));
+        }
         case Read.Keys keys -> {
           var part =
               group
@@ -315,6 +319,7 @@ public final class PeerRequests {
       case Read.Figures _, Read.Expiring _ -> ReadFlow.FIGURES;
       case Read.Changes _ -> ReadFlow.STREAMS;
       case Read.Keys keys -> range(keys.range());
+      case Read.Versions versions -> range(versions.range());
     };
   }
 

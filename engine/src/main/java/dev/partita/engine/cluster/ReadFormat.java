@@ -19,6 +19,7 @@ final class ReadFormat {
   private static final int CHANGES = 5;
   private static final int KEYS = 6;
   private static final int EXPIRING = 7;
+  private static final int VERSIONS = 8;
 
   private ReadFormat() {}
 
@@ -30,7 +31,7 @@ final class ReadFormat {
         case Items items -> !items.consistent();
         case Page page -> !page.request().consistent();
         case Figures figures -> !figures.consistent();
-        case Observe _, Changes _, Keys _, Expiring _ -> false;
+        case Observe _, Changes _, Keys _, Expiring _, Versions _ -> false;
       };
     }
 
@@ -47,6 +48,8 @@ final class ReadFormat {
 
     record Expiring(PartitionId partition, long firstSecond, long lastSecond, int itemsMax)
         implements Read {}
+
+    record Versions(PartitionId partition, KeyRange range, long bytesMax) implements Read {}
 
     record Keys(PartitionId partition, KeyRange range, int itemsMax, long bytesMax)
         implements Read {}
@@ -75,6 +78,12 @@ final class ReadFormat {
               .number(firstSecond)
               .number(lastSecond)
               .number(itemsMax);
+      case Read.Versions(PartitionId partition, KeyRange range, long bytesMax) ->
+          out.tag(VERSIONS)
+              .number(partition.value())
+              .bytes(range.start())
+              .bytes(range.end())
+              .number(bytesMax);
       case Read.Keys(PartitionId partition, KeyRange range, int itemsMax, long bytesMax) ->
           out.tag(KEYS)
               .number(partition.value())
@@ -128,6 +137,9 @@ final class ReadFormat {
           new Read.Changes(new PartitionId(in.number()), in.number(), in.count(), in.number());
       case EXPIRING ->
           new Read.Expiring(new PartitionId(in.number()), in.number(), in.number(), in.count());
+      case VERSIONS ->
+          new Read.Versions(
+              new PartitionId(in.number()), KeyRange.of(in.bytes(), in.bytes()), in.number());
       case KEYS ->
           new Read.Keys(
               new PartitionId(in.number()),

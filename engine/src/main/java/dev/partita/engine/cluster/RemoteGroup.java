@@ -23,6 +23,7 @@ import dev.partita.engine.group.PlacedKey;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.group.UnreachableException;
+import dev.partita.engine.group.VersionsPart;
 import dev.partita.storage.format.KeyRange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -257,6 +258,15 @@ final class RemoteGroup implements Group {
         new Read.Keys(partition, range, itemsMax, bytesMax),
         PAGE_BYTES_MAX,
         in -> FoundFormat.keys(in));
+  }
+
+  @Override
+  public CompletableFuture<VersionsPart> readVersions(
+      PartitionId partition, KeyRange range, long bytesMax) {
+    return ask(
+        new Read.Versions(partition, range, bytesMax),
+        PAGE_BYTES_MAX,
+        in -> FoundFormat.versions(in));
   }
 
   private static int bytesMax(List<PlacedKey> keys) {

@@ -36,6 +36,9 @@ public final class ChangeReader {
   private final int tableId;
   private final Deque<Unread> unread = new ArrayDeque<>();
   private final Map<PartitionPlacement, Long> unconfirmed = new HashMap<>();
+  private final Map<PartitionPlacement, Long> readBefore;
+  private boolean isReplicated = true;
+  private long backlog;
   private long since;
   private long itemCount;
   private long itemBytes;
@@ -43,6 +46,14 @@ public final class ChangeReader {
   private record Unread(PartitionPlacement placement, long after, long last) {}
 
   ChangeReader(TableFeed feed, Groups groups, String subscription) throws IOException {
+    this(feed, groups, subscription, Map.of());
+  }
+
+  /** A reader that continues after the {@link #position} of an earlier one. */
+  ChangeReader(
+      TableFeed feed, Groups groups, String subscription, Map<PartitionPlacement, Long> readBefore)
+      throws IOException {
+    this.readBefore = readBefore;
     this.feed = feed;
     this.groups = groups;
     this.subscription = subscription;
@@ -63,6 +74,7 @@ public final class ChangeReader {
         throw new IOException("a partition is being split");
       }
       add(placement, figures);
+      isReplicated &= figures.descriptor().schema().isReplicated();
     }
   }
 
@@ -71,8 +83,14 @@ public final class ChangeReader {
     since = Math.max(since, cursor.since());
     itemCount += figures.counters().itemCount();
     itemBytes += figures.counters().itemBytes();
-    if (cursor.confirmed() < figures.counters().lastSequence()) {
-      unread.add(new Unread(placement, cursor.confirmed(), figures.counters().lastSequence()));
+    long last = figures.counters().lastSequence();
+    long after = Math.max(cursor.confirmed(), readBefore.getOrDefault(placement, 0L));
+    backlog += Math.max(0, last - cursor.confirmed());
+    if (after > cursor.confirmed()) {
+      unconfirmed.put(placement, after);
+    }
+    if (after < last) {
+      unread.add(new Unread(placement, after, last));
     }
   }
 
@@ -102,8 +120,34 @@ public final class ChangeReader {
     return itemBytes;
   }
 
+  /** Whether every partition gave versions to its writes when the reader was opened. */
+  boolean isReplicated() {
+    return isReplicated;
+  }
+
+  /** The number of records that were unconfirmed when the reader was opened. */
+  long backlog() {
+    return backlog;
+  }
+
+  /** The last sequence returned of each partition that has unconfirmed changes. */
+  Map<PartitionPlacement, Long> position() {
+    return Map.copyOf(unconfirmed);
+  }
+
   /** The next page of changes, which may be empty; null at the end. */
   public @Nullable List<ChangeRecord> next() throws IOException {
+    List<LoggedChange> page = nextRecords(PAGE_BYTES_MAX);
+    return page == null
+        ? null
+        : page.stream()
+            .map(LoggedChange::record)
+            .filter(change -> change.kind().isVisible())
+            .toList();
+  }
+
+  /** The next records of one partition, including hidden ones; null at the end. */
+  @Nullable List<LoggedChange> nextRecords(long bytesMax) throws IOException {
     Unread next = unread.poll();
     if (next == null) {
       return null;
@@ -112,8 +156,7 @@ public final class ChangeReader {
     PartitionId id = next.placement.partition();
     int count = (int) Math.min(PAGE_RECORDS_MAX, next.last - next.after);
     List<LoggedChange> page =
-        Blocking.await(() -> group.readChanges(id, next.after + 1, count, PAGE_BYTES_MAX))
-            .changes();
+        Blocking.await(() -> group.readChanges(id, next.after + 1, count, bytesMax)).changes();
     if (page.isEmpty() || page.getFirst().sequence() != next.after + 1) {
       checkNotTrimmed(group, id, next.after);
     }
@@ -122,10 +165,7 @@ public final class ChangeReader {
     if (through < next.last) {
       unread.addFirst(new Unread(next.placement, through, next.last));
     }
-    return page.stream()
-        .map(LoggedChange::record)
-        .filter(change -> change.kind() != ChangeRecord.Kind.REFRESH)
-        .toList();
+    return page;
   }
 
   /** Distinguishes an unused sequence from a trimmed record. */
@@ -140,8 +180,14 @@ public final class ChangeReader {
 
   /** Releases all changes returned so far. They must be durable at their destination. */
   public void confirm() throws IOException {
+    confirm(unconfirmed);
+    unconfirmed.clear();
+  }
+
+  /** Releases the changes up to a {@link #position}. Thread-safe. */
+  void confirm(Map<PartitionPlacement, Long> through) throws IOException {
     Map<ReplicationGroupId, List<ConfirmChanges.Position>> byGroup = new HashMap<>();
-    unconfirmed.forEach((placement, sequence) ->
+    through.forEach((placement, sequence) ->
         byGroup
             .computeIfAbsent(placement.group(), _ -> new ArrayList<>())
             .add(new ConfirmChanges.Position(placement.partition(), sequence)));
@@ -151,6 +197,5 @@ public final class ChangeReader {
           Outcome.Applied.class,
           callback -> new ConfirmChanges(tableId, subscription, group.getValue(), callback));
     }
-    unconfirmed.clear();
   }
 }

@@ -69,6 +69,10 @@ public final class TableFeed {
     return table;
   }
 
+  Groups groups() {
+    return groups;
+  }
+
   private ApiException notFound() {
     return new ApiException(new ApiError(ErrorType.TABLE_NOT_FOUND, "Table not found: " + name));
   }

@@ -76,7 +76,7 @@ final class IndexRows {
         switch (record.kind()) {
           case CHANGE -> Cost.WRITE;
           case REFRESH -> Cost.BACKFILL;
-          case EXPIRY -> Cost.NOTHING;
+          case EXPIRY, UNCHANGED -> Cost.NOTHING;
         };
     if (oldKey != null && !row.keepsKey()) {
       add(index, new IndexRowWrite(change.sequence(), oldKey, null, oldBytes, cost));

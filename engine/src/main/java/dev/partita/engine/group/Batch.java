@@ -1,6 +1,7 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.Bytes;
+import dev.partita.engine.change.Version;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.WriteSet;
@@ -58,6 +59,9 @@ final class Batch {
   private final TransactionState transactionState;
   private @Nullable TransactionDraft transactions;
 
+  /** The versions that the batch has written; null until it changes a replicated table. */
+  private @Nullable Map<Bytes, Version> versions;
+
   /** Partitions in which the command that is being evaluated has changed what indexes hold. */
   private List<PartitionState> recordedByCommand = List.of();
 
@@ -84,6 +88,28 @@ final class Batch {
 
   void setItem(byte[] key, @Nullable StoredItem item) {
     items.put(Bytes.wrap(key), new Overlaid(item));
+  }
+
+  /**
+   * The version of an item of a replicated table, or else of its tombstone; null if there is
+   * neither.
+   *
+   * @param stored the item's value in the store
+   */
+  @Nullable Version version(byte[] key, byte @Nullable [] stored) {
+    Version changed = versions == null ? null : versions.get(Bytes.wrap(key));
+    if (changed != null) {
+      return changed;
+    }
+    byte[] value = stored == null ? Tombstones.get(store, key) : stored;
+    return value == null ? null : StoredItem.version(key, value);
+  }
+
+  void setVersion(byte[] key, Version version) {
+    if (versions == null) {
+      versions = new HashMap<>();
+    }
+    versions.put(Bytes.wrap(key), version);
   }
 
   CountersDraft counters(PartitionState partition) {

@@ -47,6 +47,7 @@ final class BatchEvaluator {
   private final ItemWriteEvaluator itemWrites;
   private final IndexRowEvaluator indexRows;
   private final LoadEvaluator loads;
+  private final MergeEvaluator merges;
   private final AccompanyingRows accompanyingRows;
   private final TransactionEvaluator transactions;
   private final PartitionEvaluator control;
@@ -69,6 +70,7 @@ final class BatchEvaluator {
     ItemEffects effects = new ItemEffects(limits);
     this.itemWrites = new ItemWriteEvaluator(state, clock, limits, effects);
     this.loads = new LoadEvaluator(store, state, clock, limits, writeSetBytesMax);
+    this.merges = new MergeEvaluator(store, state, time, clock, limits, writeSetBytesMax);
     this.indexRows = new IndexRowEvaluator(state, clock);
     this.accompanyingRows =
         new AccompanyingRows(store, changeListener, indexRows, entryBytesMax / 2);
@@ -292,6 +294,7 @@ final class BatchEvaluator {
       case WriteItem write -> itemWrites.write(write, stored.getFirst(), batch);
       case ApplyIndexRows rows -> indexRows.apply(rows, stored, batch);
       case GroupCommand.ApplyItems items -> loads.apply(items, batch);
+      case GroupCommand.MergeItems items -> merges.merge(items, batch);
       case RefreshItems refresh -> itemWrites.refresh(refresh, stored, batch);
       case TransactionCommand step -> transactions.evaluate(step, stored, batch);
     };

@@ -1,14 +1,17 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.HybridLogicalClock;
+import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.format.ItemKeyFormat;
 
 /** Evaluates the commands of the partition feed's subscribers. */
 final class FeedEvaluator {
+  private final KeyValueStore store;
   private final GroupState state;
   private final HybridLogicalClock clock;
 
-  FeedEvaluator(GroupState state, HybridLogicalClock clock) {
+  FeedEvaluator(KeyValueStore store, GroupState state, HybridLogicalClock clock) {
+    this.store = store;
     this.state = state;
     this.clock = clock;
   }
@@ -16,17 +19,26 @@ final class FeedEvaluator {
   Outcome close(GroupCommand.CloseTime command, Batch batch) {
     clock.observe(command.observed());
     long now = clock.next();
+    // The next leader's clock starts from the last log entry.
+    batch.needsEntry = true;
+    return new Outcome.TimeClosed(closed(command.tableId(), now), now);
+  }
+
+  private long closed(int tableId, long now) {
     long closed = now;
     // A transaction commits after all its prepare times, but possibly before now.
     for (PreparedTransaction held : state.transactions.held.values()) {
       if (held.items().stream()
-          .anyMatch(item -> ItemKeyFormat.tableId(item.key()) == command.tableId())) {
+          .anyMatch(item -> ItemKeyFormat.tableId(item.key()) == tableId)) {
         closed = Math.min(closed, held.preparedTime());
       }
     }
-    // The next leader's clock starts from the last log entry.
-    batch.needsEntry = true;
-    return new Outcome.TimeClosed(closed, now);
+    return closed;
+  }
+
+  Outcome collect(GroupCommand.CollectTombstones command, Batch batch) {
+    long through = Math.min(command.through(), closed(command.tableId(), clock.last()));
+    return new Outcome.Swept(Tombstones.collect(store, command.tableId(), through, batch.writeSet));
   }
 
   Outcome confirm(GroupCommand.ConfirmChanges command, Batch batch) {

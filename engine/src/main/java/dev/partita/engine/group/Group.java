@@ -78,4 +78,11 @@ public interface Group {
    */
   CompletableFuture<KeysPart> readKeys(
       PartitionId partition, KeyRange range, int itemsMax, long bytesMax);
+
+  /**
+   * Reads the present items and tombstones of a range of a partition with their versions, without
+   * metering, until {@code bytesMax} bytes are read or the range ends.
+   */
+  CompletableFuture<VersionsPart> readVersions(
+      PartitionId partition, KeyRange range, long bytesMax);
 }

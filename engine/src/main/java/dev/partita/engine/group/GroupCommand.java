@@ -1,7 +1,9 @@
 package dev.partita.engine.group;
 
+import dev.partita.engine.change.VersionedWrite;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A command for a group's writer. */
 public sealed interface GroupCommand {
@@ -30,7 +32,7 @@ public sealed interface GroupCommand {
 
   /** A command on items, which shares a batch with others. */
   sealed interface DataCommand extends GroupCommand
-      permits WriteItem, ApplyItems, ApplyIndexRows, RefreshItems, TransactionCommand {
+      permits WriteItem, ApplyItems, MergeItems, ApplyIndexRows, RefreshItems, TransactionCommand {
 
     /** The storage keys of the items that its evaluation reads. */
     List<byte[]> keys();
@@ -236,6 +238,39 @@ public sealed interface GroupCommand {
       return List.of();
     }
   }
+
+  /**
+   * Merges writes of other regions into a replicated table. Each write succeeds or fails alone.
+   * Repeating it is harmless.
+   *
+   * @param isMetered whether the writes need and consume write capacity
+   * @param subscription a partition that lacks it rejects the writes; null for no such check
+   */
+  record MergeItems(
+      int tableId,
+      List<Write> writes,
+      boolean isMetered,
+      @Nullable String subscription,
+      int queuedBytes,
+      Consumer<Outcome> callback)
+      implements DataCommand {
+    /** A write and the partition that holds its key. */
+    public record Write(PartitionId partition, VersionedWrite write) {}
+
+    /** The old items are read one by one, because together they may not fit into memory. */
+    @Override
+    public List<byte[]> keys() {
+      return List.of();
+    }
+  }
+
+  /**
+   * Deletes some tombstones of a replicated table and raises its floor accordingly.
+   *
+   * @param through all regions have received all writes up to this time
+   */
+  record CollectTombstones(int tableId, long through, Consumer<Outcome> callback)
+      implements ControlCommand {}
 
   /**
    * Asks for a time at or before which the table gets no further change in this group.

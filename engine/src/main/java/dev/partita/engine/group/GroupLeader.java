@@ -36,7 +36,7 @@ final class GroupLeader {
             parts,
             leadership,
             state,
-            new NotedChanges(changed, parts.changeListener()),
+            new NotedChanges(changed, parts.watchers(), parts.changeListener()),
             heldAnswers,
             turnedAway,
             () -> end(null));

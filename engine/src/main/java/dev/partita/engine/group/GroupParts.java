@@ -6,7 +6,9 @@ import dev.partita.engine.capacity.Capacities;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.storage.KeyValueStore;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 
 /** What all leaders of a group on this node share, for as long as the node runs. */
 record GroupParts(
@@ -18,6 +20,7 @@ record GroupParts(
     FatalErrorHandler fatalErrorHandler,
     GroupLimits limits,
     ChangeListener changeListener,
+    Set<IntConsumer> watchers,
     WriterCounts counts,
     Capacities capacities) {
 
@@ -32,6 +35,7 @@ record GroupParts(
         fatalErrorHandler,
         limits,
         changeListener,
+        watchers,
         counts,
         capacities);
   }

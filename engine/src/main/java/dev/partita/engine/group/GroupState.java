@@ -152,6 +152,17 @@ final class GroupState {
     return false;
   }
 
+  /** Whether another partition of the same table holds keys and is replicated. */
+  boolean hasReplicatedSibling(PartitionDescriptor partition) {
+    return partitions.values().stream()
+        .map(other -> other.descriptor)
+        .anyMatch(sibling ->
+            sibling.tableId() == partition.tableId()
+                && !sibling.id().equals(partition.id())
+                && !sibling.range().isEmpty()
+                && sibling.schema().isReplicated());
+  }
+
   /** Adds a partition, or replaces its descriptor. */
   PartitionState install(PartitionDescriptor descriptor, ChangeLogState changeLog) {
     PartitionState present = partitions.get(descriptor.id());

@@ -2,6 +2,7 @@ package dev.partita.engine.group;
 
 import dev.partita.engine.change.ChangeCapture;
 import dev.partita.engine.change.ChangeRecord;
+import dev.partita.engine.change.Version;
 import dev.partita.engine.index.IndexDefinition;
 import dev.partita.engine.index.RowChange;
 import dev.partita.model.AttributeValue;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,12 @@ final class ItemEffects {
 
   ItemEffects(GroupLimits limits) {
     this.limits = limits;
+  }
+
+  /** Where a change was made. Only local changes are replicated, so none can loop. */
+  enum Origin {
+    LOCAL,
+    OTHER_REGION
   }
 
   /**
@@ -131,26 +139,67 @@ final class ItemEffects {
   /** Carries the change out and gives the outcome. */
   Outcome.Applied apply(Batch batch, Prepared prepared) {
     Change change = prepared.change;
+    PartitionSchema schema = change.partition.descriptor.schema();
+    if (schema.isReplicated()) {
+      // The group's clock has observed every version that it stores, so this one is greater.
+      return apply(batch, prepared, new Version(change.time, schema.member()), Origin.LOCAL);
+    }
     if ((change.before == null && change.after == null) || isUnrecorded(change)) {
       return new Outcome.Applied(change.before, change.after, prepared.collectionBytes);
     }
+    return write(batch, prepared, null, Origin.LOCAL);
+  }
+
+  /** Carries out a change of a replicated table, even if it changes nothing but the version. */
+  Outcome.Applied apply(Batch batch, Prepared prepared, Version version, Origin origin) {
+    batch.setVersion(prepared.change.key, version);
+    return write(batch, prepared, version, origin);
+  }
+
+  private static Outcome.Applied write(
+      Batch batch, Prepared prepared, @Nullable Version version, Origin origin) {
+    Change change = prepared.change;
     CountersDraft counters = batch.counters(change.partition);
     int items = (change.after == null ? 0 : 1) - (change.before == null ? 0 : 1);
     long sequence = counters.change(change.key, items, (long) change.newSize() - change.oldSize());
-    if (change.after == null) {
-      change.partition.deletions.incrementAndGet();
-      batch.writeSet.delete(ColumnFamily.ITEMS, change.key);
-    } else {
-      batch.writeSet.put(
-          ColumnFamily.ITEMS,
-          change.key,
-          sealed(change.key, change.after.item(), change.after.size(), change.time, sequence));
-    }
+    writeItem(batch, change, version, sequence);
     batch.setItem(change.key, change.after);
     writeRows(batch, prepared, counters, sequence);
     writeExpiry(batch, change);
-    record(batch, change, sequence);
+    ChangeCapture capture = change.partition.descriptor.schema().changes();
+    if (capture.isOn()) {
+      boolean isUnchanged = version != null && Objects.equals(change.oldItem(), change.newItem());
+      ChangeRecord.Kind kind = isUnchanged ? ChangeRecord.Kind.UNCHANGED : change.kind;
+      add(batch, change, kind, origin == Origin.LOCAL ? version : null, sequence);
+    }
     return new Outcome.Applied(change.before, change.after, prepared.collectionBytes);
+  }
+
+  private static void writeItem(
+      Batch batch, Change change, @Nullable Version version, long sequence) {
+    StoredItem after = change.after;
+    if (after != null) {
+      batch.writeSet.put(
+          ColumnFamily.ITEMS,
+          change.key,
+          Envelope.seal(
+              change.key,
+              Envelope.Kind.ITEM,
+              after.size(),
+              change.time,
+              sequence,
+              version == null ? 0 : version.member(),
+              version == null ? change.time : version.time(),
+              after.item().encoded()));
+      return;
+    }
+    if (change.before != null) {
+      change.partition.deletions.incrementAndGet();
+      batch.writeSet.delete(ColumnFamily.ITEMS, change.key);
+    }
+    if (version != null) {
+      Tombstones.put(batch.writeSet, change.key, version, change.time, sequence);
+    }
   }
 
   /**
@@ -220,19 +269,18 @@ final class ItemEffects {
     }
   }
 
-  private static void record(Batch batch, Change change, long sequence) {
+  private static void add(
+      Batch batch,
+      Change change,
+      ChangeRecord.Kind kind,
+      @Nullable Version version,
+      long sequence) {
     ChangeCapture capture = change.partition.descriptor.schema().changes();
-    if (capture.isOn()) {
-      add(batch, change, capture, sequence);
-    }
-  }
-
-  private static void add(Batch batch, Change change, ChangeCapture capture, long sequence) {
     Item oldImage = capture.oldImages() ? change.oldItem() : null;
     Item newImage = capture.newImages() ? change.newItem() : null;
     ChangeRecord record =
         new ChangeRecord(
-            change.kind,
+            kind,
             change.time,
             change.transaction,
             change.key,
@@ -240,7 +288,8 @@ final class ItemEffects {
             change.before == null ? ChangeRecord.NO_ITEM : change.before.size(),
             oldImage,
             change.after == null ? ChangeRecord.NO_ITEM : change.after.size(),
-            newImage);
+            newImage,
+            version);
     byte[] key = GroupKeys.change(change.partition.descriptor.id(), sequence);
     byte[] value = record.encode(key);
     batch.writeSet.put(ColumnFamily.CHANGES, key, value);
@@ -268,7 +317,7 @@ final class ItemEffects {
     Change change = new Change(partition, key, null, item, ChangeRecord.Kind.REFRESH, time, 0);
     ChangeCapture capture = partition.descriptor.schema().changes();
     if (capture.globalIndexes()) {
-      add(batch, change, capture, batch.counters(partition).change(key, 0, 0));
+      add(batch, change, change.kind, null, batch.counters(partition).change(key, 0, 0));
     }
     writeExpiry(batch, change);
   }

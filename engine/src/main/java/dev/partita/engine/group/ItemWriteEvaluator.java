@@ -4,6 +4,7 @@ import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.capacity.Throttle;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.change.ChangeRecord;
+import dev.partita.engine.change.Version;
 import dev.partita.engine.group.GroupCommand.RefreshItems;
 import dev.partita.engine.group.GroupCommand.WriteItem;
 import dev.partita.engine.group.ItemEffects.Change;
@@ -44,7 +45,7 @@ final class ItemWriteEvaluator {
       return new Outcome.IndexBacklogFull();
     }
     if (write.write() instanceof ItemWrite.Expire) {
-      return expire(write, partition, batch.item(write.key(), stored), batch);
+      return expire(write, partition, stored, batch);
     }
     long now = partition.meter().nanos();
     Throttle.Limit lacking = partition.meter().refuses(Access.WRITE, write.key(), now);
@@ -55,13 +56,20 @@ final class ItemWriteEvaluator {
 
   /** Costs nothing, and needs no throughput. */
   private Outcome expire(
-      WriteItem write, PartitionState partition, @Nullable StoredItem before, Batch batch) {
+      WriteItem write, PartitionState partition, byte @Nullable [] stored, Batch batch) {
+    StoredItem before = batch.item(write.key(), stored);
     if (ItemEvaluator.evaluate(write.write(), before, partition.descriptor.schema())
         instanceof ItemEffect.Expire) {
       Change change =
           new Change(
               partition, write.key(), before, null, ChangeRecord.Kind.EXPIRY, clock.next(), 0);
-      return effects.apply(batch, effects.prepare(batch, change));
+      Prepared prepared = effects.prepare(batch, change);
+      // An expiry keeps the version of its item, so that a renewal in another region wins.
+      Version expired =
+          partition.descriptor.schema().isReplicated() ? batch.version(write.key(), stored) : null;
+      return expired == null
+          ? effects.apply(batch, prepared)
+          : effects.apply(batch, prepared, expired, ItemEffects.Origin.LOCAL);
     }
     return new Outcome.Applied(before, before);
   }

@@ -3,14 +3,19 @@ package dev.partita.engine.group;
 import dev.partita.engine.group.GroupCommand.ApplyIndexRows;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Notes which partitions have changed, and forwards every call. */
-record NotedChanges(Set<PartitionId> changed, ChangeListener next) implements ChangeListener {
+record NotedChanges(Set<PartitionId> changed, Set<IntConsumer> watchers, ChangeListener next)
+    implements ChangeListener {
   @Override
   public void recorded(PartitionDescriptor partition) {
     changed.add(partition.id());
     next.recorded(partition);
+    if (partition.schema().isReplicated()) {
+      watchers.forEach(watcher -> watcher.accept(partition.tableId()));
+    }
   }
 
   @Override

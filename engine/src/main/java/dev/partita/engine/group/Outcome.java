@@ -89,8 +89,26 @@ public sealed interface Outcome {
     }
   }
 
-  /** The outcome of each write of {@link GroupCommand.ApplyItems}, in order. */
+  /**
+   * The outcome of each write of {@link GroupCommand.ApplyItems} or {@link
+   * GroupCommand.MergeItems}, in order.
+   */
   record ItemsApplied(List<Outcome> items) implements Outcome {}
+
+  /** The outcome of one write of {@link GroupCommand.MergeItems}. */
+  record Merged(Result result) implements Outcome {
+    /** What became of the write. The names are sent between nodes. */
+    public enum Result {
+      /** It is the item's version now. */
+      APPLIED,
+      /** A greater version of another region is stored. */
+      LOST,
+      /** It was merged before, or a later write of its region was. */
+      DUPLICATE,
+      /** Its version is too far ahead of this clock; it must be sent again later. */
+      HELD
+    }
+  }
 
   /**
    * The result of {@link GroupCommand.CloseTime}.
@@ -153,7 +171,7 @@ public sealed interface Outcome {
   record TransactionFinished() implements OfTransaction {}
 
   /**
-   * Expired tokens and cancelled transactions are forgotten.
+   * Expired tokens and cancelled transactions, or tombstones, are forgotten.
    *
    * @param more whether there may be more of them
    */

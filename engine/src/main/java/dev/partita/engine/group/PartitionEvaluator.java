@@ -29,7 +29,7 @@ final class PartitionEvaluator {
 
   PartitionEvaluator(KeyValueStore store, GroupState state, Clock time, HybridLogicalClock clock) {
     this.splits = new SplitEvaluator(store, state, time, clock);
-    this.feeds = new FeedEvaluator(state, clock);
+    this.feeds = new FeedEvaluator(store, state, clock);
     this.store = store;
     this.state = state;
     this.clock = clock;
@@ -45,6 +45,7 @@ final class PartitionEvaluator {
       case RollShard roll -> roll(roll.partition(), batch);
       case GroupCommand.CloseTime close -> feeds.close(close, batch);
       case GroupCommand.ConfirmChanges confirm -> feeds.confirm(confirm, batch);
+      case GroupCommand.CollectTombstones collect -> feeds.collect(collect, batch);
       case SplitPartition split -> splits.split(split, batch);
       case SweepTransactions sweep -> transactionSweep.evaluate(sweep.countMax(), batch);
     };
@@ -79,6 +80,9 @@ final class PartitionEvaluator {
     if (present != null && !hasSameExpiry(present.descriptor, descriptor)) {
       removeExpiryMarks(present.descriptor, batch);
     }
+    if (present != null && !descriptor.schema().isReplicated()) {
+      removeTombstones(present.descriptor, batch);
+    }
     batch.whenApplied(() -> {
       PartitionState installed = state.install(descriptor, changeLog);
       installed.counters = counted;
@@ -103,6 +107,13 @@ final class PartitionEvaluator {
     if (partition.schema().timeToLiveAttribute() != null && !state.hasSiblingMarks(partition)) {
       batch.writeSet.deleteRange(
           ColumnFamily.EXPIRY, GroupKeys.ofPartition(under), GroupKeys.afterPartition(under));
+    }
+  }
+
+  /** The last replicated partition of a table in this group removes the tombstones of all. */
+  private void removeTombstones(PartitionDescriptor partition, Batch batch) {
+    if (partition.schema().isReplicated() && !state.hasReplicatedSibling(partition)) {
+      Tombstones.removeAll(partition.tableId(), batch.writeSet);
     }
   }
 
@@ -199,6 +210,7 @@ final class PartitionEvaluator {
       byte[] after = GroupKeys.afterPartition(id);
       batch.writeSet.deleteRange(ColumnFamily.CHANGES, first, after);
       removeExpiryMarks(present.descriptor, batch);
+      removeTombstones(present.descriptor, batch);
       byte[] marks = GroupKeys.indexMarks(id);
       batch.writeSet.deleteRange(ColumnFamily.META, marks, KeyRange.prefixEnd(marks));
       batch.writeSet.delete(ColumnFamily.META, GroupKeys.descriptor(id));

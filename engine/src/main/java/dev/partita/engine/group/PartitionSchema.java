@@ -1,6 +1,7 @@
 package dev.partita.engine.group;
 
 import dev.partita.engine.change.ChangeCapture;
+import dev.partita.engine.change.Version;
 import dev.partita.engine.index.IndexDefinition;
 import dev.partita.engine.index.SchemaFormat;
 import dev.partita.model.KeySchema;
@@ -16,12 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param localIndexes whose rows are written with the item
  * @param changes what is recorded of changes
  * @param timeToLiveAttribute the attribute that says when an item expires; null for none
+ * @param member this region's number in the table's global table, or {@link #NOT_REPLICATED}
  */
 public record PartitionSchema(
     @Nullable KeySchema key,
     List<IndexDefinition> localIndexes,
     ChangeCapture changes,
-    @Nullable String timeToLiveAttribute) {
+    @Nullable String timeToLiveAttribute,
+    int member) {
+  /** The member number of a table that is not part of a global table. */
+  public static final int NOT_REPLICATED = -1;
+
   /** Only items are written: no indexes, no change log, no marks of expiry. */
   public static final PartitionSchema PLAIN =
       new PartitionSchema(null, List.of(), ChangeCapture.NONE, null);
@@ -35,7 +41,30 @@ public record PartitionSchema(
   private static final int TIME_TO_LIVE_ATTRIBUTE = 7;
   private static final int GLOBAL_INDEX = 8;
   private static final int SUBSCRIPTION = 9;
+  private static final int MEMBER = 10;
   private static final int GLOBAL_INDEX_NUMBER = 1;
+
+  /** The schema of a table that is not replicated. */
+  public PartitionSchema(
+      @Nullable KeySchema key,
+      List<IndexDefinition> localIndexes,
+      ChangeCapture changes,
+      @Nullable String timeToLiveAttribute) {
+    this(key, localIndexes, changes, timeToLiveAttribute, NOT_REPLICATED);
+  }
+
+  /** A copy with another member number: 0 to 65535, or {@link #NOT_REPLICATED}. */
+  public PartitionSchema withMember(int number) {
+    if (number < NOT_REPLICATED || number > Version.MEMBER_MAX) {
+      throw new IllegalArgumentException("invalid member number " + number);
+    }
+    return new PartitionSchema(key, localIndexes, changes, timeToLiveAttribute, number);
+  }
+
+  /** Whether writes get versions and deletes leave tombstones. */
+  public boolean isReplicated() {
+    return member != NOT_REPLICATED;
+  }
 
   /** The key, for callers that depend on it. */
   KeySchema requireKey() {
@@ -54,7 +83,7 @@ public record PartitionSchema(
             changes.newImages(),
             List.of(),
             changes.subscriptions());
-    return new PartitionSchema(key, localIndexes, unlisted, timeToLiveAttribute);
+    return new PartitionSchema(key, localIndexes, unlisted, timeToLiveAttribute, member);
   }
 
   FieldWriter encode() {
@@ -77,6 +106,9 @@ public record PartitionSchema(
       fields.nested(GLOBAL_INDEX, new FieldWriter().integer(GLOBAL_INDEX_NUMBER, number));
     }
     changes.subscriptions().forEach(id -> fields.text(SUBSCRIPTION, id));
+    if (isReplicated()) {
+      fields.integer(MEMBER, member);
+    }
     return fields;
   }
 
@@ -93,6 +125,7 @@ public record PartitionSchema(
                 .map(index -> (int) index.integer(GLOBAL_INDEX_NUMBER, 0))
                 .toList(),
             fields.texts(SUBSCRIPTION)),
-        fields.has(TIME_TO_LIVE_ATTRIBUTE) ? fields.text(TIME_TO_LIVE_ATTRIBUTE) : null);
+        fields.has(TIME_TO_LIVE_ATTRIBUTE) ? fields.text(TIME_TO_LIVE_ATTRIBUTE) : null,
+        (int) fields.integer(MEMBER, NOT_REPLICATED));
   }
 }

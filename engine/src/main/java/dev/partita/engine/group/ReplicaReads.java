@@ -11,6 +11,7 @@ import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.Direction;
 import dev.partita.storage.KeyValueStore;
+import dev.partita.storage.Snapshot;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.format.KeyRange;
 import java.util.ArrayList;
@@ -206,6 +207,17 @@ final class ReplicaReads {
     PartitionFigures figures = presentFigures(partition);
     return new KeysPart(
         keys, itemBytes, figures.counters().lastSequence(), unindexedAfter(partition, figures));
+  }
+
+  VersionsPart versions(PartitionId partition, KeyRange range, long bytesMax) {
+    int tableId = holding(partition, range).tableId();
+    VersionsPart part;
+    try (Snapshot snapshot = store.snapshot()) {
+      part = VersionsPart.read(snapshot, tableId, range, bytesMax);
+    }
+    holding(partition, range);
+    checkLeads(/* consistent= */ true);
+    return part;
   }
 
   ExpiryCursor.Page expiring(

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +91,7 @@ public final class ReplicationGroup implements Group {
             fatalErrorHandler,
             limits,
             changeListener,
+            new CopyOnWriteArraySet<>(),
             new WriterCounts(),
             capacities);
     this.leader = new GroupLeader(0, new GroupState(capacities), parts, this::turnedAway);
@@ -418,20 +421,12 @@ public final class ReplicationGroup implements Group {
     GroupLeader present = leader;
     return present.leadership.isOver()
         ? stored.pendingTransactions()
-        : present.state.transactions.held.values().stream()
-            .map(held -> new PendingTransaction(held.id(), held.ledger()))
-            .toList();
+        : present.state.transactions.pending();
   }
 
   /** The transactions that this group, as their ledger, has committed and not yet forgotten. */
   public List<CommittedTransaction> committedTransactions() {
-    List<CommittedTransaction> committed = new ArrayList<>();
-    leader.state.transactions.decisions.forEach((id, decision) -> {
-      if (decision instanceof LedgerDecision.Committed(long time, var participants)) {
-        committed.add(new CommittedTransaction(id, time, participants));
-      }
-    });
-    return committed;
+    return leader.state.transactions.committed();
   }
 
   @Override
@@ -467,6 +462,17 @@ public final class ReplicationGroup implements Group {
   public CompletableFuture<KeysPart> readKeys(
       PartitionId partition, KeyRange range, int itemsMax, long bytesMax) {
     return CompletableFuture.completedFuture(reads.keys(partition, range, itemsMax, bytesMax));
+  }
+
+  @Override
+  public CompletableFuture<VersionsPart> readVersions(
+      PartitionId partition, KeyRange range, long bytesMax) {
+    return CompletableFuture.completedFuture(reads.versions(partition, range, bytesMax));
+  }
+
+  /** Its elements get the ids of replicated tables that change here. They must not block. */
+  public Set<IntConsumer> watchers() {
+    return parts.watchers();
   }
 
   /** Reads items of a past state of the group. */

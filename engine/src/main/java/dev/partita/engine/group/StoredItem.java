@@ -1,5 +1,6 @@
 package dev.partita.engine.group;
 
+import dev.partita.engine.change.Version;
 import dev.partita.model.Item;
 import dev.partita.storage.format.Envelope;
 import java.util.Map;
@@ -47,6 +48,12 @@ public record StoredItem(Item item, int size) {
                   envelope.itemSize()),
               envelope.itemSize());
     };
+  }
+
+  /** Checks a stored item or tombstone and reads its version. */
+  static Version version(byte[] key, byte[] value) {
+    Envelope envelope = Envelope.open(key, value);
+    return new Version(envelope.originTime(), envelope.originRegion());
   }
 
   /** The attributes; null if there is no item. */

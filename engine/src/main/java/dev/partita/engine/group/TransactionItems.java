@@ -85,6 +85,9 @@ final class TransactionItems {
       long newBytes = after == null ? 0 : after.item().encoded().length;
       long keyBytes = (long) ITEM_OVERHEAD_BYTES + item.key().length;
       bytes += (2 * keyBytes + newBytes) * (1 + schema.localIndexes().size());
+      if (after == null && schema.isReplicated()) {
+        bytes += 2 * keyBytes; // The tombstone and its mark.
+      }
       if (later || schema.changes().isOn()) {
         bytes += keyBytes + newBytes + (before == null ? 0 : before.item().retainedBytes());
       }

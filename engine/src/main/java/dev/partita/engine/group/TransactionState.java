@@ -5,6 +5,8 @@ import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Cursor;
 import dev.partita.storage.Direction;
 import dev.partita.storage.KeyValueStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -61,6 +63,22 @@ final class TransactionState {
         decisions.put(TransactionKeys.id(key), LedgerDecision.decode(key, cursor.value()));
       }
     }
+  }
+
+  List<PendingTransaction> pending() {
+    return held.values().stream()
+        .map(each -> new PendingTransaction(each.id(), each.ledger()))
+        .toList();
+  }
+
+  List<CommittedTransaction> committed() {
+    List<CommittedTransaction> committed = new ArrayList<>();
+    decisions.forEach((id, decision) -> {
+      if (decision instanceof LedgerDecision.Committed(long time, var participants)) {
+        committed.add(new CommittedTransaction(id, time, participants));
+      }
+    });
+    return committed;
   }
 
   boolean isLocked(byte[] key) {

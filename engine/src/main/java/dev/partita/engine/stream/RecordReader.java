@@ -1,7 +1,6 @@
 package dev.partita.engine.stream;
 
 import dev.partita.engine.change.ChangeLogState;
-import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.change.StreamShard;
 import dev.partita.engine.group.ChangesPart;
 import dev.partita.engine.group.LoggedChange;
@@ -134,7 +133,7 @@ final class RecordReader {
         return new Page(page, next, true);
       }
       readBytes += change.recordBytes();
-      if (change.record().kind() != ChangeRecord.Kind.REFRESH) {
+      if (change.record().kind().isVisible()) {
         StreamRecord streamRecord = records.of(change);
         pageBytes += streamRecord.dynamodb().sizeBytes();
         if (!page.isEmpty() && pageBytes > PAGE_BYTES_MAX) {

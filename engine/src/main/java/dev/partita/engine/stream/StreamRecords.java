@@ -119,7 +119,7 @@ final class StreamRecords {
   private static @Nullable StreamUserIdentity userIdentity(ChangeRecord.Kind kind) {
     return switch (kind) {
       case EXPIRY -> TIME_TO_LIVE;
-      case CHANGE, REFRESH -> null;
+      case CHANGE, REFRESH, UNCHANGED -> null;
     };
   }
 }

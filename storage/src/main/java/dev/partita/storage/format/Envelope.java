@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
  *  0  format version (1)      9  write time, hybrid logical clock (8)
  *  1  kind (1)               17  change sequence (8)
  *  2  flags (1)              25  origin region (2)
- *  3  header length h (2)    27  (sealed values add key id and nonce here)
+ *  3  header length h (2)    27  origin time, if it is not the write time (8)
  *  5  item size (4)           h  body, then CRC32C (4)
  * </pre>
  *
@@ -30,6 +30,8 @@ public final class Envelope {
   private static final int SEQUENCE_OFFSET = 17;
   private static final int ORIGIN_OFFSET = 25;
   private static final int HEADER_LENGTH = 27;
+  private static final int ORIGIN_TIME_OFFSET = HEADER_LENGTH;
+  private static final int LONG_HEADER_LENGTH = ORIGIN_TIME_OFFSET + Long.BYTES;
   private static final int CHECKSUM_LENGTH = Integer.BYTES;
 
   private static final VarHandle LONG =
@@ -68,14 +70,38 @@ public final class Envelope {
    */
   public static byte[] seal(
       byte[] key, Kind kind, int itemSize, long writeTime, long changeSequence, byte[] body) {
-    byte[] value = new byte[HEADER_LENGTH + body.length + CHECKSUM_LENGTH];
+    return seal(key, kind, itemSize, writeTime, changeSequence, 0, writeTime, body);
+  }
+
+  /**
+   * Makes the stored form of a value of a replicated table.
+   *
+   * @param originRegion the member number of the region that wrote it first, 0 to 65535
+   * @param originTime its write time there
+   */
+  public static byte[] seal(
+      byte[] key,
+      Kind kind,
+      int itemSize,
+      long writeTime,
+      long changeSequence,
+      int originRegion,
+      long originTime,
+      byte[] body) {
+    int headerLength = originTime == writeTime ? HEADER_LENGTH : LONG_HEADER_LENGTH;
+    byte[] value = new byte[headerLength + body.length + CHECKSUM_LENGTH];
     value[0] = FORMAT_VERSION;
     value[1] = kind.code;
-    value[HEADER_LENGTH_OFFSET + 1] = HEADER_LENGTH;
+    value[HEADER_LENGTH_OFFSET + 1] = (byte) headerLength;
     INT.set(value, ITEM_SIZE_OFFSET, itemSize);
     LONG.set(value, WRITE_TIME_OFFSET, writeTime);
     LONG.set(value, SEQUENCE_OFFSET, changeSequence);
-    System.arraycopy(body, 0, value, HEADER_LENGTH, body.length);
+    value[ORIGIN_OFFSET] = (byte) (originRegion >>> 8);
+    value[ORIGIN_OFFSET + 1] = (byte) originRegion;
+    if (headerLength == LONG_HEADER_LENGTH) {
+      LONG.set(value, ORIGIN_TIME_OFFSET, originTime);
+    }
+    System.arraycopy(body, 0, value, headerLength, body.length);
     int checksumOffset = value.length - CHECKSUM_LENGTH;
     INT.set(value, checksumOffset, checksum(key, value, checksumOffset));
     return value;
@@ -135,7 +161,14 @@ public final class Envelope {
     return (long) LONG.get(value, SEQUENCE_OFFSET);
   }
 
-  /** The region that wrote the value; 0 means this one. */
+  /** When the value was written in its region of origin, as a hybrid logical clock. */
+  public long originTime() {
+    return bodyOffset < LONG_HEADER_LENGTH
+        ? writeTime()
+        : (long) LONG.get(value, ORIGIN_TIME_OFFSET);
+  }
+
+  /** The member number of the region that wrote the value; 0 if the table was not replicated. */
   public int originRegion() {
     return (value[ORIGIN_OFFSET] & 0xFF) << 8 | (value[ORIGIN_OFFSET + 1] & 0xFF);
   }

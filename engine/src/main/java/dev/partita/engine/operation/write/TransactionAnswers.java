@@ -200,6 +200,7 @@ final class TransactionAnswers {
           Outcome.Unknown _,
           Outcome.ItemsApplied _,
           Outcome.TimeClosed _,
+          Outcome.Merged _,
           Outcome.OfTransaction _ ->
           CancellationReason.none();
     };

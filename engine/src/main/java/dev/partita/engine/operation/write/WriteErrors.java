@@ -41,6 +41,7 @@ final class WriteErrors {
           Outcome.Unknown _,
           Outcome.ItemsApplied _,
           Outcome.TimeClosed _,
+          Outcome.Merged _,
           Outcome.OfTransaction _ ->
           OperationErrors.internal();
     };

@@ -1,0 +1,135 @@
+package dev.partita.engine.group;
+
+import dev.partita.engine.change.Version;
+import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.Cursor;
+import dev.partita.storage.Direction;
+import dev.partita.storage.StoreReader;
+import dev.partita.storage.WriteSet;
+import dev.partita.storage.format.Envelope;
+import dev.partita.storage.format.FieldReader;
+import dev.partita.storage.format.FieldWriter;
+import dev.partita.storage.format.ItemKeyFormat;
+import dev.partita.storage.format.KeyRange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The versions of the deletes of a replicated table in one group.
+ *
+ * <p>They are stored in EXPIRY, apart from the items, so no reader, counter or split meets them.
+ * Their keys have the layout of expiry marks, under an id that no partition has:
+ *
+ * <pre>
+ * id                          the floor
+ * id, 0, item key             a tombstone
+ * id, write time, item key    its mark, which orders tombstones for collection
+ * </pre>
+ *
+ * A put leaves the key's tombstone in place: the item takes precedence. Collecting raises the floor
+ * to the write time of what it deletes, and a write time is never less than its version's time. So
+ * the floor rejects every write that a collected tombstone would have beaten.
+ */
+final class Tombstones {
+  /** Bounds the time for which one collection holds the writer. */
+  static final int COLLECTED_MAX = 512;
+
+  private static final byte[] NOTHING = {};
+  private static final int FLOOR = 1;
+
+  private Tombstones() {}
+
+  private static PartitionId under(int tableId) {
+    return new PartitionId(Long.MIN_VALUE + tableId);
+  }
+
+  private static byte[] key(int tableId, long writeTime, byte[] itemKey) {
+    return GroupKeys.expiry(under(tableId), writeTime, itemKey);
+  }
+
+  /** Adds or replaces the tombstone of an item. */
+  static void put(
+      WriteSet writeSet, byte[] itemKey, Version version, long writeTime, long sequence) {
+    int tableId = ItemKeyFormat.tableId(itemKey);
+    writeSet.put(
+        ColumnFamily.EXPIRY,
+        key(tableId, 0, itemKey),
+        Envelope.seal(
+            itemKey,
+            Envelope.Kind.TOMBSTONE,
+            0,
+            writeTime,
+            sequence,
+            version.member(),
+            version.time(),
+            NOTHING));
+    writeSet.put(ColumnFamily.EXPIRY, key(tableId, writeTime, itemKey), NOTHING);
+  }
+
+  /** The tombstone of an item, an envelope sealed with the item's key; null if there is none. */
+  static byte @Nullable [] get(StoreReader store, byte[] itemKey) {
+    return store.get(ColumnFamily.EXPIRY, key(ItemKeyFormat.tableId(itemKey), 0, itemKey));
+  }
+
+  /** The tombstones of a range of item keys. */
+  static Cursor cursor(StoreReader store, int tableId, KeyRange range) {
+    return store.cursor(
+        ColumnFamily.EXPIRY,
+        key(tableId, 0, range.start().array()),
+        key(tableId, 0, range.end().array()),
+        Direction.FORWARD);
+  }
+
+  /** The item key in the key of a tombstone or mark. */
+  static byte[] itemKey(byte[] key) {
+    return GroupKeys.expiringItem(key);
+  }
+
+  /** The greatest write time of a collected tombstone; 0 if none was collected. */
+  static long floor(StoreReader store, int tableId) {
+    byte[] record = store.get(ColumnFamily.EXPIRY, GroupKeys.ofPartition(under(tableId)));
+    return record == null ? 0 : FieldReader.ofRecord(record).integer(FLOOR, 0);
+  }
+
+  /**
+   * Deletes the oldest tombstones that were written at or before a closed time.
+   *
+   * @return whether more of them remain
+   */
+  static boolean collect(StoreReader store, int tableId, long through, WriteSet writeSet) {
+    // No mark is older than the floor. Starting there skips the deleted ones.
+    long floor = Math.max(1, floor(store, tableId));
+    if (through < floor) {
+      return false;
+    }
+    byte[] start = key(tableId, floor, NOTHING);
+    byte[] end = key(tableId, through + 1, NOTHING);
+    try (Cursor marks = store.cursor(ColumnFamily.EXPIRY, start, end, Direction.FORWARD)) {
+      int count = 0;
+      for (; marks.isValid() && count < COLLECTED_MAX; marks.next(), count++) {
+        byte[] mark = marks.key();
+        byte[] itemKey = itemKey(mark);
+        byte[] tombstone = get(store, itemKey);
+        floor = GroupKeys.expirySecond(mark);
+        // A later delete of the item has a mark of its own.
+        if (tombstone != null && Envelope.open(itemKey, tombstone).writeTime() == floor) {
+          writeSet.delete(ColumnFamily.EXPIRY, key(tableId, 0, itemKey));
+        }
+        writeSet.delete(ColumnFamily.EXPIRY, mark);
+      }
+      if (count > 0) {
+        writeSet.put(
+            ColumnFamily.EXPIRY,
+            GroupKeys.ofPartition(under(tableId)),
+            new FieldWriter().integer(FLOOR, floor).toRecord());
+      }
+      return marks.isValid();
+    }
+  }
+
+  /** Deletes all tombstones of a table, and its floor. */
+  static void removeAll(int tableId, WriteSet writeSet) {
+    PartitionId id = under(tableId);
+    writeSet.deleteRange(
+        ColumnFamily.EXPIRY, GroupKeys.ofPartition(id), GroupKeys.afterPartition(id));
+  }
+}
