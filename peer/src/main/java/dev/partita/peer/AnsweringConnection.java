@@ -66,6 +66,11 @@ final class AnsweringConnection extends Connection {
   private void introduced(byte type, ByteBuf content) {
     BrokenFrameException.check(type == FrameType.HELLO, "no hello");
     Hello hello = Hello.read(content);
+    RegionHandshake regions = here().regions();
+    if (regions != null) {
+      regionIntroduced(regions, hello);
+      return;
+    }
     String objection = here().objection(hello);
     if (objection == null) {
       objection = here().certificateObjection(channel(), hello.node());
@@ -93,6 +98,22 @@ final class AnsweringConnection extends Connection {
     if (peer != null) {
       peer.retryNow();
     }
+    welcome(hello);
+  }
+
+  private void regionIntroduced(RegionHandshake regions, Hello hello) {
+    String objection = regions.objection(hello, channel());
+    if (objection != null) {
+      endWith(Hello.refusal(objection), "region " + hello.node() + " is rejected: " + objection);
+      return;
+    }
+    from = RegionHandshake.qualified(hello.node(), hello.identity());
+    here().notices().settled(subject());
+    RegionHandshake.peers(here(), hello.node()).forEach(Peer::retryNow);
+    welcome(hello);
+  }
+
+  private void welcome(Hello hello) {
     output().add(new OutgoingMessage(here().welcome(hello).frame(FrameType.WELCOME)));
     if (isClosing()) {
       announceEnd();
@@ -123,8 +144,11 @@ final class AnsweringConnection extends Connection {
     Reason refusal = null;
     int bytes = PendingRequest.OVERHEAD_BYTES + length;
     long askedBytesMax = here().configuration().limits().askedBytesMax();
+    RegionHandshake regions = here().regions();
     if (isClosing()) {
       refusal = Reason.CLOSED;
+    } else if (regions != null && !regions.admits(here(), sender, address)) {
+      refusal = Reason.NO_CONNECTION;
     } else if (!here().receivers().containsKey(kind)) {
       refusal = Reason.NO_RECEIVER;
     } else if (askedBytes + bytes + answerBytesMax > askedBytesMax
@@ -237,7 +261,7 @@ final class AnsweringConnection extends Connection {
   }
 
   private String subject() {
-    return "Connection from " + address;
+    return (here().regions() == null ? "Connection from " : "Link from ") + address;
   }
 
   @Override
@@ -250,7 +274,9 @@ final class AnsweringConnection extends Connection {
     if (from != null) {
       here().visitors().leave(from);
       LOGGER.debug("{} has disconnected: {}", from, why);
-    } else if (!here().connections().isClosing()) {
+    } else if (!here().connections().isClosing()
+        && (here().regions() == null || !why.equals(textOfItsEnd()))) {
+      // A region that hangs up logs the reason itself.
       here().notices().say(subject(), ": " + why);
     }
   }

@@ -8,6 +8,7 @@ import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A connection that this node has opened: its requests go out, the answers come in. */
 final class AskingConnection extends Connection {
@@ -78,13 +79,7 @@ final class AskingConnection extends Connection {
   private void introduced(byte type, ByteBuf content) {
     switch (type) {
       case FrameType.WELCOME -> {
-        Hello hello = Hello.read(content);
-        String objection = here().objection(hello);
-        if (!hello.node().equals(lane.peer().node())) {
-          objection = "this is the address of " + hello.node();
-        } else if (hello.process() == here().process()) {
-          objection = "this is the address of this node itself";
-        }
+        String objection = welcomed(Hello.read(content));
         if (objection == null) {
           welcome = true;
           lane.opened(this);
@@ -103,6 +98,24 @@ final class AskingConnection extends Connection {
         content.skipBytes(content.readableBytes());
       }
     }
+  }
+
+  /** Returns why the peer is refused, or null. */
+  private @Nullable String welcomed(Hello hello) {
+    RegionHandshake regions = here().regions();
+    if (regions != null) {
+      String objection = regions.objection(hello, channel());
+      if (objection == null) {
+        regions.welcomed(lane.peer().node(), hello);
+      }
+      return objection;
+    }
+    if (!hello.node().equals(lane.peer().node())) {
+      return "this is the address of " + hello.node();
+    }
+    return hello.process() == here().process()
+        ? "this is the address of this node itself"
+        : here().objection(hello);
   }
 
   private void answerBegins(ByteBuf content) {

@@ -88,7 +88,8 @@ final class Frames {
       case NO_RECEIVER -> 2;
       case FAILED -> 3;
       case CLOSED -> 4;
-      case UNKNOWN_NODE, NO_CONNECTION, TIMEOUT ->
+      case NO_CONNECTION -> 5; // Only between regions.
+      case UNKNOWN_NODE, TIMEOUT ->
           throw new IllegalArgumentException("Only the sender of a request finds " + reason);
     };
   }
@@ -99,6 +100,7 @@ final class Frames {
       case 2 -> Reason.NO_RECEIVER;
       case 3 -> Reason.FAILED;
       case 4 -> Reason.CLOSED;
+      case 5 -> Reason.NO_CONNECTION;
       default -> throw new BrokenFrameException("reason " + code);
     };
   }

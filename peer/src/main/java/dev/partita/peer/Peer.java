@@ -40,6 +40,7 @@ final class Peer {
   private final AtomicLong heldBytes = new AtomicLong();
 
   private volatile boolean connected;
+  private volatile String lastFailure = "connecting";
   private boolean expiring;
   private boolean clockIsOff;
 
@@ -171,7 +172,17 @@ final class Peer {
   }
 
   private String subject() {
-    return node + " at " + address.getHostString() + ":" + address.getPort();
+    String name = here.regions() == null ? node.text() : "region " + RegionHandshake.region(node);
+    return name + " at " + addressText();
+  }
+
+  String addressText() {
+    return address.getHostString() + ":" + address.getPort();
+  }
+
+  /** Why the last connection ended or failed. Any thread. */
+  String lastFailure() {
+    return lastFailure;
   }
 
   void connected() {
@@ -180,11 +191,16 @@ final class Peer {
       absentSinceNanos = 0;
       here.notices().settled(subject());
       LOGGER.info("Connected to {}", subject());
+      RegionHandshake regions = here.regions();
+      if (regions != null) {
+        regions.conflict(here, RegionHandshake.region(node)); // Logs it before any request fails.
+      }
     }
   }
 
   void disconnected(String why) {
     connected = false;
+    lastFailure = why;
     if (!here.connections().isClosing() && isNews(why)) {
       here.notices().say(subject(), ": failed to connect: " + why);
     }

@@ -88,6 +88,17 @@ public final class PeerNetwork implements Transport, AutoCloseable {
       RandomSource random,
       Consumer<String> log)
       throws IOException {
+    this(configuration, clock, scheduler, random, log, /* regions= */ null);
+  }
+
+  PeerNetwork(
+      PeerConfiguration configuration,
+      Clock clock,
+      Scheduler scheduler,
+      RandomSource random,
+      Consumer<String> log,
+      @Nullable RegionHandshake regions)
+      throws IOException {
     this.configuration = configuration;
     this.receivers = new ConcurrentHashMap<>();
     Notices notices = new Notices(log);
@@ -104,7 +115,8 @@ public final class PeerNetwork implements Transport, AutoCloseable {
             new Visitors(),
             receivers,
             peers,
-            new AtomicReference<>(""));
+            new AtomicReference<>(""),
+            regions);
     CertificateFiles certificates = configuration.certificates();
     this.sockets =
         Sockets.best(
@@ -135,7 +147,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
             ? "unknown host " + configuration.host()
             : sockets.objection(address);
     if (objection != null) {
-      throw new IOException("Cannot listen for other nodes: " + objection);
+      throw new IOException(cannotListen() + ": " + objection);
     }
     var bound =
         new ServerBootstrap()
@@ -149,7 +161,8 @@ public final class PeerNetwork implements Transport, AutoCloseable {
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException(
-          "Cannot listen for other nodes at "
+          cannotListen()
+              + " at "
               + configuration.host()
               + ":"
               + configuration.port()
@@ -161,6 +174,14 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     here.scheduler().schedule(this::tick, pingMillis());
     here.scheduler().execute(this::reload);
     return (InetSocketAddress) bound.channel().localAddress();
+  }
+
+  private String cannotListen() {
+    return "Cannot listen for other " + (here.regions() == null ? "nodes" : "regions");
+  }
+
+  Surroundings surroundings() {
+    return here;
   }
 
   private final class Acceptor extends ChannelInitializer<Channel> {

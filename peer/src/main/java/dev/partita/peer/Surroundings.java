@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param receivers by kind
  * @param peers those that this node knows
  * @param identity the random id of the cluster; empty while it is unknown
+ * @param regions null unless the peers are other regions
  */
 record Surroundings(
     PeerConfiguration configuration,
@@ -34,15 +35,22 @@ record Surroundings(
     Visitors visitors,
     Map<Integer, Receiver> receivers,
     Map<NodeId, Peer> peers,
-    AtomicReference<String> identity) {
+    AtomicReference<String> identity,
+    @Nullable RegionHandshake regions) {
   private static final int IDENTITY_FORMAT = 3;
 
   Hello hello(NodeId to) {
+    if (regions != null) {
+      return regions.hello(RegionHandshake.region(to), process);
+    }
     return new Hello(
         configuration.formats(), configuration.cluster(), configuration.node(), to, process);
   }
 
   Hello welcome(Hello caller) {
+    if (regions != null) {
+      return regions.hello(caller.node(), process);
+    }
     return new Hello(
         configuration.formats(),
         configuration.cluster(),
@@ -82,6 +90,9 @@ record Surroundings(
    * if it has, or if the connection is plain.
    */
   @Nullable String certificateObjection(Channel channel, NodeId node) {
+    if (regions != null) {
+      return regions.certificateObjection(channel, RegionHandshake.region(node));
+    }
     try {
       CertificateName name = MutualTls.otherSide(channel);
       return name == null || name.equals(new CertificateName(configuration.cluster(), node))

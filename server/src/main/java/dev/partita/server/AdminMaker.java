@@ -1,6 +1,5 @@
 package dev.partita.server;
 
-import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.monitoring.requests.RequestCounter;
 import dev.partita.monitoring.scaling.RecentScaling;
 import dev.partita.peer.PeerNetwork;
@@ -9,68 +8,44 @@ import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.admin.BackupRoutes;
 import dev.partita.server.admin.ClusterPlace;
 import dev.partita.server.admin.NodeParts;
+import dev.partita.server.admin.RegionRoutes;
+import dev.partita.server.admin.ReplicationRoutes;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.dax.DaxNode;
 import dev.partita.server.heat.TableHeat;
+import dev.partita.server.region.NodeLinks;
+import dev.partita.server.region.RegionSettings;
 import java.net.InetSocketAddress;
-import java.util.function.Supplier;
+import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the admin endpoint from these parts. A class and not a lambda: linking a lambda would
  * load the classes that it returns and captures.
  *
- * @param address where the node listens, once it does
+ * @param global null if there are no other regions
  * @param started wall time in milliseconds since 1970
- * @param link null if the node is alone
  */
 record AdminMaker(
-    NodeBasics basics,
-    Supplier<InetSocketAddress> address,
-    DataGroups groups,
-    ControlPlane controlPlane,
-    SideFlows flows,
+    Region region,
+    NodeShared shared,
     RequestCounter requests,
     RecentScaling scaling,
     BackupWiring backups,
     @Nullable DaxNode dax,
-    long started,
-    @Nullable ClusterLink link) {
-
-  /** The maker of a node that starts now. */
-  AdminMaker(
-      NodeBasics basics,
-      Supplier<InetSocketAddress> address,
-      DataGroups groups,
-      ControlPlane controlPlane,
-      SideFlows flows,
-      RequestCounter requests,
-      RecentScaling scaling,
-      BackupWiring backups,
-      @Nullable DaxNode dax,
-      @Nullable ClusterLink link) {
-    this(
-        basics,
-        address,
-        groups,
-        controlPlane,
-        flows,
-        requests,
-        scaling,
-        backups,
-        dax,
-        basics.clock().wallMillis(),
-        link);
-  }
+    @Nullable GlobalWiring global,
+    long started) {
 
   private @Nullable ClusterPlace place() {
+    NodeBasics basics = region.basics();
     ClusterConfiguration cluster = basics.configuration().cluster();
     if (cluster == null) {
       return null;
     }
     ClusterMember self = cluster.self();
-    InetSocketAddress clients = address.get();
+    InetSocketAddress clients = shared.address().get();
     return new ClusterPlace(
         cluster.cluster().text(),
         self.id().text(),
@@ -79,13 +54,17 @@ record AdminMaker(
         basics.configuration().formats().newest());
   }
 
-  AdminEndpoint make() {
+  private NodeParts parts() {
+    NodeBasics basics = region.basics();
+    DataGroups groups = region.groups();
+    SideFlows flows = region.flows();
+    ClusterLink link = region.link();
     PeerNetwork network = link == null ? null : link.network();
-    NodeParts parts =
+    return
         new NodeParts(
             basics.identity(),
             groups.catalog(),
-            controlPlane,
+            region.controlPlane(),
             groups.groups(),
             flows.changeLogUpkeep(),
             flows.expirySweeper(),
@@ -114,13 +93,28 @@ record AdminMaker(
             link == null ? null : link.control(),
             network,
             basics.configuration().testControls() ? basics.controls() : null);
-    return new AdminEndpoint(
-        basics.configuration().host(),
-        address.get(),
+  }
+
+  AdminEndpoint make() {
+    NodeConfiguration configuration = region.basics().configuration();
+    ClusterLink link = region.link();
+    AdminCommands commands =
         new AdminCommands(
-            parts,
-            link == null ? null : link.admin(groups.catalog()),
+            parts(),
+            link == null ? null : link.admin(region.catalog()),
             new BackupRoutes(backups.host(), backups.kinesis()),
-            dax));
+            dax);
+    RegionSettings others = configuration.regions();
+    NodeLinks links = shared.links();
+    commands.add(
+        new RegionRoutes(
+            region.name(),
+            shared.served(),
+            others == null ? List.of() : others.linked(),
+            links == null ? OptionalLong::empty : links::certificateDaysLeft));
+    if (global != null) {
+      commands.add(new ReplicationRoutes(global.replication()));
+    }
+    return new AdminEndpoint(configuration.host(), shared.address().get(), commands);
   }
 }

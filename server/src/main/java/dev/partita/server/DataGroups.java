@@ -55,6 +55,7 @@ final class DataGroups implements AutoCloseable {
   private final Clock clock;
   private final FatalErrorHandler fatalErrorHandler;
   private final SharedMemory memory;
+  private final boolean ownsMemory;
   private final DiskSpace diskSpace;
   private final GroupStores stores;
   private @Nullable GroupMaker maker;
@@ -78,12 +79,24 @@ final class DataGroups implements AutoCloseable {
       @Nullable ClusterLink link,
       ChangeListener changeListener)
       throws MetadataUnavailableException {
+    this(basics, directory, link, changeListener, /* home= */ null);
+  }
+
+  /** As above; uses the block cache and write buffers of {@code home}, which must outlast this. */
+  DataGroups(
+      NodeBasics basics,
+      DataDirectory directory,
+      @Nullable ClusterLink link,
+      ChangeListener changeListener,
+      @Nullable DataGroups home)
+      throws MetadataUnavailableException {
     NodeConfiguration configuration = basics.configuration();
     ClusterAccess cluster = link == null ? null : link.access();
     this.clock = basics.clock();
     this.fatalErrorHandler = basics.fatalErrorHandler();
     NodeMemory share = configuration.memory();
-    this.memory = new SharedMemory(share.blockCacheBytes(), share.writeBufferBytes());
+    this.ownsMemory = home == null;
+    this.memory = home == null ? newMemory(share) : home.memory;
     this.diskSpace = DiskSpace.watching(directory.path(), share.writeBufferBytes(), clock);
     ReplicatedStores replicated =
         link == null ? null : replicatedStores(configuration, directory, link);
@@ -106,13 +119,7 @@ final class DataGroups implements AutoCloseable {
         awaitNews(metadata.log(), cluster.configuration());
       }
       int count = catalog.groupCount();
-      GroupMaker opener =
-          new GroupMaker(
-              stores,
-              (configuration.dataFilesMax() - METADATA_FILES_MAX) / count,
-              share.groupLimits(count),
-              basics,
-              changeListener);
+      GroupMaker opener = groupMaker(stores, count, basics, changeListener);
       this.maker = opener;
       if (cluster == null || replicated == null) {
         this.groups = new Groups(IntStream.rangeClosed(1, count).mapToObj(opener::open).toList());
@@ -136,6 +143,24 @@ final class DataGroups implements AutoCloseable {
       close();
       throw failed;
     }
+  }
+
+  private static SharedMemory newMemory(NodeMemory share) {
+    return new SharedMemory(share.blockCacheBytes(), share.writeBufferBytes());
+  }
+
+  /** Divides open files and queues among the {@code count} groups of each region. */
+  private static GroupMaker groupMaker(
+      GroupStores stores, int count, NodeBasics basics, ChangeListener changeListener) {
+    NodeConfiguration configuration = basics.configuration();
+    int regions = basics.regionCount();
+    int files = configuration.dataFilesMax() / regions - METADATA_FILES_MAX;
+    return new GroupMaker(
+        stores,
+        Math.max(METADATA_FILES_MAX, files) / count,
+        configuration.memory().groupLimits(count * regions),
+        basics,
+        changeListener);
   }
 
   /**
@@ -292,6 +317,8 @@ final class DataGroups implements AutoCloseable {
       maker.close();
     }
     stores.close();
-    memory.close();
+    if (ownsMemory) {
+      memory.close();
+    }
   }
 }

@@ -2,296 +2,148 @@ package dev.partita.server;
 
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
-import dev.partita.base.TurnThreads;
-import dev.partita.engine.Engine;
-import dev.partita.engine.controlplane.ControlPlane;
-import dev.partita.engine.controlplane.ControlPlaneSettings;
-import dev.partita.engine.globalindex.IndexPropagation;
-import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.metadata.MetadataUnavailableException;
-import dev.partita.engine.metadata.TableCatalog;
-import dev.partita.engine.router.ReadFlow;
-import dev.partita.engine.router.RequestRouter;
-import dev.partita.engine.system.SystemTable;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.http.HttpServer;
 import dev.partita.http.HttpServerConfiguration;
 import dev.partita.http.RequestHandler;
-import dev.partita.http.Route;
-import dev.partita.model.api.Database;
 import dev.partita.model.api.Operation;
-import dev.partita.monitoring.requests.RequestCounter;
-import dev.partita.monitoring.requests.TableRequestPoints;
-import dev.partita.monitoring.wire.ServiceHandler;
-import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireHandler;
 import dev.partita.server.admin.AdminEndpoint;
-import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.IdentityFiles;
 import dev.partita.server.dax.DaxNode;
 import dev.partita.server.migration.Format1Migration;
-import dev.partita.server.page.PageHandler;
+import dev.partita.server.region.NodeLinks;
+import dev.partita.server.region.RegionDirectories;
+import dev.partita.server.region.RegionSelector;
+import dev.partita.server.region.RegionSettings;
 import dev.partita.storage.DataDirectory;
-import dev.partita.storage.Durability;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.ArrayDeque;
+import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running node. Its parts are created from the disk upwards and closed in the reverse order, so
- * that none is used after its end.
+ * A running node: one or more {@link Region}s behind one HTTP server. Its parts are created from
+ * the disk upwards and closed in the reverse order, so that none is used after its end.
  */
 public final class Node implements AutoCloseable {
-  private static final int READ_QUEUE_MAX = 20_000;
-
-  private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+  private final Parts parts = new Parts();
+  private final NodeConfiguration configuration;
   private final BooleanSupplier isInitialized;
+  private final Clock clock;
+  private final RandomSource random = RandomSource.SYSTEM;
+
+  /** The home region first. Complete before the HTTP server starts. */
+  private final List<RegionServices> services = new ArrayList<>();
+
   private volatile InetSocketAddress address = new InetSocketAddress(0);
   private volatile Contents contents = new Contents(0, 0);
-  private volatile List<Operation<?>> operations = List.of();
-  private volatile @Nullable DaxNode dax;
   private volatile boolean closing;
 
   /** The number of tables, and of their items. */
   public record Contents(int tables, long items) {}
 
-  private Node(BooleanSupplier isInitialized) {
+  private Node(NodeConfiguration configuration, BooleanSupplier isInitialized, Clock clock) {
+    this.configuration = configuration;
     this.isInitialized = isInitialized;
+    this.clock = clock;
   }
 
-  private void run(NodeConfiguration configuration, Clock clock, RandomSource random)
+  private void run() throws IOException, InterruptedException, MetadataUnavailableException {
+    RegionSettings others = configuration.regions();
+    List<String> served =
+        others == null ? List.of(configuration.region()) : others.served(configuration.region());
+    List<Region> regions = openRegions(served);
+    Region home = regions.getFirst();
+    contents = count(regions);
+    NodeLinks links = others == null ? null : parts.open(newLinks(others));
+    NodeShared shared =
+        new NodeShared(
+            served,
+            home.directory(),
+            this::address,
+            new Health(readiness(home)),
+            isInitialized,
+            links);
+    SequencedMap<String, RequestHandler> routes = new LinkedHashMap<>();
+    for (Region region : regions) {
+      services.add(new RegionServices(parts, region, shared));
+      routes.put(region.name(), services.getLast().routes());
+    }
+    ClusterLink cluster = home.link();
+    if (cluster != null) {
+      cluster.serve(home.groups(), parts.open(Executors.newVirtualThreadPerTaskExecutor()));
+    }
+    if (links != null) {
+      parts.open(links).start(); // They are closed before their receivers.
+    }
+    startHttp(new RegionSelector(routes));
+    services.forEach(this::listening);
+  }
+
+  private List<Region> openRegions(List<String> names)
       throws IOException, InterruptedException, MetadataUnavailableException {
     if (configuration.cluster() != null && configuration.dataDirectory() != null) {
       IdentityFiles.restore(configuration.dataDirectory());
     }
-    DataDirectory directory =
-        open(
+    DataDirectory homeDirectory =
+        parts.open(
             configuration.dataDirectory() == null
                 ? DataDirectory.openInMemoryMode()
                 : Format1Migration.open(configuration.dataDirectory(), configuration.formats()));
-    NodeBasics basics = NodeBasics.of(configuration, clock, random);
-    IndexPropagation indexPropagation = indexPropagation(basics);
-    ClusterConfiguration cluster = configuration.cluster();
-    ClusterLink link =
-        cluster == null
-            ? null
-            : new ClusterLink(basics, directory, open(ClusterLink.newNetwork(basics, cluster)));
-    DataGroups groups = open(new DataGroups(basics, directory, link, indexPropagation));
-    SideFlows.meter(basics, groups.catalog());
-    open(basics.scheduler());
-    new DirectoryWatch(directory, basics.scheduler(), basics.fatalErrorHandler()).start();
-    TurnThreads<ReadFlow> readThreads =
-        open(new TurnThreads<>("read", configuration.readThreads(), READ_QUEUE_MAX, clock));
-    if (link != null) {
-      open(link.network()); // It is closed before the groups.
-      link.serveGroups(groups, readThreads::tryExecute);
+    if (Files.exists(homeDirectory.path().resolve(RegionDirectories.NAME_FILE))) {
+      RegionDirectories.check(homeDirectory, names.getFirst());
+      RegionDirectories.warnOfUnserved(homeDirectory, names);
     }
-    ControlPlane controlPlane = controlPlane(basics, groups, indexPropagation, link != null);
-    SideFlows flows =
-        SideFlows.start(
-            basics,
-            groups,
-            controlPlane,
-            readThreads::tryExecute,
-            link == null ? null : link.network());
-    open(flows.recovery());
-    serve(basics, directory, groups, controlPlane, flows, link);
-    ClusterReplicas replicas = groups.replicas();
-    if (replicas != null) {
-      // Runs while requests are still served, so that clients hardly notice that this node stops.
-      open(replicas::handOverAll);
+    List<Region> regions = new ArrayList<>();
+    for (String name : names) {
+      Region home = regions.isEmpty() ? null : regions.getFirst();
+      DataDirectory directory = homeDirectory;
+      if (home != null) {
+        RegionDirectories.record(homeDirectory, home.name());
+        directory = parts.open(RegionDirectories.open(homeDirectory, name, configuration.formats()));
+        RegionDirectories.check(directory, name);
+      }
+      NodeBasics basics = NodeBasics.of(configuration, name, names.size(), clock, random);
+      regions.add(Region.open(parts, basics, directory, home, this::address));
     }
+    return regions;
   }
 
-  /** Builds the request path and starts to listen. */
-  private void serve(
-      NodeBasics basics,
-      DataDirectory directory,
-      DataGroups groups,
-      ControlPlane controlPlane,
-      SideFlows flows,
-      @Nullable ClusterLink link)
-      throws IOException, MetadataUnavailableException {
-    NodeConfiguration configuration = basics.configuration();
-    Clock clock = basics.clock();
-    Engine engine = engine(basics, groups, controlPlane, flows);
-    contents = contents(groups.catalog(), flows.router());
-    Database database = link == null ? engine : link.catchingUp(engine, groups.catalog());
-    TableRequestPoints points =
-        new TableRequestPoints(new RequestTables(groups.catalog(), engine, flows.streams()));
-    RequestCounter requests = new RequestCounter(database, points, clock);
-    Monitoring monitoring =
-        open(Monitoring.start(basics, groups.catalog(), engine, controlPlane, flows, points));
-    BackupWiring backups =
-        open(BackupWiring.start(basics, directory, groups, controlPlane, flows, engine));
-    operations =
-        backups.operations(
-            Stream.concat(engine.operations().stream(), monitoring.operations().stream()));
-    JsonProtocol protocol = new JsonProtocol(requests, operations);
-    WireHandler entry =
-        link == null ? protocol : link.forwarding(protocol, operations, groups.catalog());
-    monitoring.connect(entry);
-    WireHandler clients = configuration.logRequests() ? new RequestLog(entry, clock) : entry;
-    ServiceHandler services = monitoring.handler();
-    List<Route> routes = new ArrayList<>(services.routes());
-    if (configuration.dax() != null) {
-      SystemTable records =
-          new SystemTable(engine, groups.catalog(), controlPlane, /* consistent= */ true);
-      dax = DaxWiring.start(basics, groups.catalog(), records, clients, link);
-      open(dax);
-      points.addDax(dax.points());
-      routes.add(dax.route(services));
+  private NodeLinks newLinks(RegionSettings others) {
+    return new NodeLinks(
+        others, configuration.region(), configuration.testControls(), clock, random);
+  }
+
+  private static Contents count(List<Region> regions) {
+    int tables = 0;
+    long items = 0;
+    for (Region region : regions) {
+      tables += region.catalog().tables().size();
+      items += region.itemCount();
     }
-    AdminGate admin =
-        new AdminGate(
-            new AdminMaker(
-                basics,
-                this::address,
-                groups,
-                controlPlane,
-                flows,
-                requests,
-                monitoring.recentScaling(),
-                backups,
-                dax,
-                link));
-    RequestHandler handler =
-        NodeRoutes.of(
-            new ApiHandler(clients),
-            new Health(readiness(groups, link)),
-            isInitialized,
-            admin,
-            pages(basics, groups.catalog(), flows.router()),
-            routes);
-    listen(basics, groups, link, protocol, handler, admin);
+    return new Contents(tables, items);
   }
 
-  /** Admits other nodes, then clients. */
-  private void listen(
-      NodeBasics basics,
-      DataGroups groups,
-      @Nullable ClusterLink link,
-      JsonProtocol protocol,
-      RequestHandler handler,
-      AdminGate admin)
-      throws IOException, MetadataUnavailableException {
-    if (link != null) {
-      link.serve(groups, open(Executors.newVirtualThreadPerTaskExecutor()));
-    }
-    startHttp(basics.configuration(), protocol, handler, basics.clock(), basics.random());
-    if (link != null) {
-      admin.prepare();
-    }
-    // Closed before the HTTP server, which waits for responses: this ends those that test controls
-    // delay.
-    TestControls controls = basics.controls();
-    if (controls != null) {
-      open(controls);
-    }
-    open(admin);
-  }
-
-  /** Creates a handler for each page, so that starting a node loads none of its classes. */
-  private static RequestHandler pages(
-      NodeBasics basics, TableCatalog catalog, RequestRouter router) {
-    return (request, responder) ->
-        new PageHandler(catalog, router, basics.configuration().region(), basics.scheduler())
-            .handle(request, responder);
-  }
-
-  private static IndexPropagation indexPropagation(NodeBasics basics) {
-    TestControls controls = basics.controls();
-    return new IndexPropagation(
-        basics.scheduler(),
-        basics.clock(),
-        controls == null ? PropagationDelay.NONE : controls.indexDelays(),
-        /* holdsAnswers= */ true);
-  }
-
-  /** Continues what was begun with tables, and lets the indexes follow them. */
-  private ControlPlane controlPlane(
-      NodeBasics basics,
-      DataGroups groups,
-      IndexPropagation indexPropagation,
-      boolean isInCluster) {
-    NodeConfiguration configuration = basics.configuration();
-    TestControls controls = basics.controls();
-    Duration least = configuration.transitionDelay();
-    ControlPlane controlPlane =
-        open(
-            new ControlPlane(
-                groups.catalog(),
-                groups.groups(),
-                basics.scheduler(),
-                basics.random(),
-                basics.fatalErrorHandler(),
-                new ControlPlaneSettings(
-                    controls == null || !least.isZero() ? _ -> least : controls.transitions(),
-                    configuration.timeToLiveInterval())));
-    groups.groups().resumeRegularly(basics.scheduler());
-    indexPropagation.start(groups.catalog(), groups.groups());
-    if (isInCluster) {
-      controlPlane.startInCluster();
-    } else {
-      controlPlane.start(configuration.durability() != Durability.SYNC);
-    }
-    if (controls != null) {
-      controls.start(groups.groups());
-    }
-    return controlPlane;
-  }
-
-  private Engine engine(
-      NodeBasics basics, DataGroups groups, ControlPlane controlPlane, SideFlows flows) {
-    TestControls controls = basics.controls();
-    return new Engine(
-        groups.catalog(),
-        flows.router(),
-        controlPlane,
-        flows.transactions(),
-        flows.streams(),
-        basics.identity(),
-        () -> address.getHostString() + ":" + address.getPort(),
-        basics.scheduler(),
-        basics.clock(),
-        basics.capacities(),
-        basics.fatalErrorHandler(),
-        controls == null ? null : controls.requestFailures());
-  }
-
-  private static Contents contents(TableCatalog catalog, RequestRouter router) {
-    return new Contents(
-        catalog.tables().size(),
-        catalog.tables().values().stream()
-            .mapToLong(table -> router.countHere(table.partitionMap()).itemCount())
-            .sum());
-  }
-
-  /** Whether clients should use this node now. */
-  private BooleanSupplier readiness(DataGroups groups, @Nullable ClusterLink link) {
-    BooleanSupplier cluster = link == null ? () -> true : link.readiness(groups);
+  /** Whether clients should use this node now. Only the home region can be in a cluster. */
+  private BooleanSupplier readiness(Region home) {
+    BooleanSupplier cluster = home.readiness();
     return () -> !closing && isInitialized.getAsBoolean() && cluster.getAsBoolean();
   }
 
-  private void startHttp(
-      NodeConfiguration configuration,
-      JsonProtocol protocol,
-      RequestHandler handler,
-      Clock clock,
-      RandomSource random)
-      throws IOException {
+  private void startHttp(RequestHandler handler) throws IOException {
     NodeMemory memory = configuration.memory();
+    long daxBytes = configuration.dax() == null ? 0 : memory.daxShareBytes();
     HttpServer http =
-        open(
+        parts.open(
             new HttpServer(
                 HttpServerConfiguration.builder()
                     .host(configuration.host())
@@ -300,14 +152,33 @@ public final class Node implements AutoCloseable {
                     .privatePath(AdminEndpoint.PATH)
                     .allowedOrigins(configuration.allowedOrigins())
                     .connectionsMax(configuration.connectionsMax())
-                    .bufferedBytesMax(
-                        memory.requestBytesMax() - (dax == null ? 0 : memory.daxShareBytes()))
+                    .bufferedBytesMax(memory.requestBytesMax() - daxBytes)
                     .build(),
                 handler,
-                new ApiErrorPages(protocol),
+                new ApiErrorPages(services.getFirst().protocol()),
                 clock,
                 new SplittableRandom(random.nextLong())));
     address = http.start();
+  }
+
+  /** Registers the parts of a region that are closed before the HTTP server. */
+  private void listening(RegionServices served) {
+    Region region = served.region();
+    if (region.link() != null) {
+      served.admin().prepare();
+    }
+    // The HTTP server waits for responses: closing the controls ends those that they delay.
+    TestControls controls = region.basics().controls();
+    if (controls != null) {
+      parts.open(controls);
+    }
+    parts.open(served.admin());
+    ClusterReplicas replicas = region.groups().replicas();
+    if (replicas != null) {
+      // Runs while requests are still served, so that clients hardly notice that this node stops.
+      AutoCloseable handOver = replicas::handOverAll;
+      parts.open(handOver);
+    }
   }
 
   /**
@@ -329,12 +200,19 @@ public final class Node implements AutoCloseable {
    */
   public static Node start(NodeConfiguration configuration, BooleanSupplier isInitialized)
       throws IOException {
+    return start(configuration, isInitialized, Clock.SYSTEM);
+  }
+
+  /** As above, with another clock, such as a skewed one in a test. */
+  public static Node start(
+      NodeConfiguration configuration, BooleanSupplier isInitialized, Clock clock)
+      throws IOException {
     if (!configuration.errors().isEmpty()) {
       throw new IllegalArgumentException(String.join("\n", configuration.errors()));
     }
-    Node node = new Node(isInitialized);
+    Node node = new Node(configuration, isInitialized, clock);
     try {
-      node.run(configuration, Clock.SYSTEM, RandomSource.SYSTEM);
+      node.run();
       return node;
     } catch (MetadataUnavailableException unavailable) {
       node.close();
@@ -350,12 +228,7 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private <T extends AutoCloseable> T open(T part) {
-    parts.push(part);
-    return part;
-  }
-
-  /** What the node contained when it started. */
+  /** What all regions of the node contained when it started. */
   public Contents contents() {
     return contents;
   }
@@ -367,32 +240,24 @@ public final class Node implements AutoCloseable {
 
   /** The URL of the DAX endpoint; null if there is none. */
   public @Nullable String daxUrl() {
+    DaxNode dax = services.getFirst().dax();
     return dax == null ? null : dax.url();
+  }
+
+  /** The entry for DynamoDB requests to the home region, without authentication. */
+  public WireHandler entry() {
+    return services.getFirst().entry();
   }
 
   /** All operations of the API that this node has. */
   List<Operation<?>> operations() {
-    return operations;
+    return services.getFirst().operations();
   }
 
   /** Finishes requests in flight and stops. Closing twice has no effect. */
   @Override
   public void close() {
     closing = true;
-    RuntimeException firstFailure = null;
-    while (!parts.isEmpty()) {
-      try {
-        parts.pop().close();
-      } catch (Exception failed) {
-        if (firstFailure == null) {
-          firstFailure = new IllegalStateException("stopping the node failed", failed);
-        } else {
-          firstFailure.addSuppressed(failed);
-        }
-      }
-    }
-    if (firstFailure != null) {
-      throw firstFailure;
-    }
+    parts.close();
   }
 }

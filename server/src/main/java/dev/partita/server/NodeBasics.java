@@ -12,12 +12,13 @@ import dev.partita.replication.FatalErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all parts of a node share, and what depends on none of them.
+ * What all parts of a region share, and what depends on none of them.
  *
  * @param serviceClock the clock that tests may shift
  * @param scheduler runs the steps of side flows
  * @param capacities what tables may use and have used here
  * @param splits the latest splits of partitions
+ * @param regionCount the number of regions that share the budgets of this process
  * @param controls null unless tests may make the node behave badly, or as AWS
  */
 record NodeBasics(
@@ -30,15 +31,25 @@ record NodeBasics(
     FatalErrorHandler fatalErrorHandler,
     Capacities capacities,
     SplitHistory splits,
+    int regionCount,
     @Nullable TestControls controls) {
   private static final int SIDE_FLOW_THREADS = 2;
 
   static NodeBasics of(NodeConfiguration configuration, Clock clock, RandomSource random) {
+    return of(configuration, configuration.region(), /* regionCount= */ 1, clock, random);
+  }
+
+  static NodeBasics of(
+      NodeConfiguration configuration,
+      String region,
+      int regionCount,
+      Clock clock,
+      RandomSource random) {
     ShiftableClock serviceClock = new ShiftableClock(clock);
     ThreadScheduler scheduler = new ThreadScheduler("side-flow", SIDE_FLOW_THREADS);
     return new NodeBasics(
         configuration,
-        new ServerIdentity(configuration.region(), configuration.accountId()),
+        new ServerIdentity(region, configuration.accountId()),
         clock,
         serviceClock,
         random,
@@ -46,6 +57,7 @@ record NodeBasics(
         FatalErrorHandler.halting(),
         new Capacities(serviceClock, configuration.capacity()),
         new SplitHistory(clock),
+        regionCount,
         configuration.testControls() || configuration.likeAws() != null
             ? new TestControls(clock, scheduler, configuration.likeAws())
             : null);

@@ -65,7 +65,12 @@ record NodeMemory(long totalBytes, long heapBytes) {
   }
 
   TransactionLimits transactionLimits() {
+    return transactionLimits(/* regions= */ 1);
+  }
+
+  /** The share of each of {@code regions} in this process. */
+  TransactionLimits transactionLimits(int regions) {
     return TransactionLimits.DEFAULT.withBytesMax(
-        Math.min(TransactionLimits.DEFAULT.bytesMax(), heapBytes / 4));
+        Math.min(TransactionLimits.DEFAULT.bytesMax(), heapBytes / 4 / regions));
   }
 }

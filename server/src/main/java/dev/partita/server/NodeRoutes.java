@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.console.ConsoleFiles;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
-/** The route table of a node: everything that it serves over HTTP. */
+/** The route table of a region: everything that it serves over HTTP. */
 final class NodeRoutes {
   /** The prefix of the targets of DynamoDB and its streams. */
   private static final String DYNAMODB = "DynamoDB";
@@ -36,6 +37,10 @@ final class NodeRoutes {
     routes.add(new Route(NodeRoutes::isForDynamoDb, api));
     routes.add(Route.path(Health.PATH, health));
     routes.add(Route.path(AdminEndpoint.PATH, admin));
+    // A method reference would load the console's classes at the start.
+    routes.add(
+        Route.path(
+            ConsoleFiles.PATH, (request, responder) -> ConsoleFiles.serve(request, responder)));
     routes.add(new Route(NodeRoutes::isFromBrowser, pages));
     routes.add(
         new Route(

@@ -80,7 +80,7 @@ record SideFlows(
             scheduler,
             basics.random(),
             controls == null ? TransactionFaults.NONE : controls.heldTransactions(),
-            configuration.memory().transactionLimits(),
+            configuration.memory().transactionLimits(basics.regionCount()),
             basics.clock());
     TransactionRecovery recovery = new TransactionRecovery(transactions, basics.clock());
     recovery.start();

@@ -20,6 +20,7 @@ public final class TestControls implements AutoCloseable {
   private final EnforcedTables enforcedTables = new EnforcedTables();
 
   private volatile Groups groups = new Groups(List.of());
+  private volatile @Nullable LinkFaults links;
 
   /**
    * Controls of which none is set.
@@ -86,6 +87,16 @@ public final class TestControls implements AutoCloseable {
     return enforcedTables;
   }
 
+  /** Adds the controls of the links to other regions. */
+  public void useLinks(LinkFaults faults) {
+    links = faults;
+  }
+
+  /** Which links are paused, delayed or cut; null if there are no other regions. */
+  public @Nullable LinkFaults links() {
+    return links;
+  }
+
   /** Resets all controls; what was held continues. Tables behave as at the start. */
   public void reset() {
     become(firstHabits);
@@ -94,6 +105,10 @@ public final class TestControls implements AutoCloseable {
     requestFailures.reset();
     heldTransactions.releaseAll();
     enforcedTables.reset();
+    LinkFaults faults = links;
+    if (faults != null) {
+      faults.reset();
+    }
   }
 
   /** As {@link #reset}: nothing waits for a server that stops, and no snapshot is held. */

@@ -35,6 +35,14 @@ public interface RegionLinks {
    */
   void receive(MessageKind kind, Receiver receiver);
 
+  /**
+   * Like {@link #receive}, but a cluster forwards the requests to its metadata leader. While there
+   * is none they fail. The receiver must still expect to lose the leadership at any time.
+   */
+  default void receiveAtLeader(MessageKind kind, Receiver receiver) {
+    receive(kind, receiver);
+  }
+
   /** The state of this node's link to one of {@link #regions()}. */
   LinkState state(String region);
 

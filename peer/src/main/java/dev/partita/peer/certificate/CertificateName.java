@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param node null for an authority
  */
 public record CertificateName(ClusterId cluster, @Nullable NodeId node) {
+  /** Stands for the cluster in the certificates of links; the node is then a region. */
+  public static final ClusterId REGIONS = new ClusterId("partita.regions");
+
   private static final Pattern URI = Pattern.compile("partita://([^/]+)(?:/([^/]+))?");
   private static final int TYPE_URI = 6;
 
@@ -51,6 +54,9 @@ public record CertificateName(ClusterId cluster, @Nullable NodeId node) {
   /** In words, such as {@code node-1 of cluster shop}. */
   @Override
   public String toString() {
+    if (cluster.equals(REGIONS)) {
+      return node == null ? "the authority of the regions" : "region " + node;
+    }
     return (node == null ? "the authority" : node.text()) + " of cluster " + cluster;
   }
 }

@@ -24,6 +24,13 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     this.clock = clock;
   }
 
+  private String subject() {
+    CertificateName regions = new CertificateName(CertificateName.REGIONS, null);
+    return authorities.stream().map(CertificateName::of).anyMatch(regions::equals)
+        ? regions.toString()
+        : "the authority of this cluster";
+  }
+
   /** Throws if it is not valid now, or no valid CA signed it. */
   void check(X509Certificate certificate) throws RefusedCertificateException {
     Instant now = Instant.ofEpochMilli(clock.wallMillis());
@@ -36,12 +43,12 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     }
     X509Certificate authority = authorityOf(certificate);
     if (authority == null) {
-      throw new RefusedCertificateException(
-          "its certificate is not signed by the authority of this cluster");
+      throw new RefusedCertificateException("its certificate is not signed by " + subject());
     }
     if (now.isAfter(end(authority)) || now.isBefore(begin(authority))) {
       throw new RefusedCertificateException(
-          "the authority of this cluster is valid from "
+          subject()
+              + " is valid from "
               + begin(authority)
               + " until "
               + end(authority));

@@ -28,6 +28,8 @@ public final class AdminCommands implements AutoCloseable {
   private final @Nullable BackupRoutes backups;
   private final IndexScrubber scrubber;
   private final ChecksumCommand checksums;
+  private final MetricsCommand metrics;
+  private @Nullable ReplicationRoutes replication;
   private final Map<String, AdminCommand> byName = new LinkedHashMap<>();
 
   /** Creates the commands. */
@@ -94,7 +96,8 @@ public final class AdminCommands implements AutoCloseable {
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
     byName.put("checksum", AdminCommand.post(checksums));
-    byName.put("metrics", AdminCommand.get(new MetricsCommand(parts, replicas, backups, dax)));
+    metrics = new MetricsCommand(parts, replicas, backups, dax);
+    byName.put("metrics", AdminCommand.get(metrics));
     NodeControl control = parts.control();
     if (control != null) {
       byName.put("cluster", AdminCommand.get(new ClusterStatusCommand(parts, status, control)));
@@ -109,6 +112,19 @@ public final class AdminCommands implements AutoCloseable {
     if (parts.controls() != null) {
       new TestControlCommands(parts, parts.controls()).addTo(byName);
     }
+  }
+
+  /** Adds the list of regions. Like the other additions, before the first request. */
+  public void add(RegionRoutes routes) {
+    routes.addTo(byName);
+    metrics.add(routes::writeMetrics);
+  }
+
+  /** Adds the commands and metrics of replication between regions. */
+  public void add(ReplicationRoutes routes) {
+    replication = routes;
+    routes.addTo(byName);
+    metrics.add(routes::writeMetrics);
   }
 
   private void addChanges(NodeControl control) {
@@ -161,6 +177,9 @@ public final class AdminCommands implements AutoCloseable {
       checks.close();
     }
     checksums.close();
+    if (replication != null) {
+      replication.close();
+    }
     if (backups != null) {
       backups.close();
     }

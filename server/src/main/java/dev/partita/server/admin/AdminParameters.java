@@ -44,6 +44,9 @@ public final class AdminParameters {
     }
     if (query != null && !query.isEmpty()) {
       for (String pair : query.split("&", -1)) {
+        if (pair.startsWith("region=")) {
+          continue; // It has selected the region that runs the command.
+        }
         int equals = pair.indexOf('=');
         if (equals < 0) {
           throw AdminException.badRequest("'" + pair + "' in the query is not name=value");

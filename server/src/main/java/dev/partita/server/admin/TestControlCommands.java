@@ -7,6 +7,7 @@ import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.engine.operation.RequestTarget;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.engine.testcontrol.IndexDelays;
+import dev.partita.engine.testcontrol.LinkFaults;
 import dev.partita.engine.testcontrol.PastStates;
 import dev.partita.engine.testcontrol.RequestFailures;
 import dev.partita.engine.testcontrol.RequestFailures.Failure;
@@ -71,6 +72,7 @@ final class TestControlCommands {
     add(byName, "split-partitions", this::splitPartitions, TABLE);
     add(byName, "hold-transactions", this::holdTransactions, TABLE);
     add(byName, "release-transactions", this::releaseTransactions, TABLE);
+    add(byName, "link", this::link, "From", "To", "State", "Delay", "BothWays");
   }
 
   private static void add(
@@ -138,6 +140,9 @@ final class TestControlCommands {
         }
       }
       set.put("Failures", failures);
+      if (controls.links() != null) {
+        set.putAll(LinkControls.describe(controls.links()));
+      }
       set.put(HOLDING_TABLES, holdingTables());
       set.put(
           "HeldTransactions",
@@ -185,6 +190,32 @@ final class TestControlCommands {
           "the clock can be at most " + SHIFT_MAX.toDays() + "d from the real time");
     }
     set(new Setting.Clock(by.toMillis() + ahead), reply, this::clock);
+  }
+
+  private void link(AdminParameters parameters, AdminReply reply) throws AdminException {
+    LinkFaults links = controls.links();
+    if (links == null) {
+      throw new AdminException(CONFLICT, "there are no other regions; see --regions and --links");
+    }
+    if (parts.catalog().format() < LinkControls.FORMAT) {
+      throw new AdminException(CONFLICT, "links need format 5; run partita cluster finalize");
+    }
+    setLinks(LinkControls.read(parameters, links), links, reply);
+  }
+
+  private void setLinks(List<Setting> settings, LinkFaults links, AdminReply reply) {
+    if (settings.isEmpty()) {
+      reply.done(LinkControls.describe(links));
+      return;
+    }
+    nodes.set(
+        settings.getFirst(),
+        result -> {
+          // Both directions are set on the reachable nodes, even if others are down.
+          if (settings.size() > 1 || isEverywhere(result, reply)) {
+            setLinks(settings.subList(1, settings.size()), links, reply);
+          }
+        });
   }
 
   private void expireNow(AdminParameters parameters, AdminReply reply) throws AdminException {

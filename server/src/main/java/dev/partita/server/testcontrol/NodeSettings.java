@@ -7,6 +7,7 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.testcontrol.AwsHabits;
+import dev.partita.engine.testcontrol.LinkFaults;
 import dev.partita.engine.testcontrol.PastStates;
 import dev.partita.engine.testcontrol.RequestFailures.Counter;
 import dev.partita.engine.testcontrol.TestControls;
@@ -63,6 +64,12 @@ record NodeSettings(
       }
       case Setting.Capacity(String table, Boolean isEnforced) ->
           controls.enforcedTables().set(table, isEnforced);
+      case Setting.Link(String from, String to, long millis) -> {
+        LinkFaults links = controls.links();
+        if (links != null) {
+          links.set(new LinkFaults.Direction(from, to), millis);
+        }
+      }
       case Setting.Reset() -> {
         controls.reset();
         clock.reset();
@@ -125,6 +132,12 @@ record NodeSettings(
       if (controls.heldTransactions().isHeld(table.tableId())) {
         all.add(new Setting.HeldTransactions(table.tableId(), true));
       }
+    }
+    LinkFaults links = controls.links();
+    if (links != null) {
+      links
+          .all()
+          .forEach((link, millis) -> all.add(new Setting.Link(link.from(), link.to(), millis)));
     }
     return all;
   }

@@ -56,6 +56,9 @@ public sealed interface Setting {
    */
   record Capacity(String tableName, @Nullable Boolean isEnforced) implements Setting {}
 
+  /** One direction of a link between regions has a fault; as {@code LinkFaults.set} takes it. */
+  record Link(String from, String to, long millis) implements Setting {}
+
   /** Nothing is set any more. */
   record Reset() implements Setting {}
 
@@ -67,6 +70,7 @@ public sealed interface Setting {
     private static final int OPERATION = 4;
     private static final int FAILURE = 5;
     private static final int NODE = 6;
+    private static final int TO = 7;
 
     private Field() {}
   }
@@ -97,6 +101,11 @@ public sealed interface Setting {
           out.integer(Field.TYPE, 9)
               .text(Field.NAME, table)
               .integer(Field.NUMBER, isEnforced == null ? 0 : isEnforced ? 1 : 2);
+      case Link(String from, String to, long millis) ->
+          out.integer(Field.TYPE, 10)
+              .text(Field.NAME, from)
+              .integer(Field.NUMBER, millis)
+              .text(Field.TO, to);
     };
   }
 
@@ -124,6 +133,7 @@ public sealed interface Setting {
       case 6, 7 -> new HeldTransactions((int) number, type == 6);
       case 8 -> new Reset();
       case 9 -> new Capacity(name, number == 0 ? null : number == 1);
+      case 10 -> new Link(name, in.text(Field.TO), number);
       default -> throw new IllegalArgumentException("no test control has the type " + type);
     };
   }

@@ -1,0 +1,44 @@
+package dev.partita.server;
+
+import dev.partita.engine.metadata.MetadataUnavailableException;
+import dev.partita.engine.testcontrol.LinkFaults;
+import dev.partita.engine.testcontrol.TestControls;
+import dev.partita.global.link.RegionLinks;
+import dev.partita.global.replication.Replication;
+import dev.partita.global.replication.ReplicationHost;
+import dev.partita.monitoring.requests.TableRequestPoints;
+import dev.partita.peer.PeerNetwork;
+import dev.partita.server.region.NodeLinks;
+import java.io.IOException;
+
+/** Connects a region to the others. Not loaded if there are none. */
+record GlobalWiring(RegionLinks links, Replication replication) {
+
+  static GlobalWiring start(
+      Parts parts, Region region, NodeLinks nodeLinks, TableRequestPoints points)
+      throws IOException, MetadataUnavailableException {
+    NodeBasics basics = region.basics();
+    ClusterLink cluster = region.link();
+    PeerNetwork network = cluster == null ? null : cluster.network();
+    TestControls controls = basics.controls();
+    LinkFaults faults = nodeLinks.faults();
+    if (controls != null && faults != null) {
+      controls.useLinks(faults);
+    }
+    RegionLinks links =
+        nodeLinks.open(region.name(), region.directory(), region.catalog(), network);
+    Replication replication =
+        parts.open(
+            Replication.start(
+                new ReplicationHost(
+                    region.catalog(),
+                    region.groups().groups(),
+                    region.controlPlane(),
+                    links,
+                    network,
+                    basics.clock(),
+                    basics.random(),
+                    points::replicated)));
+    return new GlobalWiring(links, replication);
+  }
+}

@@ -1,0 +1,27 @@
+package dev.partita.server;
+
+import dev.partita.http.RequestHandler;
+import dev.partita.server.region.NodeLinks;
+import dev.partita.storage.DataDirectory;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the regions of a node share.
+ *
+ * @param served the names of the regions, the home region first
+ * @param home the directory of the home region, which holds the default object store
+ * @param address where the node listens, once it does
+ * @param isInitialized whether the initial data is loaded
+ * @param links null if there are no other regions
+ */
+record NodeShared(
+    List<String> served,
+    DataDirectory home,
+    Supplier<InetSocketAddress> address,
+    RequestHandler health,
+    BooleanSupplier isInitialized,
+    @Nullable NodeLinks links) {}

@@ -1,0 +1,178 @@
+package dev.partita.server;
+
+import dev.partita.base.TurnThreads;
+import dev.partita.engine.Engine;
+import dev.partita.engine.controlplane.ControlPlane;
+import dev.partita.engine.controlplane.ControlPlaneSettings;
+import dev.partita.engine.globalindex.IndexPropagation;
+import dev.partita.engine.globalindex.PropagationDelay;
+import dev.partita.engine.metadata.MetadataUnavailableException;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.router.ReadFlow;
+import dev.partita.engine.system.SystemTable;
+import dev.partita.engine.testcontrol.TestControls;
+import dev.partita.server.cluster.ClusterConfiguration;
+import dev.partita.storage.DataDirectory;
+import dev.partita.storage.Durability;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A whole database: directory, groups, control plane and engine. A node has one, or one for each
+ * name in {@code --regions}. {@link RegionServices} adds what clients call.
+ *
+ * @param link null outside a cluster
+ */
+record Region(
+    NodeBasics basics,
+    DataDirectory directory,
+    @Nullable ClusterLink link,
+    DataGroups groups,
+    ControlPlane controlPlane,
+    SideFlows flows,
+    Engine engine) {
+  private static final int READ_QUEUE_MAX = 20_000;
+  private static final int READ_THREADS_MIN = 2;
+
+  /**
+   * Opens the database in {@code directory}. In a cluster this waits for a quorum.
+   *
+   * @param parts receives everything that must be closed
+   * @param home lends its block cache and write buffers; null when opening the home region
+   * @param address where the node listens, once it does
+   */
+  static Region open(
+      Parts parts,
+      NodeBasics basics,
+      DataDirectory directory,
+      @Nullable Region home,
+      Supplier<InetSocketAddress> address)
+      throws IOException, InterruptedException, MetadataUnavailableException {
+    IndexPropagation indexPropagation = indexPropagation(basics);
+    ClusterConfiguration cluster = basics.configuration().cluster();
+    ClusterLink link =
+        cluster == null
+            ? null
+            : new ClusterLink(
+                basics, directory, parts.open(ClusterLink.newNetwork(basics, cluster)));
+    DataGroups groups =
+        parts.open(
+            new DataGroups(
+                basics, directory, link, indexPropagation, home == null ? null : home.groups));
+    SideFlows.meter(basics, groups.catalog());
+    parts.open(basics.scheduler());
+    new DirectoryWatch(directory, basics.scheduler(), basics.fatalErrorHandler()).start();
+    TurnThreads<ReadFlow> readThreads = parts.open(readThreads(basics));
+    if (link != null) {
+      parts.open(link.network()); // It is closed before the groups.
+      link.serveGroups(groups, readThreads::tryExecute);
+    }
+    ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation);
+    SideFlows flows =
+        SideFlows.start(
+            basics,
+            groups,
+            controlPlane,
+            readThreads::tryExecute,
+            link == null ? null : link.network());
+    parts.open(flows.recovery());
+    Engine engine = engine(basics, groups, controlPlane, flows, address);
+    return new Region(basics, directory, link, groups, controlPlane, flows, engine);
+  }
+
+  private static TurnThreads<ReadFlow> readThreads(NodeBasics basics) {
+    int all = basics.configuration().readThreads();
+    int share = Math.max(Math.min(all, READ_THREADS_MIN), all / basics.regionCount());
+    return new TurnThreads<>("read", share, READ_QUEUE_MAX / basics.regionCount(), basics.clock());
+  }
+
+  private static IndexPropagation indexPropagation(NodeBasics basics) {
+    TestControls controls = basics.controls();
+    return new IndexPropagation(
+        basics.scheduler(),
+        basics.clock(),
+        controls == null ? PropagationDelay.NONE : controls.indexDelays(),
+        /* holdsAnswers= */ true);
+  }
+
+  /** Continues what was begun with tables, and lets the indexes follow them. */
+  private static ControlPlane controlPlane(
+      Parts parts, NodeBasics basics, DataGroups groups, IndexPropagation indexPropagation) {
+    NodeConfiguration configuration = basics.configuration();
+    TestControls controls = basics.controls();
+    Duration least = configuration.transitionDelay();
+    ControlPlane controlPlane =
+        parts.open(
+            new ControlPlane(
+                groups.catalog(),
+                groups.groups(),
+                basics.scheduler(),
+                basics.random(),
+                basics.fatalErrorHandler(),
+                new ControlPlaneSettings(
+                    controls == null || !least.isZero() ? _ -> least : controls.transitions(),
+                    configuration.timeToLiveInterval())));
+    groups.groups().resumeRegularly(basics.scheduler());
+    indexPropagation.start(groups.catalog(), groups.groups());
+    if (configuration.cluster() != null) {
+      controlPlane.startInCluster();
+    } else {
+      controlPlane.start(configuration.durability() != Durability.SYNC);
+    }
+    if (controls != null) {
+      controls.start(groups.groups());
+    }
+    return controlPlane;
+  }
+
+  private static Engine engine(
+      NodeBasics basics,
+      DataGroups groups,
+      ControlPlane controlPlane,
+      SideFlows flows,
+      Supplier<InetSocketAddress> address) {
+    TestControls controls = basics.controls();
+    return new Engine(
+        groups.catalog(),
+        flows.router(),
+        controlPlane,
+        flows.transactions(),
+        flows.streams(),
+        basics.identity(),
+        () -> address.get().getHostString() + ":" + address.get().getPort(),
+        basics.scheduler(),
+        basics.clock(),
+        basics.capacities(),
+        basics.fatalErrorHandler(),
+        controls == null ? null : controls.requestFailures());
+  }
+
+  String name() {
+    return basics.identity().region();
+  }
+
+  TableCatalog catalog() {
+    return groups.catalog();
+  }
+
+  /** The system table, with strongly consistent reads. */
+  SystemTable records() {
+    return new SystemTable(engine, catalog(), controlPlane, /* consistent= */ true);
+  }
+
+  /** The number of items in the replicas on this node. */
+  long itemCount() {
+    return catalog().tables().values().stream()
+        .mapToLong(table -> flows.router().countHere(table.partitionMap()).itemCount())
+        .sum();
+  }
+
+  /** Whether clients should use this region on this node now. */
+  BooleanSupplier readiness() {
+    return link == null ? () -> true : link.readiness(groups);
+  }
+}

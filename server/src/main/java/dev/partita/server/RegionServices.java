@@ -1,0 +1,149 @@
+package dev.partita.server;
+
+import dev.partita.base.Clock;
+import dev.partita.engine.Engine;
+import dev.partita.engine.metadata.MetadataUnavailableException;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.http.RequestHandler;
+import dev.partita.http.Route;
+import dev.partita.model.api.Database;
+import dev.partita.model.api.Operation;
+import dev.partita.monitoring.requests.RequestCounter;
+import dev.partita.monitoring.requests.TableRequestPoints;
+import dev.partita.monitoring.wire.ServiceHandler;
+import dev.partita.protocol.JsonProtocol;
+import dev.partita.protocol.WireHandler;
+import dev.partita.server.dax.DaxNode;
+import dev.partita.server.page.PageHandler;
+import dev.partita.server.region.ForeignArns;
+import dev.partita.server.region.NodeLinks;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The request path of a region: DynamoDB, the other AWS services, the admin API and the pages. */
+final class RegionServices {
+  private final Region region;
+  private final List<Operation<?>> operations;
+  private final JsonProtocol protocol;
+  private final WireHandler clients;
+  private final @Nullable DaxNode dax;
+  private final AdminGate admin;
+  private final RequestHandler routes;
+
+  /** Starts the services; {@code parts} receives everything that must be closed but the admin. */
+  RegionServices(Parts parts, Region region, NodeShared shared)
+      throws IOException, MetadataUnavailableException {
+    NodeBasics basics = region.basics();
+    TableCatalog catalog = region.catalog();
+    Engine engine = region.engine();
+    ClusterLink link = region.link();
+    SideFlows flows = region.flows();
+    this.region = region;
+    TableRequestPoints points = new TableRequestPoints(new RequestTables(catalog, engine, flows.streams()));
+    Monitoring monitoring =
+        parts.open(Monitoring.start(basics, catalog, engine, region.controlPlane(), flows, points));
+    BackupWiring backups =
+        parts.open(
+            BackupWiring.start(
+                basics, shared.home(), region.groups(), region.controlPlane(), flows, engine));
+    NodeLinks links = shared.links();
+    GlobalWiring global = links == null ? null : GlobalWiring.start(parts, region, links, points);
+    this.operations =
+        backups.operations(
+            Stream.concat(engine.operations().stream(), monitoring.operations().stream()));
+    Database database = link == null ? engine : link.catchingUp(engine, catalog);
+    RequestCounter requests = new RequestCounter(database, points, basics.clock());
+    this.protocol = new JsonProtocol(requests, operations);
+    WireHandler entry = link == null ? protocol : link.forwarding(protocol, operations, catalog);
+    monitoring.connect(entry);
+    this.clients = forClients(region, entry, protocol, global);
+    this.dax =
+        basics.configuration().dax() == null
+            ? null
+            : parts.open(DaxWiring.start(basics, catalog, region.records(), clients, link));
+    this.admin =
+        new AdminGate(
+            new AdminMaker(
+                region,
+                shared,
+                requests,
+                monitoring.recentScaling(),
+                backups,
+                dax,
+                global,
+                basics.clock().wallMillis()));
+    this.routes =
+        NodeRoutes.of(
+            new ApiHandler(clients),
+            shared.health(),
+            shared.isInitialized(),
+            admin,
+            pages(region),
+            otherServices(monitoring, points, dax));
+  }
+
+  private static WireHandler forClients(
+      Region region, WireHandler entry, JsonProtocol protocol, @Nullable GlobalWiring global) {
+    Clock clock = region.basics().clock();
+    WireHandler checked =
+        global == null
+            ? entry
+            : new ForeignArns(entry, protocol, region.name(), global.links().regions());
+    return region.basics().configuration().logRequests() ? new RequestLog(checked, clock) : checked;
+  }
+
+  private static List<Route> otherServices(
+      Monitoring monitoring, TableRequestPoints points, @Nullable DaxNode dax) {
+    ServiceHandler services = monitoring.handler();
+    List<Route> routes = new ArrayList<>(services.routes());
+    if (dax != null) {
+      points.addDax(dax.points());
+      routes.add(dax.route(services));
+    }
+    return routes;
+  }
+
+  /** Creates a handler for each page, so that starting a node loads none of its classes. */
+  private static RequestHandler pages(Region region) {
+    return (request, responder) ->
+        new PageHandler(
+                region.catalog(),
+                region.flows().router(),
+                region.name(),
+                region.basics().scheduler())
+            .handle(request, responder);
+  }
+
+  Region region() {
+    return region;
+  }
+
+  /** Everything that the region serves over HTTP. */
+  RequestHandler routes() {
+    return routes;
+  }
+
+  /** The entry for DynamoDB requests. */
+  WireHandler entry() {
+    return clients;
+  }
+
+  JsonProtocol protocol() {
+    return protocol;
+  }
+
+  List<Operation<?>> operations() {
+    return operations;
+  }
+
+  @Nullable DaxNode dax() {
+    return dax;
+  }
+
+  AdminGate admin() {
+    return admin;
+  }
+}

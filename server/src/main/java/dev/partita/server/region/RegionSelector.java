@@ -1,0 +1,72 @@
+package dev.partita.server.region;
+
+import dev.partita.http.HttpRequest;
+import dev.partita.http.HttpResponse;
+import dev.partita.http.RequestHandler;
+import dev.partita.http.Responder;
+import dev.partita.protocol.Credentials;
+import dev.partita.server.admin.AdminJson;
+import io.netty.util.AsciiString;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes each request to a region. The region of the signature selects it, and the home region gets
+ * all others. A request that is not for an AWS API may name a served region in the query parameter
+ * {@code region} instead.
+ */
+public final class RegionSelector implements RequestHandler {
+  private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
+  private static final String PARAMETER = "region=";
+  private static final String ADMIN_PATH = "/_partita/";
+
+  private final SequencedMap<String, RequestHandler> regions;
+  private final RequestHandler home;
+
+  /** Selects among {@code regions}, of which the first is the home region. */
+  public RegionSelector(SequencedMap<String, RequestHandler> regions) {
+    this.regions = new LinkedHashMap<>(regions);
+    this.home = regions.firstEntry().getValue();
+  }
+
+  @Override
+  public void handle(HttpRequest request, Responder responder) {
+    String named = named(request);
+    RequestHandler region = named == null ? signedFor(request) : regions.get(named);
+    if (region != null) {
+      region.handle(request, responder);
+      return;
+    }
+    String error =
+        "unknown region %s; this server has %s (see --regions)"
+            .formatted(named, String.join(", ", regions.keySet()));
+    responder.respond(
+        () -> new HttpResponse(404, "application/json", AdminJson.write(Map.of("Error", error))));
+  }
+
+  private RequestHandler signedFor(HttpRequest request) {
+    Credentials credentials =
+        regions.size() == 1 ? null : Credentials.parse(request.header(AUTHORIZATION));
+    return credentials == null ? home : regions.getOrDefault(credentials.region(), home);
+  }
+
+  /** AWS APIs ignore the parameter: their callers are authorized for the signed region. */
+  private static @Nullable String named(HttpRequest request) {
+    String query = request.query();
+    if (query == null
+        || !(request.path().startsWith(ADMIN_PATH)
+            || (request.method().equals("GET")
+                && request.path().equals("/")
+                && request.header(HttpRequest.TARGET) == null))) {
+      return null;
+    }
+    for (String pair : query.split("&", -1)) {
+      if (pair.startsWith(PARAMETER)) {
+        return pair.substring(PARAMETER.length());
+      }
+    }
+    return null;
+  }
+}
