@@ -1,0 +1,29 @@
+package dev.partita.access.identity;
+
+import dev.partita.access.signature.Digests;
+import dev.partita.storage.format.FieldReader;
+import dev.partita.storage.format.FieldWriter;
+import java.nio.charset.StandardCharsets;
+
+/** A bearer token for the metrics. Only its SHA-256 is stored. */
+record MetricsToken(String name, byte[] hash, long createdMillis) implements StoredRecord {
+  static final String PREFIX = "token/";
+
+  static MetricsToken decode(FieldReader fields) {
+    return new MetricsToken(fields.text(1), fields.bytes(2), fields.integer(3, 0));
+  }
+
+  static byte[] hashOf(String token) {
+    return Digests.sha256(token.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public String recordName() {
+    return StoredRecord.recordName(PREFIX, name);
+  }
+
+  @Override
+  public byte[] encode() {
+    return new FieldWriter().text(1, name).bytes(2, hash).integer(3, createdMillis).toRecord();
+  }
+}
