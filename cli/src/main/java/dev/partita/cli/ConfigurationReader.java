@@ -119,6 +119,7 @@ final class ConfigurationReader {
     }
     groups.ifPresent(builder::replicationGroups);
     memoryBytes.ifPresent(builder::memoryBytes);
+    RegionOptions.apply(values, builder);
     return builder.build();
   }
 

@@ -12,6 +12,10 @@ enum Setting {
   INIT(""),
   DURABILITY("sync"),
   REGION("us-east-1"),
+  REGIONS(""),
+  LINKS(""),
+  LINK_LISTEN(""),
+  LINK_CERTIFICATES(""),
   REPLICATION_GROUPS("auto"),
   MEMORY(""),
   TIME_TO_LIVE_INTERVAL("3600"),
@@ -54,7 +58,7 @@ enum Setting {
   /** Whether the value may name a file or directory. */
   boolean isPath() {
     return EnumSet.of(
-            DATA, INIT, ALARM_COMMAND, OBJECT_STORE, CERTIFICATES, DAX_CERTIFICATE, DAX_KEY)
+            DATA, LINK_CERTIFICATES, INIT, ALARM_COMMAND, OBJECT_STORE, CERTIFICATES, DAX_CERTIFICATE, DAX_KEY)
         .contains(this);
   }
 

@@ -5,6 +5,7 @@ import dev.partita.cli.transfer.InitDirectory;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.dax.DaxStartException;
+import dev.partita.server.region.LinkStartException;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
@@ -151,7 +152,7 @@ final class StartCommand {
           + " continue, and what"
           + " partita admin salvage can recover";
     }
-    if (failure instanceof StorageException || failure instanceof DaxStartException) {
+    if (failure instanceof StorageException || failure instanceof LinkStartException || failure instanceof DaxStartException) {
       return String.valueOf(failure.getMessage());
     }
     String address = configuration.host() + ":" + configuration.port();
@@ -222,6 +223,7 @@ final class StartCommand {
     if (configuration.testControls()) {
       out.println("test  controls are on: everyone who can reach the port can make requests fail");
     }
+    RegionOptions.greet(out, configuration);
     if (node.daxUrl() != null) {
       out.println("dax   " + node.daxUrl());
     }

@@ -18,6 +18,14 @@ enum StartOption {
       "Acknowledge a write when it is on disk (sync, the default) or written to the operating"
           + " system (async)."),
   REGION(Setting.REGION, "NAME", "Default: us-east-1."),
+  REGIONS(
+      Setting.REGIONS,
+      "NAME,NAME...",
+      "Serve separate regions on one port, for global tables; see docs/operate/regions.md."),
+  LINKS(Setting.LINKS, "REGION=HOST[:PORT],...", "The servers of other regions."),
+  LINK_LISTEN(
+      Setting.LINK_LISTEN, "HOST[:PORT]", "Where other regions connect. Default: port 8200 of --host."),
+  LINK_CERTIFICATES(Setting.LINK_CERTIFICATES, "DIR", "The files of partita cert region."),
   REPLICATION_GROUPS(
       Setting.REPLICATION_GROUPS, "N", "Data groups of a new directory. Default: by processors."),
   MEMORY(

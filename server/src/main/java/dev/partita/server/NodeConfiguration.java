@@ -8,6 +8,7 @@ import dev.partita.engine.ttl.ExpirySettings;
 import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxSettings;
+import dev.partita.server.region.RegionSettings;
 import dev.partita.storage.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  * @param backup the object store and the Kinesis endpoint; default a folder in the data directory
  * @param dax the DAX endpoint; null for none; default null
  * @param notifications where the actions of alarms go; default nowhere
+ * @param regions the other regions, in this process or linked; null for none; default null
  */
 public record NodeConfiguration(
     String host,
@@ -82,7 +84,8 @@ public record NodeConfiguration(
     @Nullable ClusterConfiguration cluster,
     BackupSettings backup,
     @Nullable DaxSettings dax,
-    NotificationSettings notifications) {
+    NotificationSettings notifications,
+    @Nullable RegionSettings regions) {
   /** The minimum memory of a node. */
   public static final long MEMORY_BYTES_MIN = 256L << 20;
 
@@ -143,7 +146,8 @@ public record NodeConfiguration(
         cluster,
         BackupSettings.DEFAULT,
         null,
-        NotificationSettings.NONE);
+        NotificationSettings.NONE,
+        null);
   }
 
   /** Whether {@code text} is an origin as browsers write it, or *. */
@@ -209,6 +213,9 @@ public record NodeConfiguration(
     if (dax != null) {
       errors.addAll(dax.errors());
     }
+    if (regions != null) {
+      errors.addAll(regions.errors(region, cluster != null, dax != null, memoryBytes));
+    }
     return errors;
   }
 
@@ -261,6 +268,7 @@ public record NodeConfiguration(
     private @Nullable ClusterConfiguration cluster;
     private BackupSettings backup = BackupSettings.DEFAULT;
     private @Nullable DaxSettings dax;
+    private @Nullable RegionSettings regions;
 
     private Builder() {}
 
@@ -390,6 +398,11 @@ public record NodeConfiguration(
       return this;
     }
 
+    public Builder regions(@Nullable RegionSettings value) {
+      regions = value;
+      return this;
+    }
+
     /** Returns the settings without checking them: see {@link NodeConfiguration#errors()}. */
     public NodeConfiguration build() {
       return new NodeConfiguration(
@@ -417,7 +430,8 @@ public record NodeConfiguration(
           cluster,
           backup,
           dax,
-          notifications);
+          notifications,
+          regions);
     }
   }
 }
