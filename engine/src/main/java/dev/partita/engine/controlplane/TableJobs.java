@@ -140,7 +140,7 @@ final class TableJobs implements Backfill.Listener {
     }
     switch (table.status()) {
       case CREATING -> {
-        if (table.derived().load() != null) {
+        if (table.derived().isFilling()) {
           bring(turn, table, end);
         } else if (maySettle) {
           finishCreation(turn, table, end);

@@ -30,6 +30,7 @@ public record DeletedTable(TableDescriptor table) {
     return new DeletedTable(
         table
             .withTags(Map.of())
+            .withPolicy(null)
             .withPartitionMap(table.partitionMap().withSplit(null))
             .withDerived(DerivedData.NONE.withStreams(disabled)));
   }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     has not begun
  * @param subscriptions the consumers of the partition feed
  * @param load null unless a job is filling the new table
+ * @param replication null unless the table is, or was the last, member of a global table
  */
 public record DerivedData(
     List<Index> indexes,
@@ -29,7 +30,8 @@ public record DerivedData(
     @Nullable TimeToLive timeToLive,
     List<BackfillPosition> backfills,
     List<Subscription> subscriptions,
-    @Nullable TableLoad load) {
+    @Nullable TableLoad load,
+    @Nullable ReplicationRecord replication) {
   /** Nothing is derived from the items. */
   public static final DerivedData NONE = new DerivedData(List.of(), List.of(), null);
 
@@ -48,6 +50,33 @@ public record DerivedData(
     this(indexes, streams, timeToLive, backfills, List.of(), null);
   }
 
+  /** Of a table that never had replicas. */
+  public DerivedData(
+      List<Index> indexes,
+      List<StreamDescriptor> streams,
+      @Nullable TimeToLive timeToLive,
+      List<BackfillPosition> backfills,
+      List<Subscription> subscriptions,
+      @Nullable TableLoad load) {
+    this(indexes, streams, timeToLive, backfills, subscriptions, load, null);
+  }
+
+  /** A copy with another replication record. Without other members, their subscriptions end. */
+  public DerivedData withReplication(@Nullable ReplicationRecord other) {
+    List<Subscription> kept =
+        other != null && other.isReplicated()
+            ? subscriptions
+            : subscriptions.stream()
+                .filter(each -> !each.kind().equals(ReplicationRecord.SUBSCRIPTION_KIND))
+                .toList();
+    return new DerivedData(indexes, streams, timeToLive, backfills, kept, load, other);
+  }
+
+  /** Whether the table stays CREATING until a job or another replica has filled it. */
+  public boolean isFilling() {
+    return load != null || (replication != null && replication.filling());
+  }
+
   /** The subscription with this id; null if there is none. */
   public @Nullable Subscription subscription(String id) {
     return subscriptions.stream().filter(each -> each.id().equals(id)).findAny().orElse(null);
@@ -55,12 +84,12 @@ public record DerivedData(
 
   /** A copy with other subscriptions. */
   public DerivedData withSubscriptions(List<Subscription> others) {
-    return new DerivedData(indexes, streams, timeToLive, backfills, List.copyOf(others), load);
+    return new DerivedData(indexes, streams, timeToLive, backfills, List.copyOf(others), load, replication);
   }
 
   /** A copy with another load, or none. */
   public DerivedData withLoad(@Nullable TableLoad other) {
-    return new DerivedData(indexes, streams, timeToLive, backfills, subscriptions, other);
+    return new DerivedData(indexes, streams, timeToLive, backfills, subscriptions, other, replication);
   }
 
   /** How the rows of all indexes are made, in the order of the indexes. */
@@ -118,6 +147,13 @@ public record DerivedData(
 
   /** What the writers of the table's partitions must do. */
   public PartitionSchema partitionSchema(KeySchema key) {
+    PartitionSchema schema = regionalSchema(key);
+    return replication != null && replication.isReplicated()
+        ? schema.withMember(replication.ownNumber())
+        : schema;
+  }
+
+  private PartitionSchema regionalSchema(KeySchema key) {
     StreamDescriptor stream = enabledStream();
     StreamViewType view = stream == null ? StreamViewType.KEYS_ONLY : stream.viewType();
     List<Integer> numbers =
@@ -153,7 +189,7 @@ public record DerivedData(
   public DerivedData withIndexes(List<Index> newIndexes) {
     DerivedData changed =
         new DerivedData(
-            List.copyOf(newIndexes), streams, timeToLive, backfills, subscriptions, load);
+            List.copyOf(newIndexes), streams, timeToLive, backfills, subscriptions, load, replication);
     return changed.withBackfills(
         backfills.stream()
             .filter(position -> {
@@ -191,12 +227,12 @@ public record DerivedData(
   /** A copy with other streams. */
   public DerivedData withStreams(List<StreamDescriptor> newStreams) {
     return new DerivedData(
-        indexes, List.copyOf(newStreams), timeToLive, backfills, subscriptions, load);
+        indexes, List.copyOf(newStreams), timeToLive, backfills, subscriptions, load, replication);
   }
 
   /** A copy with another time to live, without the positions of the backfill that marked items. */
   public DerivedData withTimeToLive(@Nullable TimeToLive newTimeToLive) {
-    return new DerivedData(indexes, streams, newTimeToLive, backfills, subscriptions, load)
+    return new DerivedData(indexes, streams, newTimeToLive, backfills, subscriptions, load, replication)
         .withBackfills(
             backfills.stream()
                 .filter(position -> position.purpose() != BackfillPosition.TIME_TO_LIVE)
@@ -206,7 +242,7 @@ public record DerivedData(
   /** A copy with other backfill positions. */
   public DerivedData withBackfills(List<BackfillPosition> positions) {
     return new DerivedData(
-        indexes, streams, timeToLive, List.copyOf(positions), subscriptions, load);
+        indexes, streams, timeToLive, List.copyOf(positions), subscriptions, load, replication);
   }
 
   /** A copy with new positions of one backfill. */

@@ -19,6 +19,7 @@ final class DerivedDataFormat {
   private static final int TIME_TO_LIVE = 14;
   private static final int SUBSCRIPTION = 20;
   private static final int LOAD = 21;
+  private static final int REPLICATION = 22;
 
   private DerivedDataFormat() {}
 
@@ -38,11 +39,15 @@ final class DerivedDataFormat {
               .text(3, stream.viewType().name())
               .integer(4, stream.created())
               .integer(5, stream.disabled());
-      fields.nested(STREAM, TableRecordFormat.addTags(ofStream, 6, stream.tags()));
+      TableRecordFormat.addTags(ofStream, 6, stream.tags());
+      fields.nested(STREAM, ResourcePolicy.add(ofStream, 7, stream.policy()));
     }
     derived.subscriptions().forEach(each -> fields.nested(SUBSCRIPTION, each.encode()));
     if (derived.load() != null) {
       fields.nested(LOAD, derived.load().encode());
+    }
+    if (derived.replication() != null) {
+      fields.nested(REPLICATION, ReplicationFormat.encode(derived.replication()));
     }
     TimeToLive timeToLive = derived.timeToLive();
     if (timeToLive != null) {
@@ -100,7 +105,8 @@ final class DerivedDataFormat {
                     StreamViewType.valueOf(stream.text(3)),
                     stream.integer(4, 0),
                     stream.integer(5, 0),
-                    TableRecordFormat.tags(stream, 6)))
+                    TableRecordFormat.tags(stream, 6),
+                    ResourcePolicy.read(stream, 7)))
             .toList(),
         fields.nested(TIME_TO_LIVE).stream()
             .map(timeToLive ->
@@ -112,7 +118,10 @@ final class DerivedDataFormat {
             .orElse(null),
         others.backfills(tableId),
         fields.nested(SUBSCRIPTION).stream().map(Subscription::decode).toList(),
-        fields.nested(LOAD).stream().map(TableLoad::decode).findFirst().orElse(null));
+        fields.nested(LOAD).stream().map(TableLoad::decode).findFirst().orElse(null),
+        fields.has(REPLICATION)
+            ? ReplicationFormat.replication(fields.nested(REPLICATION).getFirst())
+            : null);
   }
 
   private static GlobalIndex globalIndex(FieldReader fields, TableRecords others) {

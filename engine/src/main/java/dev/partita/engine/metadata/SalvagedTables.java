@@ -121,10 +121,11 @@ public final class SalvagedTables implements WriteSetVisitor {
     for (StreamDescriptor stream : table.derived().streams()) {
       ids.useUp(0, 0, stream.streamId());
     }
-    if (table.status() == TableStatus.DELETING || table.derived().load() != null) {
+    if (table.status() == TableStatus.DELETING || table.derived().isFilling()) {
       withoutItems.add(table.tableId());
     } else {
-      tables.put(table.tableId(), table);
+      // Salvaged items get new versions, so a replica has to join its global table again.
+      tables.put(table.tableId(), table.withDerived(table.derived().withReplication(null)));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.partita.engine.metadata;
 
 import dev.partita.model.api.StreamViewType;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stream of a table: the one that is enabled, or one that was and can still be read.
@@ -17,7 +18,19 @@ public record StreamDescriptor(
     StreamViewType viewType,
     long created,
     long disabled,
-    Map<String, String> tags) {
+    Map<String, String> tags,
+    @Nullable ResourcePolicy policy) {
+
+  /** A stream without a policy. */
+  public StreamDescriptor(
+      long streamId,
+      String label,
+      StreamViewType viewType,
+      long created,
+      long disabled,
+      Map<String, String> tags) {
+    this(streamId, label, viewType, created, disabled, tags, null);
+  }
 
   /** A stream without tags. */
   public StreamDescriptor(
@@ -27,7 +40,12 @@ public record StreamDescriptor(
 
   /** A copy with other tags. */
   public StreamDescriptor withTags(Map<String, String> newTags) {
-    return new StreamDescriptor(streamId, label, viewType, created, disabled, newTags);
+    return new StreamDescriptor(streamId, label, viewType, created, disabled, newTags, policy);
+  }
+
+  /** A copy with another resource policy, or none. */
+  public StreamDescriptor withPolicy(@Nullable ResourcePolicy other) {
+    return new StreamDescriptor(streamId, label, viewType, created, disabled, tags, other);
   }
 
   /** Whether changes are still recorded. */
@@ -37,6 +55,6 @@ public record StreamDescriptor(
 
   /** A copy that was disabled at {@code now}. */
   public StreamDescriptor disabledAt(long now) {
-    return new StreamDescriptor(streamId, label, viewType, created, now, tags);
+    return new StreamDescriptor(streamId, label, viewType, created, now, tags, policy);
   }
 }

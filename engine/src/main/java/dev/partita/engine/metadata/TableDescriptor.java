@@ -30,8 +30,37 @@ public record TableDescriptor(
     Map<String, String> tags,
     PartitionMap partitionMap,
     DerivedData derived,
-    long version) {
+    long version,
+    @Nullable ResourcePolicy policy) {
   private static final long FIRST_EPOCH = 1;
+
+  /** A table without a resource policy. */
+  public TableDescriptor(
+      String name,
+      String uuid,
+      TableStatus status,
+      long schemaVersion,
+      long created,
+      KeySchema keySchema,
+      TableSettings settings,
+      Map<String, String> tags,
+      PartitionMap partitionMap,
+      DerivedData derived,
+      long version) {
+    this(
+        name,
+        uuid,
+        status,
+        schemaVersion,
+        created,
+        keySchema,
+        settings,
+        tags,
+        partitionMap,
+        derived,
+        version,
+        null);
+  }
 
   /** A table that is not stored yet. */
   public TableDescriptor(
@@ -77,6 +106,12 @@ public record TableDescriptor(
   /** The index of this name; null if there is none. */
   public @Nullable Index index(String name) {
     return derived.index(name);
+  }
+
+  /** Its part in a global table; null unless it has other replicas now. */
+  public @Nullable ReplicationRecord replication() {
+    ReplicationRecord record = derived.replication();
+    return record != null && record.isReplicated() ? record : null;
   }
 
   /** Whether items can be read and written. */
@@ -164,6 +199,23 @@ public record TableDescriptor(
     return with(status, settings, tags, partitionMap, newDerived, version);
   }
 
+  /** A copy with another resource policy, or none. */
+  public TableDescriptor withPolicy(@Nullable ResourcePolicy other) {
+    return new TableDescriptor(
+        name,
+        uuid,
+        status,
+        schemaVersion,
+        created,
+        keySchema,
+        settings,
+        tags,
+        partitionMap,
+        derived,
+        version,
+        other);
+  }
+
   /** A copy with its items in other partitions. */
   public TableDescriptor withPartitionMap(PartitionMap newMap) {
     return with(status, settings, tags, newMap, derived, version);
@@ -182,7 +234,8 @@ public record TableDescriptor(
         tags,
         partitionMap,
         derived.withLoad(null),
-        version);
+        version,
+        policy);
   }
 
   TableDescriptor withName(String newName) {
@@ -197,7 +250,8 @@ public record TableDescriptor(
         tags,
         partitionMap,
         derived,
-        version);
+        version,
+        policy);
   }
 
   TableDescriptor withVersion(long newVersion) {
@@ -222,6 +276,7 @@ public record TableDescriptor(
         newTags,
         newMap,
         newDerived,
-        newVersion);
+        newVersion,
+        policy);
   }
 }

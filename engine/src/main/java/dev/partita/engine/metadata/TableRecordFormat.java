@@ -35,7 +35,7 @@ final class TableRecordFormat {
     fields.nested(8, settings(table.settings()));
     addTags(fields, 9, table.tags());
     DerivedDataFormat.add(fields, table.derived());
-    return fields.toRecord();
+    return ResourcePolicy.add(fields, 23, table.policy()).toRecord();
   }
 
   static FieldWriter addTags(FieldWriter fields, int field, Map<String, String> tags) {
@@ -129,7 +129,8 @@ final class TableRecordFormat {
         tags(fields, 9),
         others.partitionMap(tableId),
         DerivedDataFormat.read(fields, tableId, others),
-        others.version(tableId));
+        others.version(tableId),
+        ResourcePolicy.read(fields, 23));
   }
 
   private static TableSettings settings(FieldReader fields) {

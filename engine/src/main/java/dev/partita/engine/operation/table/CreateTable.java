@@ -5,6 +5,7 @@ import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.TableChange;
 import dev.partita.engine.controlplane.TableDraft;
+import dev.partita.engine.metadata.ResourcePolicy;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableSettings;
@@ -24,12 +25,14 @@ import dev.partita.model.api.GlobalSecondaryIndex;
 import dev.partita.model.api.KeySchemaElement;
 import dev.partita.model.api.LocalSecondaryIndex;
 import dev.partita.model.api.Operation;
+import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.Tag;
 import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** CreateTable. */
 public final class CreateTable implements Operation<CreateTableRequest> {
@@ -39,6 +42,15 @@ public final class CreateTable implements Operation<CreateTableRequest> {
   private final TableSettingsRules settingsRules;
   private final ThroughputQuotas quotas;
   private final Clock clock;
+  private final @Nullable PolicyCheck policies;
+
+  /** Validates the resource policy of a new table. */
+  @FunctionalInterface
+  public interface PolicyCheck {
+    /** Returns the policy to store, or throws an {@link ApiException}. */
+    ResourcePolicy check(
+        RequestContext context, String tableName, Map<String, String> tags, String document);
+  }
 
   public CreateTable(
       TableCatalog catalog,
@@ -47,12 +59,30 @@ public final class CreateTable implements Operation<CreateTableRequest> {
       TableSettingsRules settingsRules,
       ThroughputQuotas quotas,
       Clock clock) {
+    this(catalog, controlPlane, descriptions, settingsRules, quotas, clock, null);
+  }
+
+  private CreateTable(
+      TableCatalog catalog,
+      ControlPlane controlPlane,
+      TableDescriptions descriptions,
+      TableSettingsRules settingsRules,
+      ThroughputQuotas quotas,
+      Clock clock,
+      @Nullable PolicyCheck policies) {
+    this.policies = policies;
     this.catalog = catalog;
     this.controlPlane = controlPlane;
     this.descriptions = descriptions;
     this.settingsRules = settingsRules;
     this.quotas = quotas;
     this.clock = clock;
+  }
+
+  /** A copy that accepts the member ResourcePolicy. */
+  public CreateTable withPolicies(PolicyCheck check) {
+    return new CreateTable(
+        catalog, controlPlane, descriptions, settingsRules, quotas, clock, check);
   }
 
   @Override
@@ -75,7 +105,10 @@ public final class CreateTable implements Operation<CreateTableRequest> {
     Slot<List<GlobalSecondaryIndex>> globalIndexes =
         slots.list("GlobalSecondaryIndexes", IndexMembers::global);
     slots.refuseList("VectorIndexes");
-    slots.refuse("ResourcePolicy");
+    Slot<String> policy = policies == null ? null : slots.string("ResourcePolicy");
+    if (policy == null) {
+      slots.refuse("ResourcePolicy");
+    }
     slots.refuse("GlobalTableSourceArn");
     return input ->
         new CreateTableRequest(
@@ -92,13 +125,23 @@ public final class CreateTable implements Operation<CreateTableRequest> {
             settings.tableClass.get(input),
             settings.deletionProtection.get(input),
             settings.warm.get(input),
-            settings.onDemand.get(input));
+            settings.onDemand.get(input),
+            policy == null ? null : policy.get(input));
   }
 
   @Override
   public void execute(CreateTableRequest request, ApiCallback callback) {
+    execute(RequestContext.SERVICE, request, callback);
+  }
+
+  @Override
+  public void execute(RequestContext context, CreateTableRequest request, ApiCallback callback) {
     TableDraft draft =
         draft(request, settingsRules, clock.wallMillis()).sizedFor(quotas.partitionLimits());
+    ResourcePolicy policy =
+        policies == null || request.resourcePolicy() == null
+            ? null
+            : policies.check(context, draft.name(), draft.tags(), request.resourcePolicy());
     controlPlane.submit(
         request.tableName(),
         maker -> {
@@ -111,7 +154,7 @@ public final class CreateTable implements Operation<CreateTableRequest> {
             throw new ApiException(
                 new ApiError(ErrorType.RESOURCE_IN_USE, reason + request.tableName()));
           }
-          TableDescriptor table = maker.table(draft);
+          TableDescriptor table = maker.table(draft).withPolicy(policy);
           quotas.check(null, table);
           return new TableChange(
               table,
