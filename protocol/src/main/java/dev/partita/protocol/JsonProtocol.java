@@ -8,6 +8,7 @@ import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
+import dev.partita.model.api.OperationRequest;
 import dev.partita.model.api.RequestContext;
 import dev.partita.protocol.binding.RequestBindings;
 import dev.partita.protocol.binding.TableNames;
@@ -94,7 +95,7 @@ public final class JsonProtocol implements WireHandler {
     TableNames names = new TableNames();
     Answer answer = new Answer(callback, contentType, names);
     try {
-      database.execute(context, read(request, names, callback), answer);
+      execute(context, request, names, callback, answer);
     } catch (ApiException refused) {
       answer.failed(refused.error());
     } catch (RuntimeException defect) {
@@ -104,7 +105,12 @@ public final class JsonProtocol implements WireHandler {
     }
   }
 
-  private ApiRequest read(WireRequest request, TableNames names, MemoryBudget budget) {
+  private void execute(
+      RequestContext context,
+      WireRequest request,
+      TableNames names,
+      MemoryBudget budget,
+      Answer answer) {
     String target = request.target();
     RequestBindings.Bound operation = target == null ? null : operationsByTarget.get(target);
     if (operation == null) {
@@ -113,7 +119,15 @@ public final class JsonProtocol implements WireHandler {
     RequestReader.Result result = reader.read(request.body(), operation.input(), budget);
     ConstraintChecker.check(result.input(), result.problems());
     ApiRequest typed = operation.binding().bind(result.input(), names);
-    return RequestChecks.check(typed, names, result.problems());
+    ApiRequest checked = RequestChecks.check(typed, names, result.problems());
+    SentMembers members =
+        checked instanceof OperationRequest<?> ? new SentMembers(result.input()) : null;
+    database.execute(
+        members == null && names.arns().isEmpty()
+            ? context
+            : new SentRequest(context, members, names.arns(), names.hasPlainName()),
+        checked,
+        answer);
   }
 
   /** AWS checks the JSON first, and returns no message for an operation that it does not know. */

@@ -1,7 +1,9 @@
 package dev.partita.protocol.binding;
 
 import dev.partita.model.api.ApiException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,8 @@ public final class TableNames {
   private static final int ARN_PARTS = 6;
 
   private @Nullable Map<String, String> sent;
+  private @Nullable List<String> arns;
+  private boolean hasPlainName;
 
   /**
    * The name of the table for a name or an ARN.
@@ -31,8 +35,24 @@ public final class TableNames {
         sent = new HashMap<>();
       }
       sent.put(name, text);
+      if (arns == null) {
+        arns = new ArrayList<>();
+      }
+      arns.add(text);
+    } else {
+      hasPlainName = true;
     }
     return name;
+  }
+
+  /** Every ARN that was resolved, also if several name the same table. */
+  public List<String> arns() {
+    return arns == null ? List.of() : arns;
+  }
+
+  /** Whether a name was resolved that was not an ARN. */
+  public boolean hasPlainName() {
+    return hasPlainName;
   }
 
   /** Like {@link #resolve}, for requests whose response does not repeat the name. */

@@ -1,0 +1,240 @@
+package dev.partita.access.authorization;
+
+import dev.partita.access.resource.ResourceArn;
+import dev.partita.engine.router.ServerIdentity;
+import dev.partita.iam.ConditionKeys;
+import dev.partita.model.ErrorTexts;
+import dev.partita.model.api.ApiException;
+import dev.partita.protocol.SentMembers;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The permissions that one request on tables, backups or settings needs. Source: AWS's service
+ * authorization reference.
+ */
+final class ControlChecks {
+  /** A restore needs these on the new table. */
+  private static final List<String> RESTORE_ACTIONS =
+      List.of("Scan", "Query", "GetItem", "PutItem", "UpdateItem", "DeleteItem", "BatchWriteItem");
+
+  private final Resources resources;
+  private final String operation;
+  private final SentMembers members;
+  private final Checks checks;
+
+  ControlChecks(Resources resources, String operation, SentMembers members, Checks checks) {
+    this.resources = resources;
+    this.operation = operation;
+    this.members = members;
+    this.checks = checks;
+  }
+
+  /**
+   * Adds the checks. An operation without a rule adds none, and its caller must deny it.
+   *
+   * @throws ApiException if an ARN is malformed
+   */
+  void add() {
+    switch (operation) {
+      case "CreateBackup",
+          "DeleteTable",
+          "DescribeContinuousBackups",
+          "DescribeContributorInsights",
+          "DescribeKinesisStreamingDestination",
+          "DescribeTable",
+          "DescribeTableReplicaAutoScaling",
+          "DescribeTimeToLive",
+          "DisableKinesisStreamingDestination",
+          "EnableKinesisStreamingDestination",
+          "StartBulkPutItems",
+          "UpdateContinuousBackups",
+          "UpdateContributorInsights",
+          "UpdateKinesisStreamingDestination",
+          "UpdateTableReplicaAutoScaling",
+          "UpdateTimeToLive" ->
+          own(resources.table(table(members, "TableName"), members.text("IndexName")));
+      case "DescribeEndpoints",
+          "DescribeLimits",
+          "ListBulkOperations",
+          "ListContributorInsights",
+          "ListGlobalTables" ->
+          own(Resource.bare("*"));
+      case "CreateGlobalTable",
+          "DescribeGlobalTable",
+          "DescribeGlobalTableSettings",
+          "UpdateGlobalTable",
+          "UpdateGlobalTableSettings" ->
+          legacyGlobalTable();
+      case "DeleteResourcePolicy", "GetResourcePolicy", "ListTagsOfResource", "PutResourcePolicy" ->
+          own(byResourceArn());
+      case "TagResource" -> checks.add(operation, byResourceArn(), requestTags());
+      case "UntagResource" ->
+          checks.add(operation, byResourceArn(), tagKeys(members.texts("TagKeys")));
+      case "CreateTable" -> createTable();
+      case "UpdateTable" -> updateTable();
+      case "ListTables" -> own(unborn("*"));
+      case "ListBackups" -> own(resources.listing(optionalTable(members, "TableName"), "backup"));
+      case "ListExports", "ListImports" -> {
+        String table = optionalTable(members, "TableArn");
+        own(table == null ? unborn("*") : resources.table(table, null));
+      }
+      case "DeleteBackup", "DescribeBackup" -> own(backup());
+      case "RestoreTableFromBackup" -> {
+        own(backup());
+        restoreTarget();
+      }
+      case "RestoreTableToPointInTime" -> restoreToPointInTime();
+      case "ExportTableToPointInTime" -> own(resources.table(table(members, "TableArn"), null));
+      case "ImportTable" ->
+          own(unborn(table(members.structure("TableCreationParameters"), "TableName")));
+      case "DescribeExport" -> own(byArn("ExportArn", "Invalid Export ARN"));
+      case "DescribeImport" -> own(byArn("ImportArn", "Invalid Import ARN"));
+      case "CancelBulkOperation", "DescribeBulkOperation" ->
+          own(byArn("BulkOperationArn", "Invalid BulkOperationArn"));
+      default -> {}
+    }
+  }
+
+  private void own(Resource resource) {
+    checks.add(operation, resource);
+  }
+
+  /** A table that is about to be created. The policy of one that has its name does not count. */
+  private Resource unborn(String table) {
+    return Resource.bare(resources.identity().tableArn(table));
+  }
+
+  private void createTable() {
+    Resource table = unborn(table(members, "TableName"));
+    ConditionKeys tags = requestTags();
+    checks.add(operation, table, tags);
+    if (!members.structures("Tags").isEmpty()) {
+      checks.add("TagResource", table, tags);
+    }
+    if (members.text("ResourcePolicy") != null) {
+      checks.add("PutResourcePolicy", table, tags);
+    }
+  }
+
+  private void updateTable() {
+    String name = table(members, "TableName");
+    Resource table = resources.table(name, null);
+    own(table);
+    for (SentMembers update : members.structures("ReplicaUpdates")) {
+      replica(name, table, update.structure("Create"), "CreateTable", "CreateTableReplica");
+      replica(name, table, update.structure("Update"), "UpdateTable");
+      replica(name, table, update.structure("Delete"), "DeleteTable", "DeleteTableReplica");
+      replica(name, table, update.structure("Disassociate"), "DisassociateTableReplica");
+    }
+    for (SentMembers update : members.structures("GlobalTableWitnessUpdates")) {
+      replica(name, table, update.structure("Create"), "CreateGlobalTableWitness");
+      replica(name, table, update.structure("Delete"), "DeleteGlobalTableWitness");
+    }
+  }
+
+  /** Actions on the table's ARN in another region, whose resource policy is not known here. */
+  private void replica(String name, Resource table, @Nullable SentMembers change, String... actions) {
+    String region = change == null ? null : change.text("RegionName");
+    if (region == null) {
+      return;
+    }
+    ServerIdentity own = resources.identity();
+    String arn = new ServerIdentity(region, own.accountId()).tableArn(name);
+    Resource replica = region.equals(own.region()) ? table : new Resource(arn, table.tags(), null);
+    ConditionKeys keys = ConditionKeys.of(Map.of("aws:RequestedRegion", List.of(region)));
+    for (String action : actions) {
+      checks.add(action, replica, keys);
+    }
+  }
+
+  private void legacyGlobalTable() {
+    String name = table(members, "GlobalTableName");
+    String account = resources.identity().accountId();
+    own(Resource.bare("arn:aws:dynamodb::" + account + ":global-table/" + name));
+    if (!operation.startsWith("Describe")) {
+      own(resources.table(name, null));
+    }
+  }
+
+  private void restoreToPointInTime() {
+    restoreTarget();
+    for (String member : List.of("SourceTableName", "SourceTableArn")) {
+      String source = optionalTable(members, member);
+      if (source != null) {
+        own(resources.table(source, null));
+      }
+    }
+  }
+
+  private void restoreTarget() {
+    Resource target = unborn(table(members, "TargetTableName"));
+    RESTORE_ACTIONS.forEach(action -> checks.add(action, target));
+  }
+
+  private ConditionKeys requestTags() {
+    Map<String, String> tags = new LinkedHashMap<>();
+    for (SentMembers tag : members.structures("Tags")) {
+      String key = tag.text("Key");
+      String value = tag.text("Value");
+      if (key != null) {
+        tags.put(key, value == null ? "" : value);
+      }
+    }
+    return tagKeys(List.copyOf(tags.keySet())).or(ConditionKeys.ofTags("aws:requesttag/", tags));
+  }
+
+  private static ConditionKeys tagKeys(List<String> keys) {
+    return ConditionKeys.of(Map.of("aws:TagKeys", keys));
+  }
+
+  private Resource backup() {
+    return byArn("BackupArn", "Invalid Backup ARN");
+  }
+
+  private Resource byResourceArn() {
+    String text = members.text("ResourceArn");
+    return byArn(
+        "ResourceArn",
+        text == null || text.startsWith("arn:")
+            ? ErrorTexts.INVALID_VALUES + "Invalid ResourceArn: " + text
+            : "Invalid ResourceArn: ARNs must start with 'arn:': " + text);
+  }
+
+  /** A malformed ARN is rejected here, because the operation may read it more leniently. */
+  private Resource byArn(String member, String invalid) {
+    String text = members.text(member);
+    ResourceArn arn = text == null ? null : ResourceArn.parse(text);
+    if (text == null || arn == null) {
+      throw ApiException.validation(invalid);
+    }
+    checks.sent(text);
+    return resources.of(arn);
+  }
+
+  private String table(@Nullable SentMembers structure, String member) {
+    String name = optionalTable(structure, member);
+    if (name == null) {
+      throw ApiException.validation(
+          "The parameter '" + member + "' is required but was not present in the request");
+    }
+    return name;
+  }
+
+  /** The name of the table in a member that holds a name or an ARN. */
+  private @Nullable String optionalTable(@Nullable SentMembers structure, String member) {
+    String text = structure == null ? null : structure.text(member);
+    if (text == null || !text.startsWith("arn:")) {
+      return text;
+    }
+    ResourceArn arn = ResourceArn.parse(text);
+    if (arn == null || !arn.kind().isEmpty()) {
+      throw ApiException.validation(
+          "Invalid TableArn: Invalid ResourceArn provided as input " + text);
+    }
+    checks.sent(text);
+    return arn.table();
+  }
+}

@@ -1,0 +1,44 @@
+package dev.partita.access.authorization;
+
+import dev.partita.model.api.RequestContext;
+import org.jspecify.annotations.Nullable;
+
+/** Says to whom policies apply, and what follows from a decision. No method may block. */
+public interface Enforcement {
+  /** Policies apply to nobody. */
+  Enforcement OPEN =
+      new Enforcement() {
+        @Override
+        public @Nullable Requester requester(RequestContext context) {
+          return null;
+        }
+
+        @Override
+        public boolean enforce(RequestContext context, Verdict verdict) {
+          return true;
+        }
+
+        @Override
+        public boolean principalExists(String arn) {
+          return true;
+        }
+      };
+
+  /**
+   * The verified caller; null if policies do not apply to this request.
+   *
+   * @throws dev.partita.model.api.ApiException if the caller must be verified and is not
+   */
+  @Nullable Requester requester(RequestContext context);
+
+  /**
+   * Counts and audits a verdict. Called once for the first denial of a request, or else once for
+   * each distinct action and resource.
+   *
+   * @return whether the request continues
+   */
+  boolean enforce(RequestContext context, Verdict verdict);
+
+  /** Whether a resource policy may name this user or role of the account. */
+  boolean principalExists(String arn);
+}

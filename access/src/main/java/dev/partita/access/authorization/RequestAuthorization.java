@@ -1,0 +1,265 @@
+package dev.partita.access.authorization;
+
+import dev.partita.access.authorization.Checks.Check;
+import dev.partita.access.resource.ResourceArn;
+import dev.partita.engine.operation.OperationErrors;
+import dev.partita.engine.operation.RequestTarget;
+import dev.partita.engine.stream.StreamArn;
+import dev.partita.engine.stream.Streams;
+import dev.partita.iam.AccessRequest;
+import dev.partita.iam.ConditionKeys;
+import dev.partita.iam.Decision;
+import dev.partita.iam.PolicyKind;
+import dev.partita.iam.Principal;
+import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiRequest;
+import dev.partita.model.api.BatchExecuteStatementRequest;
+import dev.partita.model.api.BatchGetItemRequest;
+import dev.partita.model.api.BatchStatementRequest;
+import dev.partita.model.api.BatchWriteItemRequest;
+import dev.partita.model.api.DeleteItemRequest;
+import dev.partita.model.api.DescribeStreamRequest;
+import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.ExecuteStatementRequest;
+import dev.partita.model.api.ExecuteTransactionRequest;
+import dev.partita.model.api.GetItemRequest;
+import dev.partita.model.api.GetRecordsRequest;
+import dev.partita.model.api.GetShardIteratorRequest;
+import dev.partita.model.api.ListStreamsRequest;
+import dev.partita.model.api.OperationRequest;
+import dev.partita.model.api.ParameterizedStatement;
+import dev.partita.model.api.PutItemRequest;
+import dev.partita.model.api.QueryRequest;
+import dev.partita.model.api.RequestContext;
+import dev.partita.model.api.ScanRequest;
+import dev.partita.model.api.TransactGetItemsRequest;
+import dev.partita.model.api.TransactWriteItemsRequest;
+import dev.partita.model.api.UpdateItemRequest;
+import dev.partita.protocol.SentMembers;
+import dev.partita.protocol.SentRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides all parts of a request of DynamoDB or its streams, and enforces the result. */
+final class RequestAuthorization {
+  /** AWS words the denial of another account's ARN differently for these. */
+  private static final Set<String> ITEM_OPERATIONS =
+      Set.of("GetItem", "PutItem", "UpdateItem", "DeleteItem", "Query", "Scan", "BatchGetItem");
+
+  private final Enforcement enforcement;
+  private final Authorizer authorizer;
+  private final Resources resources;
+  private final Streams streams;
+  private final ItemChecks items;
+  private final StatementChecks statements;
+
+  RequestAuthorization(
+      Enforcement enforcement, Authorizer authorizer, Resources resources, Streams streams) {
+    this.enforcement = enforcement;
+    this.authorizer = authorizer;
+    this.resources = resources;
+    this.streams = streams;
+    this.items = new ItemChecks(resources);
+    this.statements = new StatementChecks(resources);
+  }
+
+  /** The error; null if the request continues. May throw an ApiException for a malformed ARN. */
+  @Nullable ApiError check(RequestContext context, Requester requester, ApiRequest request) {
+    SentRequest sent = context instanceof SentRequest wrapped ? wrapped : null;
+    Checks checks = new Checks();
+    if (sent != null) {
+      sent.tableArns().forEach(checks::sent);
+    }
+    collect(request, sent == null ? null : sent.members(), checks);
+    Call call =
+        new Call(
+            SentRequest.unwrap(context),
+            requester,
+            RequestTarget.of(request, RequestTarget.Lookup.NONE).operation());
+    if (checks.all().isEmpty() && request instanceof OperationRequest<?>) {
+      Decision unmapped = Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.IDENTITY);
+      return deny(call, "dynamodb:" + call.operation, "*", "*", unmapped);
+    }
+    for (String arn : checks.sentArns()) {
+      if (!ResourceArn.accountOf(arn).equals(resources.identity().accountId())) {
+        return denyForeign(call, checks, arn, sent != null && sent.hasPlainName());
+      }
+    }
+    return decideAll(call, checks);
+  }
+
+  private record Call(RequestContext context, Requester requester, String operation) {}
+
+  private @Nullable ApiError decideAll(Call call, Checks checks) {
+    List<Verdict> verdicts = new ArrayList<>(1);
+    boolean lackedSchema = false;
+    for (Check check : checks.all()) {
+      String action = check.action();
+      String arn = check.resource().arn();
+      Decision decision = decide(call.requester, action, check.resource(), check.keys());
+      if (!decision.allowed()) {
+        return deny(call, action, arn, spelling(arn, checks.sentArns()), decision);
+      }
+      lackedSchema |= ItemAccess.lackedSchema(check.keys());
+      if (!isListed(verdicts, action, arn)) {
+        verdicts.add(new Verdict(call.requester, call.operation, action, arn, decision, ""));
+      }
+    }
+    for (Verdict verdict : verdicts) {
+      if (!enforcement.enforce(call.context, verdict)) {
+        return new ApiError(ErrorType.ACCESS_DENIED, "Access is denied");
+      }
+    }
+    // The table might appear before the engine looks for it, and its keys were never checked. In a
+    // batch of statements, a missing table fails only its own statements.
+    return lackedSchema && !call.operation.equals("BatchExecuteStatement")
+        ? OperationErrors.resourceNotFound().error()
+        : null;
+  }
+
+  private static boolean isListed(List<Verdict> verdicts, String action, String arn) {
+    for (Verdict verdict : verdicts) {
+      if (verdict.action().equals(action) && verdict.resource().equals(arn)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Decides an action on any ARN, or on {@code *}. */
+  Decision explain(Requester requester, String action, String arn, ConditionKeys keys) {
+    ResourceArn parsed = ResourceArn.parse(arn);
+    if (parsed != null && !parsed.account().equals(resources.identity().accountId())) {
+      return Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.RESOURCE);
+    }
+    return decide(
+        requester, action, parsed == null ? Resource.bare(arn) : resources.of(parsed), keys);
+  }
+
+  private Decision decide(
+      Requester requester, String action, Resource resource, ConditionKeys keys) {
+    // The root user can always remove a policy that locks everybody out.
+    boolean unlocks =
+        requester.principal().type() == Principal.Type.ROOT
+            && action.equalsIgnoreCase("dynamodb:DeleteResourcePolicy");
+    return authorizer.decide(
+        requester,
+        new AccessRequest(action, resource.arn(), keys.or(resource.keys())),
+        unlocks ? null : resource.policy());
+  }
+
+  private @Nullable ApiError deny(
+      Call call, String action, String arn, String spelled, Decision decision) {
+    String message = decision.message(call.requester.principal(), action, spelled);
+    return deny(call, action, arn, decision, new ApiError(ErrorType.ACCESS_DENIED, message));
+  }
+
+  private @Nullable ApiError deny(
+      Call call, String action, String arn, Decision decision, ApiError error) {
+    Verdict verdict =
+        new Verdict(call.requester, call.operation, action, arn, decision, error.message());
+    return enforcement.enforce(call.context, verdict) ? null : error;
+  }
+
+  private @Nullable ApiError denyForeign(
+      Call call, Checks checks, String arn, boolean hasPlainName) {
+    ApiError error;
+    if (hasPlainName
+        || checks.sentArns().stream().map(ResourceArn::accountOf).distinct().count() > 1) {
+      error =
+          ApiError.validation(
+              "Invalid request! All tables in the request must be from a single account.");
+    } else {
+      error =
+          new ApiError(
+              ErrorType.ACCESS_DENIED,
+              ITEM_OPERATIONS.contains(call.operation)
+                  ? "The caller is not authorized to access the specified resource."
+                  : "Access is denied");
+    }
+    Decision decision = Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.RESOURCE);
+    return deny(call, "dynamodb:" + call.operation, arn, decision, error);
+  }
+
+  /** A canonical ARN with the partition and region that the request used. */
+  private static String spelling(String canonical, List<String> sentArns) {
+    ResourceArn own = ResourceArn.parse(canonical);
+    for (String text : sentArns) {
+      ResourceArn sent = ResourceArn.parse(text);
+      if (own != null && sent != null && (own.path() + "/").startsWith(sent.path() + "/")) {
+        return text + own.path().substring(sent.path().length());
+      }
+    }
+    return canonical;
+  }
+
+  private void collect(ApiRequest request, @Nullable SentMembers members, Checks checks) {
+    switch (request) {
+      case GetItemRequest get -> items.get(get, checks);
+      case PutItemRequest put -> items.put(put, checks);
+      case UpdateItemRequest update -> items.update(update, checks);
+      case DeleteItemRequest delete -> items.delete(delete, checks);
+      case QueryRequest query -> items.query(query, checks);
+      case ScanRequest scan -> items.scan(scan, checks);
+      case BatchGetItemRequest batch -> items.batchGet(batch, checks);
+      case BatchWriteItemRequest batch -> items.batchWrite(batch, checks);
+      case TransactGetItemsRequest gets -> items.transactGet(gets, checks);
+      case TransactWriteItemsRequest writes -> items.transactWrite(writes, checks);
+      case ExecuteStatementRequest one ->
+          statements.add(
+              one.statement(),
+              one.parameters(),
+              one.returnValuesOnConditionCheckFailure(),
+              null,
+              checks);
+      case BatchExecuteStatementRequest batch -> {
+        for (BatchStatementRequest one : batch.statements()) {
+          statements.add(
+              one.statement(),
+              one.parameters(),
+              one.returnValuesOnConditionCheckFailure(),
+              null,
+              checks);
+        }
+      }
+      case ExecuteTransactionRequest transaction -> {
+        for (ParameterizedStatement one : transaction.transactStatements()) {
+          statements.add(
+              one.statement(),
+              one.parameters(),
+              one.returnValuesOnConditionCheckFailure(),
+              "ExecuteTransaction",
+              checks);
+        }
+      }
+      case ListStreamsRequest list ->
+          checks.add("ListStreams", resources.listing(list.tableName(), "stream"));
+      case DescribeStreamRequest describe -> named("DescribeStream", describe.streamArn(), checks);
+      case GetShardIteratorRequest get -> named("GetShardIterator", get.streamArn(), checks);
+      case GetRecordsRequest get ->
+          stream("GetRecords", streams.streamOf(get.shardIterator()), checks);
+      case OperationRequest<?> other -> {
+        if (members != null) {
+          new ControlChecks(resources, other.operation().name(), members, checks).add();
+        }
+      }
+    }
+  }
+
+  private void named(String action, String streamArn, Checks checks) {
+    StreamArn stream = StreamArn.parse(streamArn);
+    if (stream != null) {
+      checks.sent(streamArn);
+    }
+    stream(action, stream, checks);
+  }
+
+  /** The engine rejects a malformed ARN and a forged iterator, having parsed them the same way. */
+  private void stream(String action, @Nullable StreamArn stream, Checks checks) {
+    if (stream != null) {
+      checks.add(action, resources.stream(stream.tableName(), stream.label()));
+    }
+  }
+}

@@ -1,0 +1,14 @@
+package dev.partita.access.resource;
+
+import dev.partita.iam.Policy;
+import dev.partita.model.api.RequestContext;
+import java.util.Map;
+
+/** What the checks of a new resource policy need to know about principals. */
+public interface PolicyAuthors {
+  /** Whether a policy may name this user or role of the account. */
+  boolean exists(String arn);
+
+  /** Whether the caller could put another policy on a resource once it has {@code policy}. */
+  boolean mayReplace(RequestContext context, String arn, Map<String, String> tags, Policy policy);
+}

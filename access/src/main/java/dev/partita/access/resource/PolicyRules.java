@@ -1,0 +1,108 @@
+package dev.partita.access.resource;
+
+import dev.partita.iam.Policy;
+import dev.partita.iam.PolicyException;
+import dev.partita.iam.PolicyKind;
+import dev.partita.model.api.ApiException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules for the document of a resource policy, with AWS's messages. */
+final class PolicyRules {
+  private static final int LISTED_ACTIONS_MAX = 20;
+
+  private static final String SHARED_ACTIONS =
+      """
+      DeleteResourcePolicy GetResourcePolicy PutResourcePolicy ListTagsOfResource TagResource
+      UntagResource
+      """;
+
+  private static final List<String> STREAM_ACTIONS =
+      actions(SHARED_ACTIONS + "DescribeStream GetRecords GetShardIterator");
+
+  private static final List<String> TABLE_ACTIONS =
+      actions(
+          SHARED_ACTIONS
+              + """
+              AssociateTableReplica BatchGetItem BatchWriteItem ConditionCheckItem CreateBackup
+              CreateGlobalTable CreateGlobalTableWitness CreateTable CreateTableReplica
+              DeleteGlobalTableWitness DeleteItem DeleteTable DeleteTableReplica
+              DescribeContinuousBackups DescribeContributorInsights DescribeExport
+              DescribeKinesisStreamingDestination DescribeTable DescribeTableReplicaAutoScaling
+              DescribeTimeToLive DisableKinesisStreamingDestination DisassociateTableReplica
+              EnableKinesisStreamingDestination ExportTableToPointInTime GetItem ListExports
+              ListImports PartiQLDelete PartiQLInsert PartiQLSelect PartiQLUpdate PutItem Query
+              ReadDataForReplication ReplicateSettings RestoreTableToPointInTime Scan SearchVectors
+              StartAwsBackupJob StartBulkPutItems UpdateContinuousBackups UpdateContributorInsights
+              UpdateGlobalTable UpdateGlobalTableSettings UpdateItem
+              UpdateKinesisStreamingDestination UpdateTable UpdateTableReplicaAutoScaling
+              UpdateTimeToLive WriteDataForReplication
+              """);
+
+  private PolicyRules() {}
+
+  private static List<String> actions(String names) {
+    return names
+        .lines()
+        .flatMap(line -> Stream.of(line.split(" ", -1)))
+        .map(name -> "dynamodb:" + name)
+        .toList();
+  }
+
+  /**
+   * Parses and checks a document for the table or stream {@code arn}.
+   *
+   * @throws ApiException a ValidationException if it breaks a rule
+   */
+  static Policy check(ResourceArn arn, String document, PolicyAuthors authors) {
+    int bytesMax = PolicyKind.RESOURCE.sizeMax();
+    if (document.length() > bytesMax
+        || document.getBytes(StandardCharsets.UTF_8).length > bytesMax) {
+      throw ApiException.invalidValues("Maximum policy size of " + bytesMax + " bytes exceeded");
+    }
+    Policy policy;
+    try {
+      policy = Policy.parse(PolicyKind.RESOURCE, arn.path(), document);
+      checkActions(policy, arn.kind().isEmpty() ? TABLE_ACTIONS : STREAM_ACTIONS);
+      checkPrincipals(policy, arn.account(), authors);
+    } catch (PolicyException invalid) {
+      throw ApiException.invalidValues(
+          (invalid.isAboutPrincipal() ? "" : "Invalid policy document: ") + invalid.getMessage());
+    }
+    if (policy.isPublic()) {
+      throw ApiException.validation(
+          "Resource-based policy grants unbounded access in one or more elements. Please revise the"
+              + " policy to ensure least-privilege form of access");
+    }
+    return policy;
+  }
+
+  private static void checkActions(Policy policy, List<String> known) {
+    List<String> unknown = policy.actionsOutside(known);
+    if (!unknown.isEmpty()) {
+      throw new PolicyException(
+          "The following action names are invalid: "
+              + unknown.stream()
+                  .limit(LISTED_ACTIONS_MAX)
+                  .map(PolicyException::quote)
+                  .collect(Collectors.joining(", ")));
+    }
+  }
+
+  /** Principals of other accounts cannot be checked, and never call this server. */
+  private static void checkPrincipals(Policy policy, String account, PolicyAuthors authors) {
+    String own = "arn:aws:iam::" + account + ":";
+    String session = "arn:aws:sts::" + account + ":assumed-role/";
+    for (String principal : policy.principals()) {
+      String named =
+          principal.startsWith(session)
+              ? own + "role/" + principal.substring(session.length(), principal.lastIndexOf('/'))
+              : principal;
+      if (named.startsWith(own) && !named.equals(own + "root") && !authors.exists(named)) {
+        throw PolicyException.invalidPrincipal();
+      }
+    }
+  }
+}
