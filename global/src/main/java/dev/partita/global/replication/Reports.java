@@ -1,0 +1,118 @@
+package dev.partita.global.replication;
+
+import dev.partita.base.NodeId;
+import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.storage.format.FieldReader;
+import dev.partita.storage.format.FieldWriter;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Fetches what only a metadata leader knows, that of this region or of another: the progress and
+ * status of its senders. Never blocks.
+ */
+final class Reports {
+  /** Set in a {@link Messages#PROGRESS} request whose sender waits for progress. */
+  static final int URGENT = Messages.FIRST_FIELD;
+
+  /** In a request to the leader; without it, the request is for the statuses. */
+  private static final int TABLE_ID = URGENT + 1;
+
+  private static final int STATUS = Messages.FIRST_FIELD;
+  private static final int KIND = PeerMessage.REPLICATION_REPORT.kind();
+  private static final int STATUS_BYTES_MAX = 8 << 20;
+  private static final int TIMEOUT_MILLIS = 5_000;
+
+  private final ReplicationHost host;
+  private final Senders senders;
+
+  Reports(ReplicationHost host, Senders senders) {
+    this.host = host;
+    this.senders = senders;
+  }
+
+  /** Starts to answer the other nodes of this region. */
+  void listen() {
+    Transport transport = host.transport();
+    if (transport != null) {
+      transport.receive(KIND, (_, request, responder) -> responder.answer(answer(request.body())));
+    }
+  }
+
+  private byte[] answer(byte[] body) {
+    if (!host.catalog().isLed()) {
+      return Messages.refusal(new IOException("the metadata leader has changed"));
+    }
+    FieldReader request = FieldReader.ofRecord(body);
+    if (!request.has(TABLE_ID)) {
+      FieldWriter response = new FieldWriter();
+      senders.statuses().forEach(status -> response.nested(STATUS, status.encode()));
+      return response.toRecord();
+    }
+    TableDescriptor table = host.catalog().find((int) request.integer(TABLE_ID, 0));
+    Roster roster = Roster.of(table);
+    return table == null || roster == null
+        ? Messages.refusal(new IOException("the table has no replicas"))
+        : senders.progress(table, roster, request.integer(URGENT, 0) == 1).encode().toRecord();
+  }
+
+  private CompletableFuture<FieldReader> askLeader(FieldWriter request, int responseBytesMax) {
+    String own = "region " + host.links().region();
+    if (host.catalog().isLed()) {
+      return Messages.response(own, answer(request.toRecord()));
+    }
+    Transport transport = host.transport();
+    String leader = host.catalog().leaderHint();
+    if (transport == null || leader == null) {
+      return CompletableFuture.failedFuture(new IOException(own + " has no metadata leader"));
+    }
+    CompletableFuture<Transport.Reply> reply = new CompletableFuture<>();
+    transport.send(
+        new NodeId(leader),
+        new Transport.Request(KIND, request.toRecord(), responseBytesMax, TIMEOUT_MILLIS),
+        reply::complete);
+    return reply.thenCompose(result ->
+        result instanceof Transport.Reply.Answer(byte[] body)
+            ? Messages.response(own, body)
+            : CompletableFuture.<FieldReader>failedFuture(
+                new IOException("failed to reach the metadata leader of " + own)));
+  }
+
+  /** The statuses of all senders of this region. */
+  CompletableFuture<List<ReplicaStatus>> statuses() {
+    return askLeader(new FieldWriter(), STATUS_BYTES_MAX)
+        .thenApply(fields -> fields.nested(STATUS).stream().map(ReplicaStatus::decode).toList());
+  }
+
+  /** The progress of this region. */
+  CompletableFuture<Progress> own(int tableId, boolean isUrgent) {
+    return askLeader(
+            new FieldWriter().integer(URGENT, isUrgent ? 1 : 0).integer(TABLE_ID, tableId),
+            Messages.PROGRESS.responseBytesMax())
+        .thenApply(Progress::decode);
+  }
+
+  /** The progress of all members, by number. Fails if one does not respond. */
+  CompletableFuture<Map<Integer, Progress>> ofMembers(
+      int tableId, Roster roster, boolean isUrgent) {
+    CompletableFuture<Map<Integer, Progress>> all =
+        own(tableId, isUrgent).thenApply(report -> new HashMap<>(Map.of(roster.self(), report)));
+    for (Roster.Member member : roster.others()) {
+      byte[] request =
+          Messages.request(roster, member).integer(URGENT, isUrgent ? 1 : 0).toRecord();
+      all =
+          all.thenCombine(
+              Messages.send(host.links(), member.region(), Messages.PROGRESS, request),
+              (reports, fields) -> {
+                reports.put(member.number(), Progress.decode(fields));
+                return reports;
+              });
+    }
+    return all;
+  }
+}

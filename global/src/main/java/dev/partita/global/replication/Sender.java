@@ -1,0 +1,209 @@
+package dev.partita.global.replication;
+
+import dev.partita.engine.feed.Blocking;
+import dev.partita.engine.feed.ChangeWatch;
+import dev.partita.engine.feed.FeedBrokenException;
+import dev.partita.engine.feed.OutgoingWrites;
+import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.feed.TableReplica;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.global.replication.ReplicaStatus.State;
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends this region's writes of one table to one member, on a thread of its own, until the thread
+ * is interrupted. It works in rounds: a round sends all present changes and waits for them, so the
+ * next one batches whatever was written meanwhile. A pending scan gets a slice after each round.
+ */
+final class Sender implements Runnable {
+  private static final long IDLE_MILLIS = 200;
+
+  /** Lets writes accumulate, which saves log entries at the receiver. */
+  private static final long ROUND_GAP_MILLIS = 10;
+
+  /** Confirming and closing time each cost a log entry in every group of the table. */
+  private static final long CONFIRM_MILLIS = 1_000;
+
+  private static final long CLOSE_MILLIS = 10_000;
+  private static final long HURRIED_CLOSE_MILLIS = 50;
+  private static final long HURRY_MILLIS = 1_000;
+  private static final long BACKLOG_MILLIS = 250;
+  private static final long BACKOFF_MILLIS_MIN = 20;
+  private static final long BACKOFF_MILLIS_MAX = 1_000;
+
+  /** The receiver has merged all writes up to {@code time}, as far as a roster required. */
+  private record Delivered(int departures, long time) {}
+
+  private final ReplicationHost host;
+  private final TableFeed feed;
+  private final TableReplica replica;
+  private final Subscriber subscriber;
+  private final TableScan scan;
+  private final Semaphore budget;
+  private final SenderFigures figures;
+  private volatile Delivered delivered = new Delivered(0, 0);
+  private volatile long hurriedUntil = Long.MIN_VALUE;
+  private long closedAt;
+  private long confirmedAt;
+  private long measuredAt;
+  private OutgoingWrites.@Nullable Position acknowledged;
+
+  Sender(
+      ReplicationHost host,
+      Reports reports,
+      Semaphore budget,
+      TableDescriptor table,
+      String globalId,
+      Roster.Member receiver) {
+    this.host = host;
+    this.feed = host.feed(table);
+    this.replica = new TableReplica(feed);
+    this.budget = budget;
+    this.figures = new SenderFigures(host, table.name(), receiver.region());
+    this.subscriber = new Subscriber(feed, host.random(), figures, globalId, receiver.number());
+    this.scan = new TableScan(host, reports, feed, subscriber, figures);
+    this.closedAt = host.millis() - CLOSE_MILLIS;
+    this.confirmedAt = host.millis();
+    this.measuredAt = host.millis();
+  }
+
+  ReplicaStatus status() {
+    return figures.status();
+  }
+
+  /** The time up to which all writes are delivered; 0 if that is unknown for this roster. */
+  long delivered(Roster roster) {
+    Delivered known = delivered;
+    return known.departures == roster.departures() ? known.time : 0;
+  }
+
+  /** Keeps the delivered time close to the present for a moment, because someone waits for it. */
+  void hurry() {
+    hurriedUntil = host.millis() + HURRY_MILLIS;
+  }
+
+  @Override
+  public void run() {
+    while (!Thread.currentThread().isInterrupted()) {
+      try {
+        follow();
+      } catch (FeedBrokenException broken) {
+        subscriber.broke(Messages.reason(broken));
+      } catch (IOException | RuntimeException | OutOfMemoryError failure) {
+        if (!Thread.currentThread().isInterrupted()) {
+          backOff(figures.failed(failure));
+        }
+      }
+    }
+  }
+
+  private static void backOff(long failingMillis) {
+    try {
+      Thread.sleep(Math.clamp(failingMillis / 4, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Follows the subscription from its confirmed position; returns when a member has left. */
+  private void follow() throws IOException {
+    String subscription = subscriber.subscribe().id();
+    OutgoingWrites changes = replica.changes(subscription);
+    subscriber.opened(changes.since());
+    Roster roster = subscriber.roster();
+    Roster.Member receiver = subscriber.receiver();
+    acknowledged = null;
+    try (ChangeWatch watch = replica.watch();
+        SendWindow window =
+            new SendWindow(
+                () -> Messages.request(roster, receiver),
+                body -> Messages.send(host.links(), receiver.region(), Messages.WRITES, body),
+                budget,
+                figures,
+                () -> whileSending(changes, subscription))) {
+      while (subscriber.state().departures() == subscriber.roster().departures()) {
+        boolean sent = round(changes, window);
+        boolean scanned = subscriber.state().scanFrom() != null && scan.slice(window);
+        figures.succeeded();
+        if (sent && !scanned) {
+          Blocking.pause(ROUND_GAP_MILLIS);
+        } else if (!scanned) {
+          watch.await(isHurried() ? HURRIED_CLOSE_MILLIS : IDLE_MILLIS);
+        }
+      }
+    } catch (IOException failure) {
+      // Otherwise a link that fails more often than we confirm would make no progress.
+      try {
+        confirm(changes);
+      } catch (IOException also) {
+        failure.addSuppressed(also);
+      }
+      throw failure;
+    }
+  }
+
+  private boolean isHurried() {
+    return host.millis() < hurriedUntil;
+  }
+
+  private boolean round(OutgoingWrites changes, SendWindow window) throws IOException {
+    SenderState state = subscriber.state();
+    boolean isScanning = state.scanFrom() != null;
+    long closed = 0;
+    if (!isScanning) {
+      figures.enter(State.STREAMING);
+      if (host.millis() - closedAt >= (isHurried() ? HURRIED_CLOSE_MILLIS : CLOSE_MILLIS)) {
+        closed = feed.close(0).closed();
+        closedAt = host.millis();
+      }
+    }
+    changes.refresh();
+    subscriber.opened(changes.since());
+    figures.backlog(changes.backlog());
+    measuredAt = host.millis();
+    boolean sent = window.sendAll(() -> next(changes), /* isMetered= */ true);
+    figures.backlog(0);
+    if (!isScanning || subscriber.receiver().isJoining()) {
+      figures.caughtUp();
+    } else {
+      figures.behind(host.clock().wallMillis());
+    }
+    if (closed != 0) {
+      delivered = new Delivered(state.departures(), closed);
+    }
+    return sent;
+  }
+
+  private SendWindow.@Nullable Page next(OutgoingWrites changes) throws IOException {
+    OutgoingWrites.Page page = changes.next();
+    if (page == null) {
+      return null;
+    }
+    OutgoingWrites.Position position = page.position();
+    return new SendWindow.Page(
+        page.writes(), page.oldestWriteTime(), () -> acknowledged = position);
+  }
+
+  /** Confirms, measures the backlog and detects its overflow, also while the receiver is silent. */
+  private void whileSending(OutgoingWrites changes, String subscription) throws IOException {
+    Blocking.checkInterrupt();
+    if (host.millis() - confirmedAt >= CONFIRM_MILLIS) {
+      confirm(changes);
+    }
+    if (host.millis() - measuredAt >= BACKLOG_MILLIS) {
+      figures.backlog(replica.changes(subscription).backlog());
+      measuredAt = host.millis();
+    }
+  }
+
+  private void confirm(OutgoingWrites changes) throws IOException {
+    OutgoingWrites.Position position = acknowledged;
+    if (position != null) {
+      changes.confirm(position);
+      acknowledged = null;
+      confirmedAt = host.millis();
+    }
+  }
+}
