@@ -93,7 +93,7 @@ final class ControlChecks {
       case "DescribeExport" -> own(byArn("ExportArn", "Invalid Export ARN"));
       case "DescribeImport" -> own(byArn("ImportArn", "Invalid Import ARN"));
       case "CancelBulkOperation", "DescribeBulkOperation" ->
-          own(byArn("BulkOperationArn", "Invalid BulkOperationArn"));
+          own(byArn("BulkOperationArn", "Invalid Bulk operation ARN"));
       default -> {}
     }
   }

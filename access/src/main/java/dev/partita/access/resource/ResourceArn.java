@@ -27,7 +27,8 @@ public record ResourceArn(
       return null;
     }
     if (!steps[0].equals("table")) {
-      return steps.length == 2
+      boolean known = steps[0].equals("bulk-operation") || steps[0].equals("global-table");
+      return known && steps.length == 2
           ? new ResourceArn(parts[ACCOUNT], path, null, steps[0], steps[1])
           : null;
     }
