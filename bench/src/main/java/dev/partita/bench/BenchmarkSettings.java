@@ -2,6 +2,7 @@ package dev.partita.bench;
 
 import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
+import dev.partita.client.ServerTrust;
 import dev.partita.dax.DaxConfiguration;
 import java.net.URI;
 import java.time.Duration;
@@ -57,13 +58,25 @@ public record BenchmarkSettings(
    *     signatures
    * @param table the table to use
    * @param dax if present, gets the load; the table is still set up through {@code endpoint}
+   * @param trust the authorities of the server's certificate; if empty, the platform's
    */
   public record Target(
       URI endpoint,
       String region,
       Optional<Credentials> credentials,
       Table table,
-      Optional<URI> dax) {
+      Optional<URI> dax,
+      Optional<ServerTrust> trust) {
+
+    /** A target whose certificate, if it has one, the platform trusts. */
+    public Target(
+        URI endpoint,
+        String region,
+        Optional<Credentials> credentials,
+        Table table,
+        Optional<URI> dax) {
+      this(endpoint, region, credentials, table, dax, Optional.empty());
+    }
 
     /** Checks the endpoint and the names. */
     public Target {
@@ -82,8 +95,8 @@ public record BenchmarkSettings(
     }
 
     /** The endpoint for requests that are not part of the load. */
-    Endpoint api() {
-      return new Endpoint(endpoint, region, credentials);
+    public Endpoint api() {
+      return new Endpoint(endpoint, region, credentials, trust);
     }
 
     boolean encrypted() {

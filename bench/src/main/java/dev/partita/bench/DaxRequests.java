@@ -2,6 +2,9 @@ package dev.partita.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.partita.base.Clock;
+import dev.partita.client.Credentials;
+import dev.partita.client.SignatureV4;
 import dev.partita.dax.cbor.Cbor;
 import dev.partita.dax.cbor.CborException;
 import dev.partita.dax.cbor.CborReader;
@@ -13,9 +16,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -23,7 +29,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the requests that {@link TemplateWriter} describes in the DAX protocol, unsigned. */
+/** Sends the requests that {@link TemplateWriter} describes in the DAX protocol. */
 final class DaxRequests implements RequestEncoder {
   private static final byte[] PREAMBLE =
       new CborWriter().text(Method.MAGIC).integer(1).nil().map(0).integer(0).toBytes();
@@ -52,6 +58,8 @@ final class DaxRequests implements RequestEncoder {
       HexFormat.of().parseHex("83018183138212616e83181983178212616e821100821101820001");
 
   private final BenchmarkSettings.Workload workload;
+  private final BenchmarkSettings.Target target;
+  private final Clock clock;
   private final byte[] table;
   private final int numbers;
   private final byte[] data;
@@ -61,7 +69,9 @@ final class DaxRequests implements RequestEncoder {
   /** The last GetItem, which the next one patches: at full rate the generator is the bottleneck. */
   private @Nullable ByteBuf lastGet;
 
-  DaxRequests(BenchmarkSettings settings, long attributeList) {
+  DaxRequests(BenchmarkSettings settings, long attributeList, Clock clock) {
+    this.target = settings.target();
+    this.clock = clock;
     BenchmarkSettings.Table described = settings.target().table();
     this.workload = settings.workload();
     this.table = described.name().getBytes(UTF_8);
@@ -72,7 +82,7 @@ final class DaxRequests implements RequestEncoder {
   }
 
   /** Registers the names of the items' non-key attributes, and returns the id of the list. */
-  static long defineAttributeList(BenchmarkSettings.Target target) throws IOException {
+  static long defineAttributeList(BenchmarkSettings.Target target, Clock clock) throws IOException {
     int indexes = target.table().globalIndexes();
     CborWriter request = Method.DEFINE_ATTRIBUTE_LIST_ID.request().array(3 + indexes);
     request.text("data").text("flag").text("n");
@@ -80,12 +90,18 @@ final class DaxRequests implements RequestEncoder {
       request.text(target.table().indexKey(i));
     }
     SocketFactory sockets =
-        target.encrypted() ? SSLSocketFactory.getDefault() : SocketFactory.getDefault();
+        target.encrypted()
+            ? target
+                .trust()
+                .<SocketFactory>map(trust -> trust.context().getSocketFactory())
+                .orElseGet(SSLSocketFactory::getDefault)
+            : SocketFactory.getDefault();
     try (Socket socket = sockets.createSocket()) {
       socket.connect(
           new InetSocketAddress(target.loaded().getHost(), target.port()), TIMEOUT_MILLIS);
       socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.getOutputStream().write(PREAMBLE);
+      socket.getOutputStream().write(authorization(target, clock));
       socket.getOutputStream().write(request.toBytes());
       DaxReplies replies = new DaxReplies();
       byte[] next;
@@ -106,6 +122,28 @@ final class DaxRequests implements RequestEncoder {
     }
   }
 
+  /** The call that signs a connection; empty without credentials. */
+  private static byte[] authorization(BenchmarkSettings.Target target, Clock clock) {
+    if (target.credentials().isEmpty()) {
+      return new byte[0];
+    }
+    Credentials keys = target.credentials().get().current();
+    String time = SignatureV4.TIME.format(Instant.ofEpochMilli(clock.wallMillis()));
+    SignatureV4 signer = new SignatureV4(keys, time, target.region(), "dax");
+    String head =
+        SignatureV4.canonicalHead(
+            "POST", "/", "", new TreeMap<>(Map.of("host", "dax.amazonaws.com", "x-amz-date", time)));
+    String text = signer.stringToSign(time, head, new byte[0]);
+    return Method.AUTHORIZE_CONNECTION
+        .request()
+        .text(keys.accessKeyId())
+        .text(signer.sign(text))
+        .bytes(text.getBytes(UTF_8))
+        .text(keys.sessionToken().orElse(null))
+        .nil()
+        .toBytes();
+  }
+
   @Override
   public ByteBuf encode(PlannedRequest request) {
     if (started && request.operation == Operation.GET && !request.inCollection) {
@@ -122,7 +160,7 @@ final class DaxRequests implements RequestEncoder {
     byte[] bytes = out.toBytes();
     boolean isFirst = !started;
     started = true;
-    return isFirst ? Unpooled.wrappedBuffer(PREAMBLE, bytes) : Unpooled.wrappedBuffer(bytes);
+    return isFirst ? Unpooled.wrappedBuffer(PREAMBLE, authorization(target, clock), bytes) : Unpooled.wrappedBuffer(bytes);
   }
 
   private CborWriter get(PlannedRequest request) {

@@ -1,6 +1,7 @@
 package dev.partita.bench;
 
 import dev.partita.base.Clock;
+import dev.partita.client.ServerTrust;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
@@ -52,9 +53,14 @@ final class LoadRun implements AutoCloseable {
     this.progress = progress;
     this.daxAttributeList =
         settings.target().dax().isPresent()
-            ? DaxRequests.defineAttributeList(settings.target())
+            ? DaxRequests.defineAttributeList(settings.target(), clock)
             : 0;
-    this.tls = settings.target().encrypted() ? SslContextBuilder.forClient().build() : null;
+    this.tls =
+        settings.target().encrypted()
+            ? SslContextBuilder.forClient()
+                .trustManager(settings.target().trust().map(ServerTrust::trustManagers).orElse(null))
+                .build()
+            : null;
     IoHandlerFactory io =
         Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     DefaultThreadFactory threads = new DefaultThreadFactory("bench-loop", true);
@@ -126,13 +132,13 @@ final class LoadRun implements AutoCloseable {
   private ChannelHandler newConnection(Worker worker) {
     BenchmarkSettings.Target target = settings.target();
     if (target.dax().isPresent()) {
-      RequestEncoder requests = new DaxRequests(settings, daxAttributeList);
+      RequestEncoder requests = new DaxRequests(settings, daxAttributeList, clock);
       return pipeline(new Connection(worker, requests, new DaxReplies(), target.encrypted()));
     }
     RequestEncoder encoder =
         target
             .credentials()
-            .<RequestEncoder>map(_ -> new SignedRequests(target, settings.workload()))
+            .<RequestEncoder>map(_ -> new SignedRequests(target, settings.workload(), clock))
             .orElseGet(() -> new UnsignedRequests(target, settings.workload()));
     return pipeline(new Connection(worker, encoder, new ResponseReader(), target.encrypted()));
   }

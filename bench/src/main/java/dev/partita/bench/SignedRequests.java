@@ -1,49 +1,106 @@
 package dev.partita.bench;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.partita.base.Clock;
+import dev.partita.client.Credentials;
 import dev.partita.client.RequestSigner;
+import dev.partita.client.SignatureV4;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBufAllocator;
+import java.time.Instant;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Signs every request, for endpoints that check signatures. Takes about 30 us of CPU time per
- * request.
+ * Signs every request, for endpoints that check signatures. The headers are encoded once in a
+ * while, so that a request costs only its two hashes and one HMAC.
  */
 final class SignedRequests implements RequestEncoder {
+  /** How long the time and the keys in the headers are used. */
+  private static final long HEAD_MILLIS_MAX = 30_000;
+
   private final BenchmarkSettings.Target target;
   private final BenchmarkSettings.Workload workload;
-  private final RequestSigner signer;
-  private final Map<Operation, RequestTemplate> single = new EnumMap<>(Operation.class);
-  private final Map<Operation, RequestTemplate> inCollection = new EnumMap<>(Operation.class);
+  private final Clock clock;
+  private final Map<Operation, Prepared> single = new EnumMap<>(Operation.class);
+  private final Map<Operation, Prepared> inCollection = new EnumMap<>(Operation.class);
 
-  SignedRequests(BenchmarkSettings.Target target, BenchmarkSettings.Workload workload) {
+  /**
+   * One kind of request.
+   *
+   * @param head the request up to the digits of its signature
+   */
+  private record Prepared(
+      RequestTemplate template,
+      byte[] body,
+      long millis,
+      String time,
+      SignatureV4 signer,
+      String canonicalHead,
+      byte[] head) {}
+
+  SignedRequests(
+      BenchmarkSettings.Target target, BenchmarkSettings.Workload workload, Clock clock) {
     this.target = target;
     this.workload = workload;
-    this.signer = RequestSigner.of(target.api());
+    this.clock = clock;
   }
 
   @Override
   public ByteBuf encode(PlannedRequest request) {
-    boolean collection = request.inCollection;
+    Map<Operation, Prepared> kinds = request.inCollection ? inCollection : single;
+    Prepared prepared = kinds.get(request.operation);
+    long now = clock.wallMillis();
+    if (prepared == null || Math.abs(now - prepared.millis) > HEAD_MILLIS_MAX) {
+      prepared = prepare(request, now);
+      kinds.put(request.operation, prepared);
+    }
+    byte[] body = prepared.body;
+    prepared.template.patch(body, 0, request);
+    SignatureV4 signer = prepared.signer;
+    String signature =
+        signer.sign(signer.stringToSign(prepared.time, prepared.canonicalHead, body));
+    byte[] end = (signature + "\r\n\r\n").getBytes(US_ASCII);
+    return ByteBufAllocator.DEFAULT
+        .directBuffer(prepared.head.length + end.length + body.length)
+        .writeBytes(prepared.head)
+        .writeBytes(end)
+        .writeBytes(body);
+  }
+
+  private Prepared prepare(PlannedRequest request, long now) {
     RequestTemplate template =
-        (collection ? inCollection : single)
-            .computeIfAbsent(
-                request.operation,
-                operation -> RequestTemplate.of(operation, collection, target, workload));
+        RequestTemplate.of(request.operation, request.inCollection, target, workload);
     byte[] body = new byte[template.length()];
     template.copyTo(body, 0, request);
-    Map<String, List<String>> headers = signer.sign(request.operation.target(), body);
-    StringBuilder head = new StringBuilder(1024);
-    head.append("POST / HTTP/1.1\r\n");
-    headers.forEach((name, values) ->
-        values.forEach(value -> head.append(name).append(": ").append(value).append("\r\n")));
-    head.append("Content-Length: ").append(body.length).append("\r\n\r\n");
-    ByteBuf buffer = Unpooled.directBuffer(head.length() + body.length);
-    ByteBufUtil.writeAscii(buffer, head);
-    return buffer.writeBytes(body);
+    Credentials keys = target.credentials().orElseThrow().current();
+    String time = SignatureV4.TIME.format(Instant.ofEpochMilli(now));
+    // The headers that an AWS SDK signs.
+    SortedMap<String, String> headers = new TreeMap<>();
+    headers.put("amz-sdk-invocation-id", "6b1a1f2e-7d1f-4b0c-9a63-0c3f0b5a9d11");
+    headers.put("amz-sdk-request", "attempt=1; max=1");
+    headers.put("content-length", Integer.toString(body.length));
+    headers.put("content-type", RequestSigner.CONTENT_TYPE);
+    headers.put("host", target.hostHeader());
+    headers.put("x-amz-date", time);
+    headers.put("x-amz-target", request.operation.target());
+    keys.sessionToken().ifPresent(token -> headers.put("x-amz-security-token", token));
+    SignatureV4 signer = new SignatureV4(keys, time, target.region(), "dynamodb");
+    StringBuilder head = new StringBuilder("POST / HTTP/1.1\r\nUser-Agent: partita-bench\r\n");
+    headers.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
+    head.append("Authorization: ");
+    head.append(signer.authorization(String.join(";", headers.keySet()), ""));
+    return new Prepared(
+        template,
+        body,
+        now,
+        time,
+        signer,
+        SignatureV4.canonicalHead("POST", "/", "", headers),
+        head.toString().getBytes(US_ASCII));
   }
 
   @Override

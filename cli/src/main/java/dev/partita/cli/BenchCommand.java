@@ -272,14 +272,16 @@ final class BenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     CommandSpec command = Objects.requireNonNull(spec, "not parsed");
+    BenchmarkSettings settings;
     Measurement measurement;
     try {
-      measurement = measurement(read(command), command.commandLine().getOut());
+      settings = read(command);
+      measurement = measurement(settings, command.commandLine().getOut());
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
     // It creates the table if it is missing, and most workloads write.
-    command.commandLine().getErr().println("partita bench: changes " + server.read().address());
+    command.commandLine().getErr().println("partita bench: changes " + settings.target().endpoint());
     try {
       return measurement.run();
     } catch (IOException e) {
@@ -362,10 +364,10 @@ final class BenchCommand implements Callable<Integer> {
 
   private BenchmarkSettings read(CommandSpec command) {
     Optional<URI> dax = takeDaxEndpoint(command);
-    Endpoint endpoint = server.read();
+    Endpoint endpoint = server.read(dax.filter(url -> "daxs".equals(url.getScheme())).isPresent());
     BenchmarkSettings.Target target =
         new BenchmarkSettings.Target(
-            endpoint.address(), endpoint.region(), endpoint.credentials(), table.read(), dax);
+            endpoint.address(), endpoint.region(), endpoint.credentials(), table.read(), dax, endpoint.trust());
     return new BenchmarkSettings(
         target, workload.read(), pace.read(), indexLag, filling, maxErrorRatio);
   }

@@ -1,6 +1,7 @@
 package dev.partita.cli;
 
 import dev.partita.cli.options.ServerAddress;
+import dev.partita.client.Unreachable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,8 +12,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +29,8 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class HealthCommand {
   private static final int TIMEOUT_MILLIS = 5_000;
+  private static final int ERROR_LINES_MAX = 20;
+  private static final String TLS_ONLY = "that it requires TLS; use https:// instead of http://";
 
   private final Map<String, String> environment;
   private final PrintWriter out;
@@ -54,8 +60,16 @@ public final class HealthCommand {
                 .type(String.class)
                 .paramLabel("URL")
                 .description(
-                    "The server, http:// only. Default: AWS_ENDPOINT_URL_DYNAMODB,"
-                        + " AWS_ENDPOINT_URL or http://127.0.0.1:8000.")
+                    "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, or"
+                        + " 127.0.0.1:8000 with or without TLS.")
+                .build())
+        .addOption(
+            OptionSpec.builder("--ca-cert")
+                .type(String.class)
+                .paramLabel("FILE")
+                .description(
+                    "The PEM certificates to trust for https://. Default: the system's and"
+                        + " AWS_CA_BUNDLE.")
                 .build())
         .addOption(
             OptionSpec.builder("-h", "--help")
@@ -72,29 +86,61 @@ public final class HealthCommand {
    * @return the exit code
    */
   int run(List<String> words) {
-    String endpoint = ServerAddress.of(environment);
-    if (words.size() == 1 && words.getFirst().startsWith("--endpoint=")) {
-      endpoint = words.getFirst().substring("--endpoint=".length());
-    } else if (words.size() == 2 && words.getFirst().equals("--endpoint")) {
-      endpoint = words.getLast();
-    } else if (!words.isEmpty()) {
+    Map<String, String> options = options(words);
+    if (options == null) {
       boolean wantsHelp = words.equals(List.of("--help")) || words.equals(List.of("-h"));
       CommandLine usage = new CommandLine(usage()).setCommandName("partita health");
       usage.usage(wantsHelp ? out : err);
       return wantsHelp ? 0 : 2;
     }
+    boolean isDefault = options.isEmpty() && !ServerAddress.isSet(environment);
+    String endpoint = options.getOrDefault("--endpoint", ServerAddress.of(environment));
+    return check(endpoint, options.get("--ca-cert"), isDefault);
+  }
+
+  /** The values of the options; null if the words are not valid options. */
+  private static @Nullable Map<String, String> options(List<String> words) {
+    Map<String, String> options = new HashMap<>();
+    for (Iterator<String> rest = words.iterator(); rest.hasNext(); ) {
+      String[] parts = rest.next().split("=", 2);
+      if (!List.of("--endpoint", "--ca-cert").contains(parts[0])
+          || (parts.length == 1 && !rest.hasNext())
+          || options.put(parts[0], parts.length == 2 ? parts[1] : rest.next()) != null) {
+        return null;
+      }
+    }
+    return options;
+  }
+
+  /**
+   * Checks one address.
+   *
+   * @param isDefault whether nothing names a server, as in the image's health check: then the
+   *     server on this machine may use TLS, with any certificate
+   */
+  int check(String endpoint, @Nullable String authority, boolean isDefault) {
     URL address = parse(endpoint);
-    if (address == null || !address.getProtocol().equals("http") || address.getHost().isEmpty()) {
-      err.println("partita health: " + endpoint + " is not an http:// address");
+    if (address == null || !address.getProtocol().matches("https?") || address.getHost().isEmpty()) {
+      err.println("partita health: " + endpoint + " is not an http:// or https:// address");
+      return 2;
+    }
+    if (authority != null && address.getProtocol().equals("http")) {
+      err.println("partita health: --ca-cert needs an https:// endpoint");
       return 2;
     }
     try {
-      String status = send(address);
+      String status = send(address, authority, isDefault);
       if (status.startsWith("HTTP/1.1 200")) {
         out.println("healthy " + endpoint);
         return 0;
       }
+      if (isDefault && status.equals(TLS_ONLY) && endpoint.startsWith("http:")) {
+        return check("https" + endpoint.substring("http".length()), null, isDefault);
+      }
       err.println("partita health: " + endpoint + " answered " + status);
+    } catch (SSLException refused) {
+      err.println(
+          "partita health: " + Unreachable.explain(URI.create(endpoint), refused).getMessage());
     } catch (IOException broken) {
       err.println("partita health: no response from " + endpoint + ": " + broken.getMessage());
     }
@@ -114,8 +160,9 @@ public final class HealthCommand {
   /**
    * Sends a request that AWS's endpoints support too, and returns the first line of the response.
    */
-  private static String send(URL address) throws IOException {
-    int port = address.getPort() < 0 ? 80 : address.getPort();
+  private String send(URL address, @Nullable String authority, boolean isDefault)
+      throws IOException {
+    int port = address.getPort() < 0 ? address.getDefaultPort() : address.getPort();
     String host = address.getHost().replaceAll("^\\[|]$", "");
     try (Socket socket = new Socket()) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -124,13 +171,36 @@ public final class HealthCommand {
         throw new IOException("unknown host " + host);
       }
       socket.connect(server, TIMEOUT_MILLIS);
-      String request = "GET / HTTP/1.1\r\nHost: " + address.getAuthority() + "\r\n\r\n";
-      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-      String status =
+      Socket connection = socket;
+      if (address.getProtocol().equals("https")) {
+        String bundle = environment.getOrDefault("AWS_CA_BUNDLE", "");
+        connection =
+            isDefault
+                ? HealthSockets.unverified(socket, host)
+                : HealthSockets.verified(socket, host, authority, bundle);
+      }
+      String request = "GET / HTTP/1.1\r\nHost: " + address.getAuthority() + "\r\n";
+      connection
+          .getOutputStream()
+          .write((request + "Connection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+      BufferedReader response =
           new BufferedReader(
-                  new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
-              .readLine();
-      return status == null ? "nothing" : status;
+              new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));
+      String status = response.readLine();
+      if (status == null) {
+        return "nothing";
+      }
+      return status.startsWith("HTTP/1.1 400") && asksForTls(response) ? TLS_ONLY : status;
     }
+  }
+
+  private static boolean asksForTls(BufferedReader response) throws IOException {
+    for (int count = 0; count < ERROR_LINES_MAX; count++) {
+      String line = response.readLine();
+      if (line == null || line.contains("requires TLS")) {
+        return line != null;
+      }
+    }
+    return false;
   }
 }

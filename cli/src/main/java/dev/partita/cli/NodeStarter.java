@@ -1,9 +1,13 @@
 package dev.partita.cli;
 
+import dev.partita.client.ApiClient;
+import dev.partita.client.Endpoint;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +40,11 @@ interface NodeStarter {
     /** The URL of its DAX endpoint; null if it has none. */
     default @Nullable String daxUrl() {
       return null;
+    }
+
+    /** A client that may do everything on the node, which listens at {@code url}. */
+    default ApiClient client(URI url) {
+      return new ApiClient(new Endpoint(url, "us-east-1", Optional.empty()));
     }
 
     /** Finishes requests in flight, makes everything durable and stops. */

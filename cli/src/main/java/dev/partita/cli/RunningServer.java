@@ -1,9 +1,13 @@
 package dev.partita.cli;
 
+import dev.partita.client.ApiClient;
+import dev.partita.client.Endpoint;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,12 @@ record RunningServer(Node node) implements NodeStarter.RunningNode {
   @Override
   public @Nullable String daxUrl() {
     return node.daxUrl();
+  }
+
+  @Override
+  public ApiClient client(URI url) {
+    return new ApiClient(
+        new Endpoint(url, "us-east-1", Optional.empty()), new InProcessApi(node.entry()));
   }
 
   @Override

@@ -11,6 +11,11 @@ import java.nio.charset.StandardCharsets;
  * @param body the body as received
  */
 public record ApiAnswer(String operation, int status, byte[] body) {
+  /** The message if a server refuses a request that was sent without keys. */
+  public static final String UNSIGNED =
+      "the server requires signed requests; use --credentials FILE, --profile NAME, or"
+          + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
+
   private static final int TEXT_MAX = 500;
 
   /** Whether the operation succeeded. */
@@ -59,6 +64,10 @@ public record ApiAnswer(String operation, int status, byte[] body) {
     } catch (IOException isNoJson) {
       String text = text();
       message = text.substring(0, Math.min(text.length(), TEXT_MAX)).strip();
+    }
+    if (message.startsWith("Signature expired: " + RequestSigner.Unsigned.TIME)
+        || message.startsWith("Signature not yet current: " + RequestSigner.Unsigned.TIME)) {
+      message = UNSIGNED;
     }
     return new ApiException(status, errorType(), message);
   }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests on the caller's thread. Uses the JDK's old HTTP client: the new one takes a second
@@ -23,6 +24,19 @@ public final class ApiClient {
   private final Service service;
   private final RequestSigner signer;
   private final Duration timeout;
+  private final @Nullable Transport transport;
+
+  /** Carries requests instead of HTTP. */
+  @FunctionalInterface
+  public interface Transport {
+    /** Sends a request once and returns the response, success or error. */
+    ApiAnswer send(String operation, byte[] body) throws IOException;
+  }
+
+  /** A client for tables and items that uses {@code endpoint} only in messages. */
+  public ApiClient(Endpoint endpoint, Transport transport) {
+    this(endpoint, Service.DYNAMODB, TIMEOUT, transport);
+  }
 
   /** A client for tables and items. */
   public ApiClient(Endpoint endpoint) {
@@ -35,6 +49,12 @@ public final class ApiClient {
    * @param timeout how long to wait for a response
    */
   public ApiClient(Endpoint endpoint, Service service, Duration timeout) {
+    this(endpoint, service, timeout, null);
+  }
+
+  private ApiClient(
+      Endpoint endpoint, Service service, Duration timeout, @Nullable Transport transport) {
+    this.transport = transport;
     this.endpoint = endpoint;
     this.service = service;
     this.signer = RequestSigner.of(endpoint);
@@ -58,9 +78,13 @@ public final class ApiClient {
 
   /** Like {@link #send(String, String)}, with the body already encoded as UTF-8. */
   public ApiAnswer send(String operation, byte[] body) throws IOException {
+    if (transport != null) {
+      return transport.send(operation, body);
+    }
     try {
       HttpURLConnection request =
           (HttpURLConnection) endpoint.address().resolve("/").toURL().openConnection();
+      endpoint.trust().ifPresent(trust -> trust.configure(request));
       request.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
       request.setReadTimeout(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
       request.setDoOutput(true);

@@ -11,8 +11,15 @@ import java.util.Optional;
  * @param credentials if present, every request is signed with Signature Version 4; if empty,
  *     requests carry a fixed header of the same form, which is enough for servers that check no
  *     signatures
+ * @param trust the authorities of the server's certificate; if empty, the platform's
  */
-public record Endpoint(URI address, String region, Optional<Credentials> credentials) {
+public record Endpoint(
+    URI address, String region, Optional<Credentials> credentials, Optional<ServerTrust> trust) {
+
+  /** An endpoint whose certificate, if it has one, the platform trusts. */
+  public Endpoint(URI address, String region, Optional<Credentials> credentials) {
+    this(address, region, credentials, Optional.empty());
+  }
 
   /** Checks the address and the region. */
   public Endpoint {

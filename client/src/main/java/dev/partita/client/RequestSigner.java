@@ -82,6 +82,7 @@ public sealed interface RequestSigner {
   /** Sends a placeholder signature, for endpoints that do not check it. */
   record Unsigned(String region) implements RequestSigner {
     private static final String DATE = "20260101";
+    static final String TIME = DATE + "T000000Z";
 
     @Override
     public Map<String, List<String>> sign(String target, byte[] body) {
@@ -89,7 +90,7 @@ public sealed interface RequestSigner {
           "Content-Type",
           List.of(CONTENT_TYPE),
           "X-Amz-Date",
-          List.of(DATE + "T000000Z"),
+          List.of(TIME),
           "X-Amz-Target",
           List.of(target),
           "Authorization",

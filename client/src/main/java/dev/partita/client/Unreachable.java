@@ -6,6 +6,11 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import javax.net.ssl.SSLException;
 
 /** Explains why a request did not reach its server. */
@@ -29,6 +34,9 @@ public final class Unreachable {
       if (cause instanceof SSLException && isPlain(cause)) {
         return address + " does not use TLS; try http:// instead of https://";
       }
+      if (cause instanceof CertificateException refused) {
+        return "the certificate of " + address + " " + certificateProblem(refused);
+      }
     }
     if (failure instanceof ConnectException) {
       return "connection refused by " + address;
@@ -41,6 +49,22 @@ public final class Unreachable {
         + address
         + ": "
         + (message == null ? failure.getClass().getSimpleName() : message);
+  }
+
+  private static String certificateProblem(CertificateException refused) {
+    for (Throwable cause = refused; cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateExpiredException
+          || cause instanceof CertificateNotYetValidException) {
+        return "is not valid now: " + cause.getMessage();
+      }
+      if (cause instanceof CertPathBuilderException
+          || (cause instanceof CertPathValidatorException path
+              && path.getReason() != CertPathValidatorException.BasicReason.EXPIRED
+              && path.getReason() != CertPathValidatorException.BasicReason.NOT_YET_VALID)) {
+        return "is not trusted; name its authority with --ca-cert FILE or AWS_CA_BUNDLE";
+      }
+    }
+    return "is refused: " + refused.getMessage();
   }
 
   /** Whether the server replied without TLS. This is how the JDK reports it. */

@@ -1,5 +1,7 @@
 package dev.partita.triggers;
 
+import dev.partita.client.ServerTrust;
+import dev.partita.client.Unreachable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -8,18 +10,30 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 
 /** An HTTP/1.1 client that limits the time and size of each response. */
 final class BoundedHttp implements AutoCloseable {
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(10))
-          .build();
+  private final HttpClient client;
+
+  BoundedHttp() {
+    this(Optional.empty());
+  }
+
+  /** Trusts these authorities, or else the platform's. */
+  BoundedHttp(Optional<ServerTrust> trust) {
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(10));
+    trust.ifPresent(authorities -> builder.sslContext(authorities.context()));
+    this.client = builder.build();
+  }
 
   /**
    * Sends a request and waits for the complete response; the JDK's own timeout covers only the
@@ -41,6 +55,9 @@ final class BoundedHttp implements AutoCloseable {
     } catch (TimeoutException e) {
       throw new InterruptedIOException("timed out after " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
+      if (e.getCause() instanceof SSLException refused) {
+        throw Unreachable.explain(request.uri().resolve("/"), refused);
+      }
       throw new IOException(explain(e.getCause() == null ? e : e.getCause()), e);
     } finally {
       call.cancel(true);

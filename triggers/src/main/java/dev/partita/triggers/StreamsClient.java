@@ -48,12 +48,13 @@ final class StreamsClient implements AutoCloseable {
   private final RequestSigner signer;
   private final RandomSource random;
   private final Pause pause;
-  private final BoundedHttp http = new BoundedHttp();
+  private final BoundedHttp http;
   private volatile Optional<String> lastDate = Optional.empty();
 
   StreamsClient(TriggerSettings.Source source, RandomSource random, Pause pause) {
     this.endpoint = source.endpoint();
     this.signer = RequestSigner.of(source.api());
+    this.http = new BoundedHttp(source.trust());
     this.random = random;
     this.pause = pause;
   }

@@ -2,6 +2,7 @@ package dev.partita.triggers;
 
 import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
+import dev.partita.client.ServerTrust;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,13 +69,25 @@ public record TriggerSettings(
    *     signatures
    * @param stream the stream's table or ARN
    * @param start where to begin
+   * @param trust the authorities of the server's certificate; if empty, the platform's
    */
   public record Source(
       URI endpoint,
       String region,
       Optional<Credentials> credentials,
       StreamName stream,
-      Start start) {
+      Start start,
+      Optional<ServerTrust> trust) {
+
+    /** A source whose certificate, if it has one, the platform trusts. */
+    public Source(
+        URI endpoint,
+        String region,
+        Optional<Credentials> credentials,
+        StreamName stream,
+        Start start) {
+      this(endpoint, region, credentials, stream, start, Optional.empty());
+    }
 
     /** Checks the endpoint and the region. */
     public Source {
@@ -82,7 +95,7 @@ public record TriggerSettings(
     }
 
     Endpoint api() {
-      return new Endpoint(endpoint, region, credentials);
+      return new Endpoint(endpoint, region, credentials, trust);
     }
   }
 

@@ -6,7 +6,6 @@ import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
 import dev.partita.bench.Operation;
 import dev.partita.client.ApiClient;
-import dev.partita.client.Endpoint;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ public final class BackupBenchmark {
     this.progress = progress;
     this.calls =
         new BackupCalls(
-            new ApiClient(new Endpoint(target.endpoint(), target.region(), target.credentials())),
+            new ApiClient(target.api()),
             clock);
     this.prefix = target.table().name() + "-" + clock.wallMillis() + "-";
   }
@@ -79,7 +78,7 @@ public final class BackupBenchmark {
     BenchmarkSettings own =
         new BenchmarkSettings(
             new BenchmarkSettings.Target(
-                target.endpoint(), target.region(), target.credentials(), table),
+                target.endpoint(), target.region(), target.credentials(), table, Optional.empty(), target.trust()),
             settings.workload(),
             settings.pace(),
             false,

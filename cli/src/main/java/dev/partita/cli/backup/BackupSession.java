@@ -36,7 +36,7 @@ final class BackupSession {
 
   BackupSession(Endpoint endpoint, CommandLine command, boolean terminal) {
     this.endpoint = endpoint;
-    this.admin = new AdminClient(endpoint.address());
+    this.admin = new AdminClient(endpoint);
     this.command = command;
     this.progress = new ProgressLine(command.getErr(), terminal, Clock.SYSTEM);
   }

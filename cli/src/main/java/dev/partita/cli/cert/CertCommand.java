@@ -3,6 +3,7 @@ package dev.partita.cli.cert;
 import dev.partita.base.Clock;
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
+import dev.partita.cli.text.Printable;
 import dev.partita.peer.authority.ClusterAuthority;
 import dev.partita.peer.authority.ClusterAuthority.Issued;
 import dev.partita.peer.certificate.CertificateName;
@@ -12,12 +13,16 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,11 +33,12 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** {@code partita cert}: makes certificates for the nodes of a cluster; docs/operate/cluster.md. */
+/** {@code partita cert}: makes certificates for nodes and servers; docs/operate/cluster.md. */
 @Command(
     name = "cert",
-    description = "Creates the certificates for mutual TLS between the nodes of a cluster.",
+    description = "Creates certificates for TLS: between the nodes of a cluster, and for clients.",
     synopsisSubcommandLabel = "COMMAND",
+    subcommands = RegionCertCommand.class,
     footer = {
       "",
       "First the authority, once for a cluster, then a certificate for each node:",
@@ -40,10 +46,15 @@ import picocli.CommandLine.Spec;
       "  partita cert node node-1 node-2 node-3",
       "A node needs authority.pem and its own two files. authority.key belongs on none of them:",
       "anyone who has it can add nodes.",
+      "For TLS to clients, which trust authority.pem:",
+      "  partita cert server db.example 10.0.0.5",
       "Exit code: 0, 1 for a failure, 2 for wrong options."
     })
 public final class CertCommand {
   private static final int DAYS_MAX = 36_500;
+
+  /** The types of alternative names that are DNS names and IP addresses. */
+  private static final Set<Object> HOST_TYPES = Set.of(2, 7);
 
   private final Clock clock;
 
@@ -76,11 +87,15 @@ public final class CertCommand {
 
   /** What a command does; a failure is reported in one line. */
   @FunctionalInterface
-  private interface Work {
+  interface Work {
     void run() throws IOException;
   }
 
-  private int run(Work work) {
+  Path directory() {
+    return directory;
+  }
+
+  int run(Work work) {
     String failure;
     try {
       work.run();
@@ -99,18 +114,18 @@ public final class CertCommand {
     return 1;
   }
 
-  private Instant now() {
+  Instant now() {
     return Instant.ofEpochMilli(clock.wallMillis());
   }
 
-  private static Duration validity(int days) {
+  static Duration validity(int days) {
     if (days < 1 || days > DAYS_MAX) {
       throw new IllegalArgumentException("--days takes 1 to " + DAYS_MAX);
     }
     return Duration.ofDays(days);
   }
 
-  private void report(Path file, X509Certificate certificate) {
+  void report(Path file, X509Certificate certificate) {
     CertificateName name = CertificateName.of(certificate);
     command()
         .getOut()
@@ -118,8 +133,41 @@ public final class CertCommand {
             "%s  %s, valid until %s"
                 .formatted(
                     file,
-                    name == null ? "not a cluster certificate" : name,
+                    name == null ? hosts(certificate) : name,
                     certificate.getNotAfter().toInstant().atZone(ZoneOffset.UTC).toLocalDate()));
+  }
+
+  private static String hosts(X509Certificate certificate) {
+    List<String> hosts = new ArrayList<>();
+    try {
+      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+      for (List<?> name : names == null ? List.<List<?>>of() : names) {
+        if (name.get(1) instanceof String host && HOST_TYPES.contains(name.get(0))) {
+          hosts.add(Printable.line(host));
+        }
+      }
+    } catch (CertificateParsingException _) {
+      // Then it names no host.
+    }
+    return hosts.isEmpty() ? "not a cluster certificate" : "server " + String.join(" ", hosts);
+  }
+
+  private ClusterAuthority validAuthority(CertificateDirectory files) throws IOException {
+    ClusterAuthority authority = files.authority();
+    if (!authority.end().isAfter(now())) {
+      throw new IOException("the CA certificate expired at " + authority.end());
+    }
+    return authority;
+  }
+
+  private void write(CertificateDirectory files, String name, Issued issued, boolean renew)
+      throws IOException {
+    try {
+      files.write(name, issued, renew);
+    } catch (FileAlreadyExistsException there) {
+      throw new IOException(there.getFile() + " already exists; --renew replaces it", there);
+    }
+    report(files.certificate(name), issued.certificate());
   }
 
   @Command(
@@ -167,19 +215,49 @@ public final class CertCommand {
         throw new IllegalArgumentException("no node can be called authority: its files are here");
       }
       CertificateDirectory files = new CertificateDirectory(directory);
-      ClusterAuthority authority = files.authority();
-      if (!authority.end().isAfter(now())) {
-        throw new IOException("the CA certificate expired at " + authority.end());
-      }
+      ClusterAuthority authority = validAuthority(files);
       for (NodeId node : nodes) {
-        Issued issued = authority.issue(node, now(), validity);
-        try {
-          files.write(node.text(), issued, renew);
-        } catch (FileAlreadyExistsException there) {
-          throw new IOException(there.getFile() + " already exists; --renew replaces it", there);
-        }
-        report(files.certificate(node.text()), issued.certificate());
+        write(files, node.text(), authority.issue(node, now(), validity), renew);
       }
+    });
+  }
+
+  @Command(
+      name = "server",
+      description =
+          "Creates server.pem and server.key for --tls-cert and --tls-key, with the authority in"
+              + " the same directory.")
+  int server(
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "HOST",
+              description = "Every name and IP address that clients use, such as db.example.")
+          List<String> hosts,
+      @Option(
+              names = "--name",
+              defaultValue = "server",
+              paramLabel = "NAME",
+              description = "Writes NAME.pem and NAME.key. Default: ${DEFAULT-VALUE}.")
+          String name,
+      @Option(
+              names = "--days",
+              defaultValue = "365",
+              paramLabel = "N",
+              description =
+                  "How long it is valid, at most as long as the authority. Default:"
+                      + " ${DEFAULT-VALUE}.")
+          int days,
+      @Option(
+              names = "--renew",
+              description = "Replaces existing files. A running server reloads them in seconds.")
+          boolean renew) {
+    return run(() -> {
+      Duration validity = validity(days);
+      if (!name.matches("[\\w.-]{1,64}") || name.equalsIgnoreCase(CertificateDirectory.AUTHORITY)) {
+        throw new IllegalArgumentException("--name must be a file name other than authority");
+      }
+      CertificateDirectory files = new CertificateDirectory(directory);
+      write(files, name, validAuthority(files).issueServer(hosts, now(), validity), renew);
     });
   }
 

@@ -1,5 +1,7 @@
 package dev.partita.cli.cluster;
 
+import dev.partita.cli.cert.LocalCertificates;
+import dev.partita.cli.options.AccessOptions;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
@@ -16,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -62,6 +65,8 @@ public final class ClusterCommand {
               + " Default: one of the cluster in --data.")
   private @Nullable URI endpoint;
 
+  @Mixin private final AccessOptions access;
+
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -76,6 +81,13 @@ public final class ClusterCommand {
    * @param onStop takes what is to be done when this process should end
    */
   public ClusterCommand(Surroundings surroundings, Consumer<Runnable> onStop) {
+    this(Map.of(), surroundings, onStop);
+  }
+
+  /** Creates the command, with the variables that may hold keys. */
+  public ClusterCommand(
+      Map<String, String> environment, Surroundings surroundings, Consumer<Runnable> onStop) {
+    this.access = new AccessOptions(environment);
     this.surroundings = surroundings;
     this.onStop = onStop;
   }
@@ -138,15 +150,27 @@ public final class ClusterCommand {
               paramLabel = "N",
               description =
                   "The DAX port of node 1. The others take the next ports. Default: 8111.")
-          @Nullable Integer daxPort)
+          @Nullable Integer daxPort,
+      @Option(
+              names = "--auth",
+              paramLabel = "open|warn|required",
+              description = "Whether requests must be signed. Default: as before, at first open.")
+          @Nullable String auth,
+      @Option(
+              names = "--tls",
+              description = "Creates certificates, and uses TLS for clients and between nodes.")
+          boolean tls)
       throws InterruptedException {
+    if (auth != null && !auth.matches("open|warn|required")) {
+      throw new ParameterException(spec().commandLine(), "--auth is open, warn or required");
+    }
     try {
       LocalCluster cluster = cluster(nodes, port);
       int firstDaxPort = daxPort(cluster, dax, daxPort);
       if (cluster.starter().find().isPresent()) {
         return fail("the cluster in " + cluster.directory() + " runs already");
       }
-      cluster.write(memory == null ? "1G" : memory, firstDaxPort);
+      cluster.write(memory == null ? "1G" : memory, firstDaxPort, auth, tls);
       return start(cluster, firstDaxPort);
     } catch (IOException failed) {
       return fail(failed);
@@ -212,12 +236,19 @@ public final class ClusterCommand {
         stop(nodes);
         return fail("node " + node.number() + " does not start: " + failure);
       }
-      String dax = daxPort == 0 ? "" : "  dax://127.0.0.1:" + (daxPort + node.number() - 1);
+      String scheme = cluster.certificates().exist() ? "  daxs" : "  dax";
+      String dax = daxPort == 0 ? "" : scheme + "://127.0.0.1:" + (daxPort + node.number() - 1);
       out().println("node " + node.number() + "  " + node.address() + dax);
     }
     String program = surroundings.program();
     String option = data.equals(Path.of("partita-cluster")) ? "" : " --data " + data;
     out().println("data    " + cluster.directory());
+    if (cluster.certificates().exist()) {
+      out().println("trust   --ca-cert " + cluster.certificates().authority());
+    }
+    if (cluster.administratorKeys() != null) {
+      out().println("sign    --credentials " + cluster.administratorKeys());
+    }
     out().println("try     " + program + " cluster status" + option);
     out().println("        " + program + " cluster kill 1" + option);
     out().println("ready   every node takes every request; Ctrl-C ends them all");
@@ -278,17 +309,19 @@ public final class ClusterCommand {
 
   private int ask(Question question) throws InterruptedException {
     try {
-      return question.send(new AdminClient(endpoint == null ? anyNode() : endpoint));
+      return question.send(endpoint == null ? anyNode() : access.client(endpoint));
     } catch (IOException failed) {
       return fail(failed);
     }
   }
 
-  private URI anyNode() throws IOException {
+  private AdminClient anyNode() throws IOException {
     LocalCluster cluster = LocalCluster.open(directory());
     for (LocalNode node : cluster.nodes()) {
       if (node.isServing()) {
-        return node.address();
+        LocalCertificates files = cluster.certificates();
+        return access.client(
+            node.address(), cluster.administratorKeys(), files.exist() ? files.authority() : null);
       }
     }
     throw new IOException("no node of the cluster in " + cluster.directory() + " runs");

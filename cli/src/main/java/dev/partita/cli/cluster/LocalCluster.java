@@ -1,13 +1,17 @@
 package dev.partita.cli.cluster;
 
+import dev.partita.base.Clock;
+import dev.partita.cli.cert.LocalCertificates;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster on this machine, described by the file {@code cluster} in its directory. Each node has
@@ -60,8 +64,11 @@ record LocalCluster(Path directory, int size, int port) {
    *
    * @param memory for each node, as {@code --memory} takes it
    * @param daxPort the DAX port of node 1; the others follow. 0 for no DAX
+   * @param auth the setting {@code auth}; null keeps the stored mode
+   * @param tls whether to use TLS from now on; a cluster that used it before continues to
    */
-  void write(String memory, int daxPort) throws IOException {
+  void write(String memory, int daxPort, @Nullable String auth, boolean tls) throws IOException {
+    String security = security(auth, tls);
     Path objects = directory.resolve("objects");
     Files.createDirectories(objects);
     String members =
@@ -91,9 +98,47 @@ record LocalCluster(Path directory, int size, int port) {
                       memory,
                       escape(home.resolve("data")),
                       escape(objects))
-              + (daxPort == 0 ? "" : "dax: true\ndax-port: %d\n".formatted(daxPort + node - 1)));
+              + security
+              + (daxPort == 0 ? "" : dax(daxPort + node - 1)));
     }
     Files.writeString(file(directory), "nodes: %d\nport: %d\n".formatted(size, port));
+  }
+
+  private String security(@Nullable String auth, boolean tls) throws IOException {
+    String mode = auth == null ? "" : "auth: " + auth + "\n";
+    LocalCertificates files = certificates();
+    if (!tls && !files.exist()) {
+      return mode;
+    }
+    List<String> names = IntStream.rangeClosed(1, size).mapToObj(node -> "node" + node).toList();
+    files.issue("local", names, Instant.ofEpochMilli(Clock.SYSTEM.wallMillis()));
+    return mode
+        + "certificates: %s\ntls-cert: %s\ntls-key: %s\n"
+            .formatted(
+                escape(files.directory()), escape(files.certificate()), escape(files.key()));
+  }
+
+  private String dax(int daxPort) {
+    LocalCertificates files = certificates();
+    return "dax: true\ndax-port: %d\n".formatted(daxPort)
+        + (files.exist()
+            ? "dax-certificate: %s\ndax-key: %s\n"
+                .formatted(escape(files.certificate()), escape(files.key()))
+            : "");
+  }
+
+  /** They exist if the cluster uses TLS. */
+  LocalCertificates certificates() {
+    return new LocalCertificates(directory.resolve("certificates"));
+  }
+
+  /** The administrator's first key; null if no node has written one. */
+  @Nullable Path administratorKeys() {
+    return nodes().stream()
+        .map(LocalNode::administratorKeys)
+        .filter(Files::exists)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Keeps a path from being read as escapes or a comment. */
@@ -116,7 +161,7 @@ record LocalCluster(Path directory, int size, int port) {
 
   /** Node {@code number}, from 1 on. */
   LocalNode node(int number) {
-    return new LocalNode(number, port + number - 1, directory.resolve("node" + number));
+    return new LocalNode(number, port + number - 1, directory.resolve("node" + number), certificates().exist());
   }
 
   /** The process of {@code partita cluster start}, which waits for Ctrl-C. */

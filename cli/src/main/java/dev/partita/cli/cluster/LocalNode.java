@@ -28,6 +28,7 @@ final class LocalNode {
   private final int number;
   private final int port;
   private final Path directory;
+  private final boolean tls;
   private final ProcessFile process;
 
   /** How long the log was when the process was started. */
@@ -36,7 +37,8 @@ final class LocalNode {
   /** Otherwise the process was found running, and the log may be that of an earlier one. */
   private boolean launched;
 
-  LocalNode(int number, int port, Path directory) {
+  LocalNode(int number, int port, Path directory, boolean tls) {
+    this.tls = tls;
     this.number = number;
     this.port = port;
     this.directory = directory;
@@ -48,7 +50,11 @@ final class LocalNode {
   }
 
   URI address() {
-    return URI.create("http://127.0.0.1:" + port);
+    return URI.create((tls ? "https" : "http") + "://127.0.0.1:" + port);
+  }
+
+  Path administratorKeys() {
+    return directory.resolve("data").resolve("administrator.credentials");
   }
 
   Path configuration() {

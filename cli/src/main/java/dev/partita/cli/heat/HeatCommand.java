@@ -1,5 +1,6 @@
 package dev.partita.cli.heat;
 
+import dev.partita.cli.options.AccessOptions;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.ServerAddress;
 import dev.partita.cli.options.Surroundings;
@@ -16,6 +17,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -57,6 +59,8 @@ public final class HeatCommand implements Callable<Integer> {
               + " http://127.0.0.1:8000.")
   private @Nullable String endpoint;
 
+  @Mixin private final AccessOptions access;
+
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -67,6 +71,7 @@ public final class HeatCommand implements Callable<Integer> {
   /** The command of a process with this environment. */
   public HeatCommand(Map<String, String> environment, Surroundings surroundings) {
     this.environment = environment;
+    this.access = new AccessOptions(environment);
     this.surroundings = surroundings;
   }
 
@@ -77,7 +82,7 @@ public final class HeatCommand implements Callable<Integer> {
     boolean isLive = surroundings.terminalOut() && surroundings.colours() && !isOnce && !isJson;
     try {
       URI server = URI.create(endpoint == null ? ServerAddress.of(environment) : endpoint);
-      AdminClient client = new AdminClient(server);
+      AdminClient client = access.client(server);
       String question = "heat?table=" + URLEncoder.encode(table, StandardCharsets.UTF_8);
       out.print(isLive ? CLEAR : "");
       do {

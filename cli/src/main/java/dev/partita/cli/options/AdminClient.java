@@ -1,6 +1,13 @@
 package dev.partita.cli.options;
 
+import dev.partita.base.Clock;
 import dev.partita.cli.text.Printable;
+import dev.partita.client.ApiAnswer;
+import dev.partita.client.Credentials;
+import dev.partita.client.Endpoint;
+import dev.partita.client.RequestSigner;
+import dev.partita.client.ServerTrust;
+import dev.partita.client.SignatureV4;
 import dev.partita.client.Unreachable;
 import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.admin.AdminException;
@@ -8,10 +15,15 @@ import dev.partita.server.admin.AdminJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Sends commands to the admin endpoint of a server. Uses the JDK's old HTTP client: the new one
@@ -21,20 +33,57 @@ public final class AdminClient {
   private static final int CONNECT_MILLIS_MAX = 10_000;
   private static final int OK = 200;
 
+  /** The name of the admin API in a signature's scope. */
+  private static final String SERVICE = "partita";
+
   private final URI endpoint;
+  private final String region;
+  private final RegionUse regionUse;
+  private final Optional<Credentials> credentials;
+  private final Optional<ServerTrust> trust;
+
+  /** How requests select one of the regions that a server has. */
+  enum RegionUse {
+    /** By the signature, if there is one. */
+    SIGNATURE,
+    /** Like requests of the API: by the signature or its placeholder. */
+    LIKE_API,
+    /** By a parameter, which the server refuses if it lacks the region. */
+    PARAMETER
+  }
 
   /**
-   * Creates the client of a server.
+   * Creates a client that does not sign its requests.
    *
    * @param endpoint where the server listens, as for an SDK
    */
   public AdminClient(URI endpoint) {
+    this(endpoint, "us-east-1", RegionUse.SIGNATURE, Optional.empty(), Optional.empty());
+  }
+
+  /** Creates a client that signs its requests if the endpoint has credentials. */
+  public AdminClient(Endpoint endpoint) {
+    this(endpoint.address(), endpoint.region(), RegionUse.LIKE_API, endpoint.credentials(), endpoint.trust());
+  }
+
+  /** Unlike an {@link Endpoint}, the address may have a path, or an underscore in its host. */
+  AdminClient(
+      URI endpoint, String region, RegionUse regionUse, Optional<Credentials> credentials, Optional<ServerTrust> trust) {
+    this.regionUse = regionUse;
     this.endpoint = endpoint;
+    this.region = region;
+    this.credentials = credentials;
+    this.trust = trust;
+  }
+
+  /** Where the requests go. */
+  public URI endpoint() {
+    return endpoint;
   }
 
   /** Reads from a path. */
   public String get(String path) throws IOException {
-    return answer(connection(path));
+    return answer(signed(connection(path), new byte[0]));
   }
 
   /** Sends a command to the server. Waits without a timeout, because some commands take long. */
@@ -42,6 +91,7 @@ public final class AdminClient {
     byte[] body = AdminJson.write(parameters);
     HttpURLConnection connection = connection(path);
     connection.setRequestMethod("POST");
+    signed(connection, body);
     connection.setRequestProperty("Content-Type", "application/json");
     connection.setDoOutput(true);
     // Also keeps the JDK from repeating the request when the connection breaks.
@@ -58,15 +108,53 @@ public final class AdminClient {
     String base = endpoint.toString();
     String directory = base.endsWith("/") ? base.substring(0, base.length() - 1) : base;
     try {
-      if (URI.create(directory + AdminEndpoint.PATH + path).toURL().openConnection()
+      if (URI.create(directory + AdminEndpoint.PATH + canonical(path)).toURL().openConnection()
           instanceof HttpURLConnection connection) {
         connection.setConnectTimeout(CONNECT_MILLIS_MAX);
+        trust.ifPresent(authorities -> authorities.configure(connection));
         return connection;
       }
     } catch (IllegalArgumentException | IOException isNone) {
       throw new IOException(endpoint + " is not an http:// address", isNone);
     }
     throw new IOException(endpoint + " is not an http:// address");
+  }
+
+  /** Sends the query as it is signed, so that the server need not guess what a plus means. */
+  private String canonical(String given) {
+    String path = given;
+    if (regionUse == RegionUse.PARAMETER) {
+      path += (path.contains("?") ? "&" : "?") + "region=";
+      path += URLEncoder.encode(region, StandardCharsets.UTF_8);
+    }
+    int query = path.indexOf('?') + 1;
+    return query == 0 || credentials.isEmpty()
+        ? path
+        : path.substring(0, query) + SignatureV4.canonicalQuery(path.substring(query));
+  }
+
+  private HttpURLConnection signed(HttpURLConnection connection, byte[] body) throws IOException {
+    if (credentials.isPresent()) {
+      try {
+        SignatureV4.headers(
+                credentials.get().current(),
+                region,
+                SERVICE,
+                connection.getRequestMethod(),
+                connection.getURL(),
+                body,
+                Instant.ofEpochMilli(Clock.SYSTEM.wallMillis()))
+            .forEach(connection::setRequestProperty);
+      } catch (UncheckedIOException noKeys) {
+        throw new IOException(noKeys.getMessage(), noKeys);
+      }
+    } else if (regionUse == RegionUse.LIKE_API) {
+      Map<String, List<String>> placeholder = new RequestSigner.Unsigned(region).sign("", body);
+      placeholder
+          .getOrDefault("Authorization", List.of())
+          .forEach(value -> connection.setRequestProperty("Authorization", value));
+    }
+    return connection;
   }
 
   private String answer(HttpURLConnection connection) throws IOException {
@@ -92,10 +180,15 @@ public final class AdminClient {
     return Unreachable.explain(endpoint, broken);
   }
 
-  private static String error(int status, byte[] body) {
+  private String error(int status, byte[] body) {
+    if (new String(body, StandardCharsets.UTF_8).startsWith("This port requires TLS")) {
+      return endpoint + " requires TLS; use https:// instead of http://";
+    }
     try {
-      if (AdminJson.read(body).get("Error") instanceof String error) {
-        return Printable.line(error);
+      Map<String, Object> members = AdminJson.read(body);
+      if (members.get("Error") instanceof String error) {
+        boolean isUnsigned = credentials.isEmpty() && members.get("Type") != null;
+        return isUnsigned ? ApiAnswer.UNSIGNED : Printable.line(error);
       }
     } catch (AdminException isNone) {
       // The response of another program.

@@ -14,7 +14,8 @@ public final class ServerAddress {
 
   private ServerAddress() {}
 
-  static boolean isSet(Map<String, String> environment) {
+  /** Whether a variable names the server. */
+  public static boolean isSet(Map<String, String> environment) {
     return VARIABLES.stream().anyMatch(name -> !environment.getOrDefault(name, "").isBlank());
   }
 

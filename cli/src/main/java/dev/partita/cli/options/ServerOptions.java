@@ -1,14 +1,11 @@
 package dev.partita.cli.options;
 
-import dev.partita.client.AwsProfile;
-import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /** The options for a server's address and for signatures. */
@@ -29,13 +26,14 @@ public final class ServerOptions {
       description = "Default: AWS_REGION, AWS_DEFAULT_REGION, the profile's or us-east-1.")
   private @Nullable String region;
 
-  @Option(
-      names = "--profile",
-      paramLabel = "NAME",
-      description =
-          "The AWS profile with the keys. Default: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,"
-              + " else AWS_PROFILE.")
+  @Option(names = "--profile", paramLabel = "NAME", description = ServerChoice.PROFILE_HELP)
   private @Nullable String profile;
+
+  @Option(names = "--credentials", paramLabel = "FILE", description = ServerChoice.CREDENTIALS_HELP)
+  private @Nullable Path credentials;
+
+  @Option(names = "--ca-cert", paramLabel = "FILE", description = ServerChoice.CA_HELP)
+  private @Nullable Path caCertificate;
 
   @Option(
       names = "--unsigned",
@@ -53,34 +51,25 @@ public final class ServerOptions {
    * @throws IllegalArgumentException if one is invalid; the message is for the user
    */
   public Endpoint read() {
-    URI server = URI.create(address == null ? ServerAddress.of(environment) : address);
-    boolean isTls = "https".equals(server.getScheme());
-    Optional<Credentials> keys = unsigned || profile != null ? Optional.empty() : variableKeys();
-    Optional<String> named = Optional.ofNullable(profile).or(() -> variable("AWS_PROFILE"));
-    if (named.isEmpty() && !isTls) {
-      return new Endpoint(server, region(Optional.empty()), keys);
-    }
-    boolean needsKeys = !unsigned && keys.isEmpty();
+    return read(/* alsoUsesTls= */ false);
+  }
+
+  /** Like {@link #read()}, for a command that may use TLS for another connection. */
+  public Endpoint read(boolean alsoUsesTls) {
+    URI given = URI.create(address == null ? ServerAddress.of(environment) : address);
+    ServerChoice choice =
+        new ServerChoice(environment, region, profile, credentials, caCertificate, unsigned);
     try {
-      Optional<AwsProfile> found = AwsProfile.find(named.orElse("default"), environment);
-      if (found.isEmpty() && named.isPresent()) {
-        throw new IOException("there is no AWS profile " + named.get());
-      }
-      String chosen = region(found);
+      ServerChoice.Signing signing = choice.signing(given);
+      boolean isChosen = address != null || ServerAddress.isSet(environment);
+      URI server = isChosen ? given : signing.profileAddress().map(URI::create).orElse(given);
       return new Endpoint(
-          profile == null ? server : profileAddress(found).orElse(server),
-          chosen,
-          needsKeys && found.isPresent() ? Optional.of(found.get().credentials(chosen)) : keys);
+          server,
+          signing.region(),
+          signing.keys(),
+          choice.trust(alsoUsesTls || "https".equals(server.getScheme())));
     } catch (IOException failed) {
-      if (profile != null || (needsKeys && isTls && named.isPresent())) {
-        throw new IllegalArgumentException(failed.getMessage(), failed);
-      }
-      // A profile that is meant for AWS must not keep commands from reaching a local server.
-      if (needsKeys) {
-        LoggerFactory.getLogger(ServerOptions.class)
-            .warn("requests are not signed: {}", failed.getMessage());
-      }
-      return new Endpoint(server, region(Optional.empty()), keys);
+      throw new IllegalArgumentException(failed.getMessage(), failed);
     }
   }
 
@@ -89,31 +78,8 @@ public final class ServerOptions {
     return (address == null ? "" : " --endpoint " + address)
         + (region == null ? "" : " --region " + region)
         + (profile == null ? "" : " --profile " + profile)
+        + (credentials == null ? "" : " --credentials " + credentials)
+        + (caCertificate == null ? "" : " --ca-cert " + caCertificate)
         + (unsigned ? " --unsigned" : "");
-  }
-
-  private Optional<URI> profileAddress(Optional<AwsProfile> found) {
-    return address != null || ServerAddress.isSet(environment)
-        ? Optional.empty()
-        : found.flatMap(settings -> settings.setting("endpoint_url")).map(URI::create);
-  }
-
-  private String region(Optional<AwsProfile> found) {
-    return Optional.ofNullable(region)
-        .or(() -> variable("AWS_REGION"))
-        .or(() -> variable("AWS_DEFAULT_REGION"))
-        .or(() -> found.flatMap(settings -> settings.setting("region")))
-        .orElse("us-east-1");
-  }
-
-  private Optional<Credentials> variableKeys() {
-    return variable("AWS_ACCESS_KEY_ID")
-        .flatMap(id ->
-            variable("AWS_SECRET_ACCESS_KEY")
-                .map(secret -> new Credentials(id, secret, variable("AWS_SESSION_TOKEN"))));
-  }
-
-  private Optional<String> variable(String name) {
-    return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
   }
 }

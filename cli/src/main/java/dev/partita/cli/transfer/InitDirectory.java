@@ -146,7 +146,11 @@ public final class InitDirectory {
    * @throws IOException if a table is left unfinished; the message is for the user
    */
   public void apply(URI endpoint, PrintWriter out) throws IOException, InterruptedException {
-    ApiClient once = new ApiClient(new Endpoint(endpoint, "us-east-1", Optional.empty()));
+    apply(new ApiClient(new Endpoint(endpoint, "us-east-1", Optional.empty())), out);
+  }
+
+  /** Like {@link #apply(URI, PrintWriter)}, through this client. */
+  public void apply(ApiClient once, PrintWriter out) throws IOException, InterruptedException {
     PatientClient client = new PatientClient(once, RandomSource.SYSTEM);
     Consumer<String> report = line -> out.println(Printable.line("init: " + line));
     TableMaker maker = new TableMaker(client, report);

@@ -15,6 +15,8 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
+import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -25,9 +27,11 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /** Whoever says which nodes belong to a cluster: a certificate and its key, on curve P-256. */
 public final class ClusterAuthority {
@@ -35,6 +39,9 @@ public final class ClusterAuthority {
   private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
 
   private static final int SERIAL_BITS = 120;
+  private static final int HOST_LENGTH_MAX = 253;
+  private static final Pattern DNS_NAME =
+      Pattern.compile("(\\*\\.)?[A-Za-z0-9-]{1,63}(\\.[A-Za-z0-9-]{1,63})*");
 
   private final X509Certificate certificate;
   private final PrivateKey key;
@@ -99,6 +106,70 @@ public final class ClusterAuthority {
     }
   }
 
+  /**
+   * A new key and a certificate that a server shows to clients. It names no node, so other nodes do
+   * not accept it.
+   *
+   * @param hosts the DNS names and IP addresses that clients use
+   * @throws IllegalArgumentException if a host is neither
+   */
+  public Issued issueServer(List<String> hosts, Instant now, Duration validity) {
+    GeneralNames names =
+        new GeneralNames(hosts.stream().map(ClusterAuthority::host).toArray(GeneralName[]::new));
+    Instant end = now.plus(validity);
+    try {
+      KeyPair pair = newPair();
+      JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
+      X509v3CertificateBuilder builder =
+          new JcaX509v3CertificateBuilder(
+                  certificate.getSubjectX500Principal(),
+                  serialNumber(),
+                  Date.from(now.minus(CLOCKS_DIFFER)),
+                  Date.from(end.isBefore(end()) ? end : end()),
+                  new X500Principal("OU=server, O=Partita cluster " + name.cluster()),
+                  pair.getPublic())
+              .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+              .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+              .addExtension(
+                  Extension.extendedKeyUsage,
+                  false,
+                  new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
+              .addExtension(Extension.subjectAlternativeName, false, names)
+              .addExtension(
+                  Extension.subjectKeyIdentifier,
+                  false,
+                  identifiers.createSubjectKeyIdentifier(pair.getPublic()))
+              .addExtension(
+                  Extension.authorityKeyIdentifier,
+                  false,
+                  identifiers.createAuthorityKeyIdentifier(certificate.getPublicKey()));
+      return new Issued(signed(builder, key), pair.getPrivate());
+    } catch (GeneralSecurityException | OperatorCreationException | IOException impossible) {
+      throw new IllegalStateException("Cannot make a certificate", impossible);
+    }
+  }
+
+  private static GeneralName host(String host) {
+    if (IPAddress.isValid(host)) {
+      return new GeneralName(GeneralName.iPAddress, host);
+    }
+    if (host.length() > HOST_LENGTH_MAX || !DNS_NAME.matcher(host).matches()) {
+      throw new IllegalArgumentException("not a host name or an IP address: " + host);
+    }
+    return new GeneralName(GeneralName.dNSName, host);
+  }
+
+  private static BigInteger serialNumber() {
+    return new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS);
+  }
+
+  private static X509Certificate signed(X509v3CertificateBuilder builder, PrivateKey issuersKey)
+      throws GeneralSecurityException, OperatorCreationException {
+    return new JcaX509CertificateConverter()
+        .getCertificate(
+            builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuersKey)));
+  }
+
   private static KeyPair newPair() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -119,7 +190,7 @@ public final class ClusterAuthority {
       X509v3CertificateBuilder builder =
           new JcaX509v3CertificateBuilder(
                   issuer,
-                  new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS),
+                  serialNumber(),
                   Date.from(begin),
                   Date.from(end),
                   subject(name),
@@ -137,16 +208,20 @@ public final class ClusterAuthority {
                   false,
                   new GeneralNames(
                       new GeneralName(GeneralName.uniformResourceIdentifier, name.uri())));
-      if (!isAuthority) {
+      if (isAuthority) {
+        // Clients that verify strictly, such as Python's, require it of a server's authority.
+        builder.addExtension(
+            Extension.subjectKeyIdentifier,
+            false,
+            new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
+      } else {
         builder.addExtension(
             Extension.extendedKeyUsage,
             false,
             new ExtendedKeyUsage(
                 new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
       }
-      return new JcaX509CertificateConverter()
-          .getCertificate(
-              builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuersKey)));
+      return signed(builder, issuersKey);
     }
   }
 }

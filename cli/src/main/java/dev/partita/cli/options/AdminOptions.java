@@ -1,0 +1,49 @@
+package dev.partita.cli.options;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** {@code --endpoint} and the {@link AccessOptions}. Subcommands inherit the options. */
+public final class AdminOptions {
+  private final Map<String, String> environment;
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "URL",
+      scope = ScopeType.INHERIT,
+      description =
+          "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL or"
+              + " http://127.0.0.1:8000.")
+  private @Nullable URI endpoint;
+
+  @Mixin private final AccessOptions access;
+
+  /** Creates options whose defaults come from these variables. */
+  public AdminOptions(Map<String, String> environment) {
+    this.environment = environment;
+    this.access = new AccessOptions(environment);
+  }
+
+  /**
+   * The client of the server.
+   *
+   * @throws IOException if the address, a file or a profile is unusable; the message is for the
+   *     user
+   */
+  public AdminClient client() throws IOException {
+    if (endpoint != null) {
+      return access.client(endpoint);
+    }
+    String address = ServerAddress.of(environment);
+    try {
+      return access.client(URI.create(address));
+    } catch (IllegalArgumentException wrong) {
+      throw new IOException(address + " is not an address", wrong);
+    }
+  }
+}
