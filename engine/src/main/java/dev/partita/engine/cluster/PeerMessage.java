@@ -22,7 +22,8 @@ public enum PeerMessage {
   ADDRESS(30),
   RECOVERY(31),
   DAX_GOSSIP(32),
-  REPLICATION_REPORT(40);
+  REPLICATION_REPORT(40),
+  REGION_REQUEST(41);
 
   private final int kind;
 

@@ -76,7 +76,6 @@ import dev.partita.storage.Direction;
 import dev.partita.storage.format.DamagedValueException;
 import dev.partita.storage.format.KeyRange;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,12 +86,13 @@ import org.jspecify.annotations.Nullable;
 /** Random commands and outcomes of all kinds. */
 final class Generated {
   private static final ExpressionCompiler COMPILER = new ExpressionCompiler(8);
-  private static final Images ALL_IMAGES = new Images(true, true, true);
 
   private final Random random;
+  final GeneratedMerges merges;
 
   Generated(long seed) {
     random = new Random(seed);
+    merges = new GeneratedMerges(random, this::bytes, this::item);
   }
 
   private <T> List<T> several(Supplier<T> element) {
@@ -234,11 +234,14 @@ final class Generated {
             maybe(this::key),
             several(this::index),
             new ChangeCapture(random.nextBoolean(), number(), random.nextBoolean(), true),
-            maybe(this::text)));
+            maybe(this::text),
+            random.nextInt(-1, 3)));
   }
 
   GroupCommand command() {
-    return switch (random.nextInt(19)) {
+    return switch (random.nextInt(21)) {
+      case 19 -> merges.command();
+      case 20 -> new GroupCommand.CollectTombstones(count(), number(), _ -> {});
       case 14 ->
           new GroupCommand.SplitPartition(
               descriptor(), descriptor(), descriptor(), random.nextBoolean(), _ -> {});
@@ -311,7 +314,7 @@ final class Generated {
     };
   }
 
-  private static final int KINDS_OF_ITEMS = 14;
+  private static final int KINDS_OF_ITEMS = 15;
 
   private Outcome ofItem(int kind) {
     return switch (kind) {
@@ -328,6 +331,7 @@ final class Generated {
       case 9 -> new Outcome.Unavailable(text());
       case 10 -> new Outcome.Damaged(damage());
       case 12 -> new Outcome.NotReady();
+      case 14 -> new Outcome.Merged(oneOf(Outcome.Merged.Result.values()));
       case 11 ->
           new Outcome.Throttled(
               new Throttle(
@@ -369,7 +373,8 @@ final class Generated {
   }
 
   Read read() {
-    return switch (random.nextInt(7)) {
+    return switch (random.nextInt(8)) {
+      case 7 -> new Read.Versions(partition(), KeyRange.of(bytes(), bytes()), number());
       case 0 -> new Read.Items(several(this::placed), random.nextBoolean());
       case 3 -> new Read.Figures(several(this::partition), random.nextBoolean());
       case 4 -> new Read.Changes(partition(), number(), count(), number());
@@ -451,17 +456,12 @@ final class Generated {
     return several(() -> maybe(this::figuresOfOne));
   }
 
-  private <E extends Enum<E>> E oneOf(Class<E> type) {
-    List<E> all = List.copyOf(EnumSet.allOf(type));
-    return all.get(random.nextInt(all.size()));
-  }
-
   private LoggedChange change() {
     Item oldImage = maybe(this::item);
     Item newImage = maybe(this::item);
     ChangeRecord record =
         new ChangeRecord(
-            oneOf(ChangeRecord.Kind.class),
+            oneOf(ChangeRecord.Kind.values()),
             number(),
             number(),
             bytes(),
@@ -469,7 +469,8 @@ final class Generated {
             oldImage == null ? ChangeRecord.NO_ITEM : oldImage.size(),
             oldImage,
             newImage == null ? ChangeRecord.NO_ITEM : newImage.size(),
-            newImage);
+            newImage,
+            maybe(merges::version));
     return new LoggedChange(number(), record, record.encode(new byte[0]).length);
   }
 
@@ -483,17 +484,5 @@ final class Generated {
 
   KeysPart keys() {
     return new KeysPart(several(this::bytes), number(), number(), number());
-  }
-
-  /** A command of any outcome, which asks for all that there is. */
-  static GroupCommand askingForAll(Outcome outcome) {
-    if (!(outcome instanceof Outcome.OfTransaction || outcome instanceof Outcome.ItemsApplied)) {
-      return new WriteItem(
-          new PartitionId(1), 1, 1, new byte[0], new ItemWrite.Expire(1), ALL_IMAGES, 1, _ -> {});
-    }
-    TransactionItem item =
-        new TransactionItem(
-            new PartitionId(1), 1, 1, new byte[0], new ItemWrite.Expire(1), ALL_IMAGES);
-    return new TransactWrite(new TransactionId(1, 1), List.of(item, item, item), null, 1, _ -> {});
   }
 }

@@ -15,6 +15,9 @@ import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PagePart;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.StoredItem;
+import dev.partita.engine.group.TransactionCommand.TransactWrite;
+import dev.partita.engine.group.TransactionId;
+import dev.partita.engine.group.TransactionItem;
 import dev.partita.model.AttributeValue.StringValue;
 import dev.partita.model.Item;
 import java.lang.management.ManagementFactory;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 class MessagesTest {
   private static final int ROUNDS = 5_000;
+  private static final Images ALL_IMAGES = new Images(true, true, true);
 
   /** A wrong message of a few hundred bytes must not take much more than a right one. */
   private static final long BYTES_MAX = 1 << 20;
@@ -81,7 +85,7 @@ class MessagesTest {
     for (int round = 0; round < ROUNDS; round++) {
       Outcome outcome = generated.outcome();
       seen.add(outcome.getClass());
-      byte[] message = encode(Generated.askingForAll(outcome), outcome);
+      byte[] message = encode(askingForAll(outcome), outcome);
       assertEquals(Described.of(outcome), Described.of(outcome(message)));
     }
     assertEquals(new HashSet<>(kinds(Outcome.class).toList()), seen);
@@ -126,6 +130,8 @@ class MessagesTest {
       assertFound(expiring, out -> FoundFormat.expiring(out, expiring), FoundFormat::expiring);
       var keys = generated.keys();
       assertFound(keys, out -> FoundFormat.keys(out, keys), FoundFormat::keys);
+      var versions = generated.merges.versions();
+      assertFound(versions, out -> FoundFormat.versions(out, versions), FoundFormat::versions);
     }
   }
 
@@ -205,8 +211,13 @@ class MessagesTest {
           random,
           encode(out -> FoundFormat.keys(out, keys)),
           message -> found(message, FoundFormat::keys));
+      var versions = generated.merges.versions();
+      refuse(
+          random,
+          encode(out -> FoundFormat.versions(out, versions)),
+          message -> found(message, FoundFormat::versions));
       Outcome outcome = generated.outcome();
-      refuse(random, encode(Generated.askingForAll(outcome), outcome), MessagesTest::outcome);
+      refuse(random, encode(askingForAll(outcome), outcome), MessagesTest::outcome);
     }
   }
 
@@ -236,5 +247,17 @@ class MessagesTest {
     } catch (MalformedMessageException refused) {
       // As it must be.
     }
+  }
+
+  /** A command of any outcome, which asks for all that there is. */
+  private static GroupCommand askingForAll(Outcome outcome) {
+    if (!(outcome instanceof Outcome.OfTransaction || outcome instanceof Outcome.ItemsApplied)) {
+      return new WriteItem(
+          new PartitionId(1), 1, 1, new byte[0], new ItemWrite.Expire(1), ALL_IMAGES, 1, _ -> {});
+    }
+    TransactionItem item =
+        new TransactionItem(
+            new PartitionId(1), 1, 1, new byte[0], new ItemWrite.Expire(1), ALL_IMAGES);
+    return new TransactWrite(new TransactionId(1, 1), List.of(item, item, item), null, 1, _ -> {});
   }
 }

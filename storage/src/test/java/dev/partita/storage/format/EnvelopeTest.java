@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.partita.base.InvariantBrokenException;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class EnvelopeTest {
@@ -27,6 +29,32 @@ class EnvelopeTest {
             envelope.array(),
             envelope.bodyOffset(),
             envelope.bodyOffset() + envelope.bodyLength()));
+  }
+
+  @Test
+  void holdsTheOriginOfAReplicatedValue() {
+    Random random = new Random(1);
+    for (int round = 0; round < 1_000; round++) {
+      long writeTime = random.nextLong(Long.MAX_VALUE);
+      long originTime = random.nextBoolean() ? writeTime : random.nextLong(Long.MAX_VALUE);
+      int region = random.nextInt(1 << 16);
+      byte[] value =
+          Envelope.seal(KEY, Envelope.Kind.ITEM, 4, writeTime, 2, region, originTime, BODY);
+      Envelope envelope = Envelope.open(KEY, value);
+      assertEquals(writeTime, envelope.writeTime());
+      assertEquals(originTime, envelope.originTime());
+      assertEquals(region, envelope.originRegion());
+      assertArrayEquals(BODY, Arrays.copyOfRange(value, envelope.bodyOffset(), value.length - 4));
+    }
+  }
+
+  @Test
+  void aPlainValueHasTheReleasedHeader() {
+    byte[] value = Envelope.seal(KEY, Envelope.Kind.ITEM, 4, 5, 6, BODY);
+    assertEquals(
+        "010100001b" + "00000004" + "0000000000000005" + "0000000000000006" + "0000" + "09080706",
+        HexFormat.of().formatHex(value, 0, value.length - 4));
+    assertEquals(5, Envelope.open(KEY, value).originTime());
   }
 
   @Test
