@@ -16,6 +16,7 @@ import dev.partita.model.Item;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.TableStatus;
 import dev.partita.model.expression.Projection;
 import dev.partita.storage.Direction;
 import dev.partita.storage.format.ItemKeyFormat;
@@ -87,7 +88,8 @@ public final class TableFeed {
           TableDescriptor table = table();
           List<Subscription> subscriptions = new ArrayList<>(table.derived().subscriptions());
           // Without a subscriber, a table that is being deleted may have lost partitions already.
-          boolean intact = table.servesItems() || !subscriptions.isEmpty();
+          boolean isJoining = table.status() == TableStatus.CREATING && table.replication() != null;
+          boolean intact = table.servesItems() || isJoining || !subscriptions.isEmpty();
           edit.accept(subscriptions);
           if (!intact && !subscriptions.isEmpty()) {
             throw notFound();
