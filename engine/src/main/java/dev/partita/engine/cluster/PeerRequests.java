@@ -238,15 +238,8 @@ public final class PeerRequests {
           var figures = group.figures(partitions, consistent).resultNow();
           answer.send(out -> FoundFormat.figures(out, figures));
         }
-        case Read.Changes changes -> {
-          var part =
-              group
-                  .readChanges(
-                      changes.partition(),
-                      changes.firstSequence(),
-                      changes.recordsMax(),
-                      changes.bytesMax())
-                  .resultNow();
+        case Read.Changes(PartitionId partition, long first, int recordsMax, long bytesMax) -> {
+          var part = group.readChanges(partition, first, recordsMax, bytesMax).resultNow();
           answer.send(out -> FoundFormat.changes(out, part));
         }
         case Read.Expiring expiring -> {
