@@ -72,7 +72,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>rocksdbjni,netty-transport-native-epoll</excludeArtifactIds>
+              <excludeArtifactIds>rocksdbjni,netty-transport-native-epoll,netty-tcnative-boringssl-static</excludeArtifactIds>
               <outputDirectory>${distribution}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
@@ -83,7 +83,7 @@
             <goals><goal>unpack-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeArtifactIds>rocksdbjni,netty-transport-native-epoll</includeArtifactIds>
+              <includeArtifactIds>rocksdbjni,netty-transport-native-epoll,netty-tcnative-boringssl-static</includeArtifactIds>
               <outputDirectory>${natives}</outputDirectory>
             </configuration>
           </execution>
@@ -103,10 +103,10 @@
                 <jar destfile="${distribution}/lib/rocksdbjni-${rocksdb.version}.jar" basedir="${natives}"
                      includes="org/rocksdb/**" modificationtime="${project.build.outputTimestamp}"/>
                 <copy todir="${distribution}/lib/native/linux-x86_64" preservelastmodified="true" flatten="true">
-                  <fileset dir="${natives}" includes="librocksdbjni-linux64.so,META-INF/native/*epoll_x86_64.so"/>
+                  <fileset dir="${natives}" includes="librocksdbjni-linux64.so,META-INF/native/*epoll_x86_64.so,META-INF/native/*tcnative_linux_x86_64.so"/>
                 </copy>
                 <copy todir="${distribution}/lib/native/linux-aarch_64" preservelastmodified="true" flatten="true">
-                  <fileset dir="${natives}" includes="librocksdbjni-linux-aarch64.so,META-INF/native/*epoll_aarch_64.so"/>
+                  <fileset dir="${natives}" includes="librocksdbjni-linux-aarch64.so,META-INF/native/*epoll_aarch_64.so,META-INF/native/*tcnative_linux_aarch_64.so"/>
                 </copy>
                 <copy todir="${distribution}/lib/native/macos-aarch_64" preservelastmodified="true">
                   <fileset dir="${natives}" includes="librocksdbjni-osx-arm64.jnilib"/>

@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import dev.partita.access.audit.AuditSettings;
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
 import dev.partita.cli.SettingValues.Source;
@@ -7,6 +8,7 @@ import dev.partita.cli.SettingValues.Value;
 import dev.partita.dax.DaxConfiguration;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.testcontrol.AwsHabits;
+import dev.partita.http.tls.TlsFiles;
 import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.peer.certificate.CertificateFiles;
 import dev.partita.server.BackupSettings;
@@ -91,6 +93,8 @@ final class ConfigurationReader {
     BackupSettings backup = backup(values);
     errors.addAll(backup.errors(data.orElse(null)));
     @Nullable DaxSettings dax = dax(values);
+    @Nullable TlsFiles tls = tls(values);
+    @Nullable AuditSettings audit = audit(values);
     if (!errors.isEmpty()) {
       throw new ConfigurationException(errors);
     }
@@ -110,6 +114,8 @@ final class ConfigurationReader {
             .cluster(cluster)
             .backup(backup)
             .dax(dax)
+            .tls(tls)
+            .audit(audit)
             .transitionDelay(transitionDelay)
             .timeToLiveInterval(timeToLiveInterval);
     if (cluster != null) {
@@ -285,6 +291,20 @@ final class ConfigurationReader {
             file(value(values, Setting.DAX_KEY)));
     errors.addAll(settings.errors());
     return settings;
+  }
+
+  private @Nullable TlsFiles tls(Map<Setting, Value> values) {
+    return TlsOptions.tls(
+        file(value(values, Setting.TLS_CERT)), file(value(values, Setting.TLS_KEY)), errors);
+  }
+
+  private @Nullable AuditSettings audit(Map<Setting, Value> values) {
+    Value size = value(values, Setting.AUDIT_LOG_SIZE);
+    return TlsOptions.audit(
+        file(value(values, Setting.AUDIT_LOG)),
+        size(size, 1 << 20).orElse(AuditSettings.BYTES_DEFAULT),
+        size.source() != Source.DEFAULT,
+        errors);
   }
 
   private @Nullable Path file(Value value) {

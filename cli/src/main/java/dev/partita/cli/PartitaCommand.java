@@ -7,6 +7,7 @@ import dev.partita.cli.cluster.ClusterCommand;
 import dev.partita.cli.dax.DaxCommand;
 import dev.partita.cli.demo.DemoCommand;
 import dev.partita.cli.heat.HeatCommand;
+import dev.partita.cli.iam.IamCommand;
 import dev.partita.cli.logging.LogProvider;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.sql.SqlCommand;
@@ -124,8 +125,9 @@ public final class PartitaCommand {
     commands.put(
         "cluster",
         () ->
-            new CommandLine(new ClusterCommand(surroundings, stopSignal::onStop))
+            new CommandLine(new ClusterCommand(environment, surroundings, stopSignal::onStop))
                 .addSubcommand(new AdoptCommand(environment)));
+    commands.put("iam", () -> new IamCommand(environment));
     commands.put("cert", () -> new CertCommand(Clock.SYSTEM));
     commands.put("train", () -> new TrainingCommand(starter));
     return commands;

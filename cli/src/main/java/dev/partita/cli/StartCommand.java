@@ -2,6 +2,7 @@ package dev.partita.cli;
 
 import dev.partita.cli.text.Printable;
 import dev.partita.cli.transfer.InitDirectory;
+import dev.partita.http.tls.TlsException;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.dax.DaxStartException;
@@ -105,14 +106,14 @@ final class StartCommand {
     greet(out, node, configuration);
     if (init != null) {
       try {
-        init.apply(URI.create(url(node.address())), out);
+        init.apply(node.client(URI.create(url(configuration, node.address()))), out);
       } catch (IOException e) {
         node.close();
         throw e;
       }
       isInitialized.set(true);
     }
-    out.println("ready " + url(node.address()));
+    out.println("ready " + url(configuration, node.address()));
     out.flush();
     stopped.await();
     return 0;
@@ -152,7 +153,7 @@ final class StartCommand {
           + " continue, and what"
           + " partita admin salvage can recover";
     }
-    if (failure instanceof StorageException || failure instanceof LinkStartException || failure instanceof DaxStartException) {
+    if (failure instanceof StorageException || failure instanceof LinkStartException || failure instanceof TlsException || failure instanceof DaxStartException) {
       return String.valueOf(failure.getMessage());
     }
     String address = configuration.host() + ":" + configuration.port();
@@ -179,19 +180,19 @@ final class StartCommand {
     return mebibytes % 1024 == 0 ? (mebibytes >> 10) + "G" : mebibytes + "M";
   }
 
-  private static String url(InetSocketAddress address) {
+  private static String url(NodeConfiguration configuration, InetSocketAddress address) {
     String host =
         address.getAddress().isAnyLocalAddress()
             ? "127.0.0.1"
             : address.getAddress().getHostAddress();
-    return "http://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
+    return configuration.scheme() + "://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
   }
 
   private static void greet(
       PrintWriter out, NodeStarter.RunningNode node, NodeConfiguration configuration) {
     InetSocketAddress address = node.address();
     boolean isOpen = !address.getAddress().isLoopbackAddress();
-    String url = url(address);
+    String url = url(configuration, address);
     Path directory = configuration.dataDirectory();
     out.println(
         "data  "

@@ -37,6 +37,10 @@ enum StartOption {
       Setting.TIME_TO_LIVE_INTERVAL,
       "SECONDS",
       "Minimum time between two changes of a table's time to live. Default: 3600, as on AWS."),
+  TLS_CERT(Setting.TLS_CERT, "FILE", "A PEM certificate chain: serve https://. Reloaded on change."),
+  TLS_KEY(Setting.TLS_KEY, "FILE", "Its private key in PEM."),
+  AUDIT_LOG(Setting.AUDIT_LOG, "FILE", "Log who did what; needs --auth warn or required."),
+  AUDIT_LOG_SIZE(Setting.AUDIT_LOG_SIZE, "SIZE", "All files of the audit log. Default: 1G."),
   CORS(
       Setting.CORS,
       "ORIGIN[,ORIGIN...]",
@@ -88,7 +92,7 @@ enum StartOption {
       "SECONDS",
       "How long results of Query and Scan are cached; 0 for not at all. Default: 300."),
   DAX_CERTIFICATE(Setting.DAX_CERTIFICATE, "FILE", "A PEM certificate chain: serve daxs://."),
-  DAX_KEY(Setting.DAX_KEY, "FILE", "Its private key, as PKCS #8 in PEM."),
+  DAX_KEY(Setting.DAX_KEY, "FILE", "Its private key in PEM."),
   CONFIG(null, "FILE", "A properties file; also PARTITA_CONFIG.", "--config"),
   HELP(null, "", "Show this.", "-h", "--help", "-help"),
   SHARED_DATABASE(

@@ -1,10 +1,12 @@
 package dev.partita.server;
 
+import dev.partita.access.audit.AuditSettings;
 import dev.partita.base.Formats;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.stream.UpkeepSettings;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.engine.ttl.ExpirySettings;
+import dev.partita.http.tls.TlsFiles;
 import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxSettings;
@@ -57,6 +59,8 @@ import org.jspecify.annotations.Nullable;
  * @param backup the object store and the Kinesis endpoint; default a folder in the data directory
  * @param dax the DAX endpoint; null for none; default null
  * @param notifications where the actions of alarms go; default nowhere
+ * @param tls the certificate for clients; null for plain HTTP; default null
+ * @param audit the audit log; null for none; default null
  * @param regions the other regions, in this process or linked; null for none; default null
  */
 public record NodeConfiguration(
@@ -85,6 +89,8 @@ public record NodeConfiguration(
     BackupSettings backup,
     @Nullable DaxSettings dax,
     NotificationSettings notifications,
+    @Nullable TlsFiles tls,
+    @Nullable AuditSettings audit,
     @Nullable RegionSettings regions) {
   /** The minimum memory of a node. */
   public static final long MEMORY_BYTES_MIN = 256L << 20;
@@ -147,6 +153,8 @@ public record NodeConfiguration(
         BackupSettings.DEFAULT,
         null,
         NotificationSettings.NONE,
+        null,
+        null,
         null);
   }
 
@@ -210,6 +218,7 @@ public record NodeConfiguration(
     errors.addAll(notifications.errors());
     require(errors, eventLoops >= 1, "eventLoops must be at least 1, is " + eventLoops);
     errors.addAll(backup.errors(dataDirectory));
+    errors.addAll(audit == null ? List.of() : audit.errors());
     if (dax != null) {
       errors.addAll(dax.errors());
     }
@@ -217,6 +226,11 @@ public record NodeConfiguration(
       errors.addAll(regions.errors(region, cluster != null, dax != null, memoryBytes));
     }
     return errors;
+  }
+
+  /** {@code http} or {@code https}. */
+  public String scheme() {
+    return tls == null ? "http" : "https";
   }
 
   /** The division of the memory. */
@@ -268,6 +282,8 @@ public record NodeConfiguration(
     private @Nullable ClusterConfiguration cluster;
     private BackupSettings backup = BackupSettings.DEFAULT;
     private @Nullable DaxSettings dax;
+    private @Nullable TlsFiles tls;
+    private @Nullable AuditSettings audit;
     private @Nullable RegionSettings regions;
 
     private Builder() {}
@@ -403,6 +419,16 @@ public record NodeConfiguration(
       return this;
     }
 
+    public Builder tls(@Nullable TlsFiles value) {
+      tls = value;
+      return this;
+    }
+
+    public Builder audit(@Nullable AuditSettings value) {
+      audit = value;
+      return this;
+    }
+
     /** Returns the settings without checking them: see {@link NodeConfiguration#errors()}. */
     public NodeConfiguration build() {
       return new NodeConfiguration(
@@ -431,6 +457,8 @@ public record NodeConfiguration(
           backup,
           dax,
           notifications,
+          tls,
+          audit,
           regions);
     }
   }

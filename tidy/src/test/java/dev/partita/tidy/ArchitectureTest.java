@@ -107,7 +107,7 @@ class ArchitectureTest {
           .whereLayer("backup")
           .mayOnlyAccessLayers("engine", "itemfile", "protocol", "model", "storage", "base")
           .whereLayer("dax")
-          .mayOnlyAccessLayers("model", "base")
+          .mayOnlyAccessLayers("model", "http", "base")
           .whereLayer("iam")
           .mayOnlyAccessLayers("base")
           .whereLayer("access")
