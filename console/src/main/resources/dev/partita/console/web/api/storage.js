@@ -1,0 +1,30 @@
+// JSON values in the browser's storage, which may be disabled or full.
+
+/**
+ * @template T
+ * @param {'localStorage' | 'sessionStorage'} area
+ * @param {string} name
+ * @param {T} fallback
+ * @returns {T}
+ */
+export function stored(area, name, fallback) {
+  try {
+    return JSON.parse(window[area].getItem(`partita.${name}`) ?? 'null') ?? fallback;
+  } catch {
+    return fallback;
+  }
+}
+
+/**
+ * @param {'localStorage' | 'sessionStorage'} area
+ * @param {string} name
+ * @param {unknown} value null removes the entry
+ */
+export function store(area, name, value) {
+  try {
+    if (value === null) window[area].removeItem(`partita.${name}`);
+    else window[area].setItem(`partita.${name}`, JSON.stringify(value));
+  } catch {
+    // The value then lasts only until the page is reloaded.
+  }
+}

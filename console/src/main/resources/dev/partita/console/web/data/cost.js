@@ -1,0 +1,32 @@
+// The monthly cost of observed traffic.
+
+const HOURS_PER_MONTH = 730;
+
+/** Starting values in US dollars, for the Standard table class in us-east-1. */
+export const DEFAULT_PRICES = {
+  readRequests: 0.125,
+  writeRequests: 0.625,
+  readUnitHour: 0.00013,
+  writeUnitHour: 0.00065,
+  gigabyteMonth: 0.25,
+  utilizationPercent: 70,
+};
+
+/**
+ * @param {{units: number, peakPerSecond: number, seconds: number}} usage `units` were consumed in `seconds`
+ * @param {'Read' | 'Write'} access
+ * @param {typeof DEFAULT_PRICES} prices
+ */
+export function monthlyCost({ units, peakPerSecond, seconds }, access, prices) {
+  const perMillion = access === 'Read' ? prices.readRequests : prices.writeRequests;
+  const perHour = access === 'Read' ? prices.readUnitHour : prices.writeUnitHour;
+  const capacity = Math.max(1, Math.ceil((peakPerSecond * 100) / prices.utilizationPercent));
+  return {
+    capacity,
+    onDemand: ((units / seconds) * 3600 * HOURS_PER_MONTH * perMillion) / 1e6,
+    provisioned: capacity * perHour * HOURS_PER_MONTH,
+  };
+}
+
+/** @param {number} bytes @param {typeof DEFAULT_PRICES} prices */
+export const storageCost = (bytes, prices) => (bytes / 2 ** 30) * prices.gigabyteMonth;

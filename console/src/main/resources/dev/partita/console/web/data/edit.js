@@ -1,0 +1,69 @@
+// Writes of the item editor. They use Expected and AttributeUpdates, which unlike expressions
+// have no length limit and so work for items with thousands of attributes.
+
+import { isError } from '../api/client.js';
+import { keyNames, keyOf } from './schema.js';
+import { attribute, sameValue } from './values.js';
+
+/** @param {Promise<unknown>} write @param {string} message */
+const explainingConflict = (write, message) =>
+  write.catch((error) => {
+    throw isError(error, 'ConditionalCheckFailedException') ? new Error(message) : error;
+  });
+
+/** @param {Api} api @param {Table} table @param {Item} item */
+export async function createItem(api, table, item) {
+  const Expected = { [keyNames(table)[0]]: { Exists: false } };
+  await explainingConflict(
+    api.call('PutItem', { TableName: table.TableName, Item: item, Expected }),
+    'An item with this key already exists.',
+  );
+}
+
+/**
+ * Writes the changed attributes if every attribute of `before` still has its value. Attributes
+ * that someone else has added are kept.
+ *
+ * @param {Api} api @param {Table} table @param {Item} before @param {Item} after
+ */
+export async function updateItem(api, table, before, after) {
+  const names = [...new Set([...Object.keys(before), ...Object.keys(after)])];
+  const changed = names.filter((name) => !sameValue(attribute(before, name), attribute(after, name)));
+  if (changed.some((name) => keyNames(table).includes(name))) {
+    throw new Error('The key of an item cannot be changed. Use "Save as new item".');
+  }
+  if (changed.length === 0) return;
+  /** @param {string[]} list @param {Item} item @param {object} ifAbsent */
+  const members = (list, item, ifAbsent) =>
+    Object.fromEntries(
+      list.map((name) => [name, attribute(item, name) ? { Value: item[name] } : ifAbsent]),
+    );
+  await explainingConflict(
+    api.call('UpdateItem', {
+      TableName: table.TableName,
+      Key: keyOf(table, before),
+      AttributeUpdates: members(changed, after, { Action: 'DELETE' }),
+      Expected: members(names, before, { Exists: false }),
+    }),
+    'Not saved: the item was changed or deleted after you opened it. Copy your edits, then reload it.',
+  );
+}
+
+const DELETES_IN_FLIGHT = 6;
+
+/** Stops at the first failure. @param {Api} api @param {Table} table @param {Item[]} items */
+export async function deleteItems(api, table, items) {
+  let deleted = 0;
+  for (let first = 0; first < items.length; first += DELETES_IN_FLIGHT) {
+    const results = await Promise.allSettled(
+      items
+        .slice(first, first + DELETES_IN_FLIGHT)
+        .map((item) => api.call('DeleteItem', { TableName: table.TableName, Key: keyOf(table, item) })),
+    );
+    deleted += results.filter((result) => result.status === 'fulfilled').length;
+    const failure = results.find((result) => result.status === 'rejected');
+    if (failure) {
+      throw new Error(`Deleted ${deleted} of ${items.length} items: ${failure.reason.message}`);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+// Keys and indexes of a table description.
+
+import { attribute, valueText } from './values.js';
+
+/** @param {{KeySchema: KeySchema}} source */
+export const keyNames = (source) =>
+  source.KeySchema.toSorted((a, b) => a.KeyType.localeCompare(b.KeyType)).map(
+    (key) => key.AttributeName,
+  );
+
+/** @param {Table} table @param {string} name */
+export const keyType = (table, name) =>
+  table.AttributeDefinitions.find((a) => a.AttributeName === name)?.AttributeType ?? 'S';
+
+/** @param {Table} table @param {{KeySchema: KeySchema}} source */
+export const keySchemaText = (table, source) =>
+  keyNames(source)
+    .map((name) => `${name} (${keyType(table, name)})`)
+    .join(', ');
+
+/** @param {Table} table */
+export const indexesOf = (table) => [
+  ...(table.GlobalSecondaryIndexes ?? []),
+  ...(table.LocalSecondaryIndexes ?? []),
+];
+
+/** @param {Table} table @param {string} name empty for the table itself */
+export function sourceOf(table, name) {
+  const source = name ? indexesOf(table).find((index) => index.IndexName === name) : table;
+  if (!source) throw new Error(`The table has no index ${name}`);
+  return source;
+}
+
+/** The options for choosing the table or one of `indexes`. @param {Index[]} indexes @returns {[string, string][]} */
+export const sourceOptions = (indexes) => [
+  ['', 'Table'],
+  ...indexes.map(({ IndexName }) => /** @type {[string, string]} */ ([IndexName, IndexName])),
+];
+
+/** @param {Table} table */
+export const isOnDemand = (table) => table.BillingModeSummary?.BillingMode === 'PAY_PER_REQUEST';
+
+/** @param {Table} table @param {Item} item @returns {Item} */
+export const keyOf = (table, item) =>
+  Object.fromEntries(Object.entries(item).filter(([name]) => keyNames(table).includes(name)));
+
+/** @param {Table} table @param {Item} item */
+export const keyText = (table, item) =>
+  keyNames(table)
+    .map((name) => valueText(attribute(item, name) ?? { S: '' }))
+    .join(' · ');
+
+/** @typedef {{name: string, type: string}} KeyDraft an empty name means no key */
+
+/** @param {KeyDraft} partition @param {KeyDraft} sort */
+export const draftSchema = (partition, sort) => [
+  { AttributeName: partition.name, KeyType: 'HASH' },
+  ...(sort.name ? [{ AttributeName: sort.name, KeyType: 'RANGE' }] : []),
+];
+
+/** @param {KeyDraft[]} keys */
+export function draftDefinitions(keys) {
+  /** @type {Map<string, string>} */
+  const types = new Map();
+  for (const { name, type } of keys.filter((key) => key.name)) {
+    if ((types.get(name) ?? type) !== type) {
+      throw new Error(`The key attribute ${name} cannot be both ${types.get(name)} and ${type}`);
+    }
+    types.set(name, type);
+  }
+  return Array.from(types, ([AttributeName, AttributeType]) => ({ AttributeName, AttributeType }));
+}

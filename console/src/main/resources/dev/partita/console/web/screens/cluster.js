@@ -1,0 +1,110 @@
+// Nodes by zone, and the leader and lag of every replica.
+
+import { h } from 'preact';
+import { code, div, li, span, strong, ul } from '../ui/dom.js';
+import { bytes, counted, duration, number } from '../ui/format.js';
+import { useApi, useLoad } from '../ui/hooks.js';
+import { badge, card, empty, figures, heading, listing, loaded, note } from '../ui/layout.js';
+
+/** A replica that has never caught up reports at least this lag. */
+const NEVER_MILLIS = 86_400_000;
+
+/** @param {ClusterNode} node */
+function nodeView({ Node, State, Address, Status }) {
+  const leads = Status?.Groups.filter((group) => group.Leader === Node).length ?? 0;
+  return div(
+    'node',
+    div('row between', strong('', Node), badge(Status ? State : 'DOWN')),
+    div('value note', Address),
+    Status && div('note', `Leads ${leads} of its ${counted(Status.Groups.length, 'group')} · up ${duration(Status.UptimeSeconds)}`),
+  );
+}
+
+/** @param {ClusterNode} node @param {number} group */
+function replicaView({ Node, Status }, group) {
+  if (!Status) return span('note', 'No response');
+  const replica = Status.Groups.find(({ Group }) => Group === group);
+  if (!replica) return span('note', '–');
+  if (replica.Fault) return [badge('FENCED'), div('note', `Awaiting repair: ${replica.Fault}`)];
+  if (replica.Leader === Node) return badge('LEADER');
+  const behind = replica.BehindMilliseconds;
+  return [
+    badge(replica.Votes ? 'FOLLOWER' : 'NOT_VOTING'),
+    behind !== undefined && span('note', behind >= NEVER_MILLIS ? ' catching up' : ` ${duration(behind / 1000)} behind`),
+  ];
+}
+
+/** @param {ClusterNode[]} nodes */
+function groupListing(nodes) {
+  const groups = new Set(nodes.flatMap((node) => node.Status?.Groups.map(({ Group }) => Group) ?? []));
+  /** @type {import('../ui/layout.js').Column<number>[]} */
+  const columns = nodes.map((node) => [node.Node, (group) => replicaView(node, group)]);
+  return listing(
+    [...groups].toSorted((x, y) => x - y),
+    [['Replication group', (group) => (group === 0 ? '0 (metadata)' : group)], ...columns],
+  );
+}
+
+/** @param {ClusterStatus} cluster */
+function clusterView({ Nodes, Verdict, Problems, NextStep }) {
+  const zones = [...new Set(Nodes.map((node) => node.Zone))].toSorted();
+  return [
+    card(
+      'Health',
+      badge(Verdict),
+      Problems.length > 0 && ul('', Problems.map((problem) => li('', problem))),
+      note(`Next step: ${NextStep}`),
+    ),
+    div(
+      'columns narrow-columns',
+      zones.map((zone) => card(zone ? `Zone ${zone}` : 'No zone', null, Nodes.filter((node) => node.Zone === zone).map(nodeView))),
+    ),
+    groupListing(Nodes),
+  ];
+}
+
+/** @param {NodeStatus} status */
+const serverView = (status) => [
+  figures([
+    ['Region', status.Region],
+    ['Uptime', duration(status.UptimeSeconds)],
+    ['Replication groups', status.Groups.length],
+  ]),
+  listing(status.Groups, [
+    ['Replication group', (group) => group.Group],
+    ['State', (group) => (group.Fault ? span('alert', group.Fault) : badge('HEALTHY'))],
+    ['Partitions', (group) => number(group.Partitions), 'number'],
+    ['Queued writes', (group) => bytes(group.WaitingBytes), 'number'],
+  ]),
+  empty('This is a single server', 'To try a cluster on this machine, run ', code('', 'partita cluster start'), '.'),
+];
+
+/** @param {string} metrics in the text format of Prometheus */
+function repairsText(metrics) {
+  const repairs = [...metrics.matchAll(/^partita_group_repairs_total\{group="(\d+)"\} (\S+)$/gm)]
+    .filter(([, , count]) => Number(count) > 0)
+    .map(([, group, count]) => `group ${group} (${counted(Number(count), 'time')})`);
+  return `Replicas repaired since the node that serves this page started: ${repairs.join(', ') || 'none'}.`;
+}
+
+/** Counting repairs needs another permission, so it loads separately. */
+function Repairs() {
+  const api = useApi();
+  return loaded(useLoad(() => api.admin('metrics'), [], () => 30_000), (metrics) => note(repairsText(metrics)));
+}
+
+export function Cluster() {
+  const api = useApi();
+  const state = useLoad(
+    async () => {
+      const status = await api.admin('status');
+      return { status, cluster: status.Cluster ? await api.admin('cluster') : null };
+    },
+    [],
+    () => 2000,
+  );
+  return [
+    heading('Cluster', span('note', state.data?.status.Cluster)),
+    loaded(state, ({ status, cluster }) => (cluster ? [clusterView(cluster), h(Repairs, null)] : serverView(status))),
+  ];
+}

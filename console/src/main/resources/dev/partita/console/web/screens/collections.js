@@ -1,0 +1,107 @@
+// The single-table view: items grouped by item collection, as the table or an index has them.
+
+import { h } from 'preact';
+import { indexesOf, keyNames, keyOf, sourceOf, sourceOptions } from '../data/schema.js';
+import { attribute, orderedEntries, valueText } from '../data/values.js';
+import { action, segments } from '../ui/controls.js';
+import { a, div, span, tableElement, tbody, td, th, thead, tr } from '../ui/dom.js';
+import { counted, shortened } from '../ui/format.js';
+import { useApi, useDialog, useLoad } from '../ui/hooks.js';
+import { valueView } from '../ui/item-grid.js';
+import { empty, loaded } from '../ui/layout.js';
+import { go, href, setParameter } from '../ui/route.js';
+import { ItemEditor } from './item-editor.js';
+
+const PAGE_SIZE = 200;
+const ATTRIBUTES_MAX = 12;
+
+/** @param {Item} item @param {string[]} keys of the source, which have their own columns @param {string[]} first */
+function attributes(item, keys, first) {
+  const entries = orderedEntries(item, first).filter(([name]) => !keys.includes(name));
+  return div(
+    'attributes',
+    entries
+      .slice(0, ATTRIBUTES_MAX)
+      .map(([name, value]) => div('', span('note', shortened(name, 30)), valueView(value, 40))),
+    entries.length > ATTRIBUTES_MAX && span('note', `and ${entries.length - ATTRIBUTES_MAX} more`),
+  );
+}
+
+/** @param {Table} table @param {string} index @param {Item[]} items @param {(item: Item) => void} edit */
+function collectionTable(table, index, items, edit) {
+  const keys = keyNames(sourceOf(table, index));
+  const [partition, sort] = keys;
+  /** @type {Map<string, Item[]>} */
+  const collections = new Map();
+  for (const item of items) {
+    const pk = valueText(attribute(item, partition) ?? { S: '' });
+    collections.set(pk, [...(collections.get(pk) ?? []), item]);
+  }
+  /** @param {string} pk @param {number} size */
+  const collectionCell = (pk, size) =>
+    th(
+      { scope: 'rowgroup', rowSpan: size },
+      a({ class: 'value', href: href(['tables', table.TableName, 'items'], { mode: 'query', index, pk }) }, shortened(pk, 60)),
+      div('note', counted(size, 'item')),
+    );
+  return div(
+    'scroll',
+    tableElement(
+      'collections',
+      thead('', tr('', keys.map((name) => th('key', name)), th('', 'Attributes'), th({ 'aria-label': 'Actions' }))),
+      Array.from(collections, ([pk, members]) =>
+        tbody(
+          '',
+          members.map((item, i) =>
+            tr(
+              '',
+              i === 0 && collectionCell(pk, members.length),
+              sort && td('', valueView(attribute(item, sort), 60)),
+              td('', attributes(item, keys, keyNames(table))),
+              td('narrow', action('Edit', () => edit(keyOf(table, item)), { class: 'link' })),
+            ),
+          ),
+        ),
+      ),
+    ),
+  );
+}
+
+/** @param {import('./table.js').Tab} properties */
+export function Collections({ table, parameters }) {
+  const api = useApi();
+  const { element, open, close } = useDialog();
+  const index = parameters.get('index') ?? '';
+  const start = parameters.get('start');
+  const result = useLoad(
+    async () =>
+      api.call('Scan', {
+        TableName: table.TableName,
+        IndexName: index || undefined,
+        Limit: PAGE_SIZE,
+        ExclusiveStartKey: start ? JSON.parse(start) : undefined,
+      }),
+    [index, start],
+  );
+  /** @param {Item} item */
+  const edit = (item) => open(h(ItemEditor, { table, item, saved: result.reload, close }));
+  /** @param {string} name */
+  const set = (name) => go(['tables', table.TableName, 'collections'], name ? { index: name } : {});
+  const more = result.data?.LastEvaluatedKey;
+  return [
+    div('row', segments('Table or index', { value: index, set }, sourceOptions(indexesOf(table)))),
+    loaded(result, ({ Items = [] }) =>
+      Items.length === 0
+        ? empty('No items', index ? 'An index contains only the items that have its key attributes.' : 'Nothing was found here.')
+        : collectionTable(table, index, Items, edit),
+    ),
+    (start || more) &&
+      div(
+        'row end',
+        span('note', 'A collection may continue on another page.'),
+        action('First page', () => set(index), { disabled: !start }),
+        action('Next page', () => setParameter('start', JSON.stringify(more)), { disabled: !more }),
+      ),
+    element,
+  ];
+}

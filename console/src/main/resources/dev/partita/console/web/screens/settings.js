@@ -1,0 +1,173 @@
+// A table's capacity, stream, time to live and deletion.
+
+import { h } from 'preact';
+import { isOnDemand, keySchemaText } from '../data/schema.js';
+import { action, selectField, textField } from '../ui/controls.js';
+import { Confirmation, FormDialog } from '../ui/dialog.js';
+import { div, span } from '../ui/dom.js';
+import { counted, number, time, words } from '../ui/format.js';
+import { useAction, useApi, useDialog, useForm, useLoad } from '../ui/hooks.js';
+import { badge, card, errorBox, facts, loaded, note } from '../ui/layout.js';
+import { go } from '../ui/route.js';
+import { CapacityDialog } from './capacity-dialog.js';
+import { STREAM_VIEWS } from './table-fields.js';
+
+/** @typedef {{table: Table, update: (members: object) => Promise<void>}} Section */
+
+/** @param {Section} properties */
+function Capacity({ table, update }) {
+  const { element, open, close } = useDialog();
+  /** @param {number | undefined} units */
+  const maximum = (units) => (units && units > 0 ? number(units) : 'None');
+  /** @param {string} name @param {Throughput | undefined} units @returns {[string, string]} */
+  const provisioned = (name, units) => [
+    name,
+    `${number(units?.ReadCapacityUnits)} read, ${number(units?.WriteCapacityUnits)} write units`,
+  ];
+  return card(
+    'Capacity',
+    action('Change capacity', () => open(h(CapacityDialog, { table, update, close }))),
+    isOnDemand(table)
+      ? facts([
+          ['Mode', 'On demand'],
+          ['Maximum read units', maximum(table.OnDemandThroughput?.MaxReadRequestUnits)],
+          ['Maximum write units', maximum(table.OnDemandThroughput?.MaxWriteRequestUnits)],
+        ])
+      : facts([
+          ['Mode', 'Provisioned'],
+          provisioned('Table', table.ProvisionedThroughput),
+          ...(table.GlobalSecondaryIndexes ?? []).map((i) => provisioned(`Index ${i.IndexName}`, i.ProvisionedThroughput)),
+        ]),
+    element,
+  );
+}
+
+/** @param {Section & {close: () => void}} properties */
+function EnableStream({ update, close }) {
+  const { values, bind } = useForm({ view: STREAM_VIEWS[0][0] });
+  const submit = () => update({ StreamSpecification: { StreamEnabled: true, StreamViewType: values.view } });
+  return h(
+    FormDialog,
+    { title: 'Enable stream', verb: 'Enable', submit, close },
+    selectField('Records contain', bind('view'), STREAM_VIEWS),
+  );
+}
+
+/** @param {Section} properties */
+function StreamSettings({ table, update }) {
+  const { element, open, close } = useDialog();
+  const stream = table.StreamSpecification;
+  const disable = h(Confirmation, {
+    title: 'Disable the stream?',
+    text: 'Its consumers receive no more changes. Enabling it again creates a new stream.',
+    verb: 'Disable',
+    submit: () => update({ StreamSpecification: { StreamEnabled: false } }),
+    close,
+  });
+  return card(
+    'Stream',
+    stream?.StreamEnabled
+      ? action('Disable stream', () => open(disable))
+      : action('Enable stream', () => open(h(EnableStream, { table, update, close }))),
+    stream?.StreamEnabled
+      ? facts([
+          ['Records contain', words(stream.StreamViewType ?? '')],
+          ['ARN', span('value', table.LatestStreamArn)],
+        ])
+      : facts([['Status', badge('DISABLED')]]),
+    element,
+  );
+}
+
+/** @param {{set: (name: string, enabled: boolean) => Promise<void>, close: () => void}} properties */
+function EnableTimeToLive({ set, close }) {
+  const { values, bind } = useForm({ name: '' });
+  return h(
+    FormDialog,
+    { title: 'Enable time to live', verb: 'Enable', destructive: true, submit: () => set(values.name, true), close },
+    textField('Attribute', bind('name'), { required: true }),
+    note('Items are deleted once the time in this attribute, in seconds since 1970, has passed. This includes existing items.'),
+  );
+}
+
+/** @param {Section} properties */
+function TimeToLive({ table: { TableName } }) {
+  const api = useApi();
+  const { element, open, close } = useDialog();
+  const state = useLoad(
+    async () => (await api.call('DescribeTimeToLive', { TableName })).TimeToLiveDescription,
+    [],
+    ({ TimeToLiveStatus }) => (TimeToLiveStatus.endsWith('ING') ? 500 : 30_000),
+  );
+  /** @param {string} AttributeName @param {boolean} Enabled */
+  const set = (AttributeName, Enabled) =>
+    api.call('UpdateTimeToLive', { TableName, TimeToLiveSpecification: { AttributeName, Enabled } }).then(state.reload);
+  const disable = h(Confirmation, {
+    title: 'Disable time to live?',
+    text: 'Expired items are no longer deleted.',
+    verb: 'Disable',
+    submit: () => set(state.data?.AttributeName ?? '', false),
+    close,
+  });
+  const status = state.data?.TimeToLiveStatus;
+  return card(
+    'Time to live',
+    [
+      status === 'ENABLED' && action('Disable time to live', () => open(disable)),
+      status === 'DISABLED' && action('Enable time to live', () => open(h(EnableTimeToLive, { set, close }))),
+    ],
+    loaded(state, (description) =>
+      facts([
+        ['Status', badge(description.TimeToLiveStatus)],
+        ['Attribute', description.AttributeName ?? '–'],
+      ]),
+    ),
+    element,
+  );
+}
+
+/** @param {Section} properties */
+function Deletion({ table, update }) {
+  const api = useApi();
+  const { element, open, close } = useDialog();
+  const { error, run } = useAction();
+  const { TableName, DeletionProtectionEnabled: isProtected } = table;
+  const confirmation = h(Confirmation, {
+    title: `Delete table ${TableName}?`,
+    text: `The table in ${api.region} is deleted with its ${counted(table.ItemCount ?? 0, 'item')}. This cannot be undone.`,
+    name: TableName,
+    verb: 'Delete',
+    submit: () => api.call('DeleteTable', { TableName }).then(() => go(['tables'])),
+    close,
+  });
+  return card(
+    'Deletion',
+    [
+      action(isProtected ? 'Remove protection' : 'Protect', () => run(() => update({ DeletionProtectionEnabled: !isProtected }))),
+      action('Delete table', () => open(confirmation), { class: 'danger', disabled: isProtected }),
+    ],
+    facts([['Deletion protection', badge(isProtected ? 'ENABLED' : 'DISABLED')]]),
+    errorBox(error),
+    element,
+  );
+}
+
+/** @param {import('./table.js').Tab} properties */
+export function Settings({ table, changed }) {
+  const api = useApi();
+  /** @param {object} members */
+  const update = (members) => api.call('UpdateTable', { TableName: table.TableName, ...members }).then(changed);
+  return div(
+    'columns',
+    card(
+      'General',
+      null,
+      facts([
+        ['Key', keySchemaText(table, table)],
+        ['Created', time(table.CreationDateTime)],
+        ['ARN', span('value', table.TableArn)],
+      ]),
+    ),
+    [Capacity, StreamSettings, TimeToLive, Deletion].map((section) => h(section, { table, update })),
+  );
+}

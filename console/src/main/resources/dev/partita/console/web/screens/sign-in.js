@@ -1,0 +1,46 @@
+// Asks for an access key when the server requires signatures.
+
+import { DEFAULT_REGION, signIn } from '../api/session.js';
+import { canSign } from '../api/signature.js';
+import { submitting, textField } from '../ui/controls.js';
+import { button, code, form, h1, img, main } from '../ui/dom.js';
+import { useAction, useForm } from '../ui/hooks.js';
+import { errorBox, note } from '../ui/layout.js';
+import { useRoute } from '../ui/route.js';
+
+const INSECURE =
+  'Browsers can sign requests only over HTTPS or on localhost. Enable TLS on the server, or ' +
+  'open the console through an SSH tunnel to localhost.';
+
+/** @param {{done: () => void}} properties */
+export function SignIn({ done }) {
+  const region = useRoute().parameters.get('region') ?? DEFAULT_REGION;
+  const { values, bind } = useForm({ id: '', secret: '', token: '', region });
+  const { busy, error, run } = useAction();
+  async function submit() {
+    const [id, secret, token] = [values.id, values.secret, values.token].map((text) => text.trim());
+    await signIn({ id, secret, token }, values.region);
+    done();
+  }
+  const fields = [
+    textField('Access key ID', bind('id'), { required: true, autofocus: true, pattern: '\\s*\\w+\\s*' }),
+    textField('Secret access key', bind('secret'), { required: true, type: 'password' }),
+    textField('Session token (optional)', bind('token'), { type: 'password', pattern: '[ -~]*' }),
+    textField('Region', bind('region'), { required: true, pattern: '[a-z0-9\\-]+' }),
+    errorBox(error),
+    button({ class: 'primary', 'aria-busy': busy }, 'Sign in'),
+    note(
+      'The secret stays in this tab and is never sent. The first key is in ',
+      code('', 'administrator.credentials'),
+      ' in the data directory.',
+    ),
+  ];
+  return main(
+    'centered',
+    form(
+      { class: 'card', onSubmit: submitting(() => run(submit)) },
+      h1('brand', img({ src: 'icon.svg', alt: '' }), 'Sign in to Partita'),
+      canSign() ? fields : errorBox(new Error(INSECURE)),
+    ),
+  );
+}

@@ -1,0 +1,75 @@
+// Modal dialogs. The native element traps the focus and closes on Escape.
+
+import { h } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { action, submitting, textField } from './controls.js';
+import { button, dialog, div, form, h2, p } from './dom.js';
+import { useAction } from './hooks.js';
+import { errorBox } from './layout.js';
+
+/** @param {{title: string, close: () => void, wide?: boolean, children?: Children}} properties */
+export function Dialog({ title, close, wide, children }) {
+  const ref = useRef(/** @type {HTMLDialogElement | null} */ (null));
+  useLayoutEffect(() => {
+    const element = ref.current;
+    element?.showModal();
+    return () => element?.close(); // Returns the focus to where it was.
+  }, []);
+  return dialog(
+    { ref, class: wide ? 'wide' : undefined, 'aria-label': title, onCancel: close },
+    h2('', title),
+    children,
+  );
+}
+
+/**
+ * @typedef {object} FormProperties
+ * @property {string} title
+ * @property {string} verb the text of the submit button
+ * @property {() => unknown} submit the dialog closes when it succeeds and shows its error otherwise
+ * @property {() => void} close
+ * @property {boolean} [wide]
+ * @property {boolean} [destructive]
+ * @property {boolean} [disabled]
+ * @property {Children} [children]
+ */
+
+/** @param {FormProperties} properties */
+export function FormDialog({ title, verb, submit, close, wide, destructive, disabled, children }) {
+  const { busy, error, run } = useAction();
+  const onSubmit = submitting(() =>
+    run(async () => {
+      await submit();
+      close();
+    }),
+  );
+  return h(
+    Dialog,
+    { title, close, wide },
+    form(
+      { class: 'stack', onSubmit },
+      children,
+      errorBox(error),
+      div(
+        'row end',
+        action('Cancel', close),
+        button({ class: destructive ? 'danger' : 'primary', disabled, 'aria-busy': busy }, verb),
+      ),
+    ),
+  );
+}
+
+/**
+ * Asks before a destructive action. With `name`, the user must type it.
+ *
+ * @param {FormProperties & {text: string, name?: string}} properties
+ */
+export function Confirmation({ text, name, ...properties }) {
+  const [value, set] = useState('');
+  return h(
+    FormDialog,
+    { ...properties, destructive: true, disabled: name !== undefined && value !== name },
+    p('', text),
+    name !== undefined && textField(`Type ${name} to confirm`, { value, set }),
+  );
+}

@@ -1,0 +1,112 @@
+// State of requests and forms.
+
+import { createContext } from 'preact';
+import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { Api } from '../api/client.js';
+
+export const ApiContext = createContext(new Api('', null));
+
+/** The client for the current user and region. */
+export const useApi = () => useContext(ApiContext);
+
+/** @param {unknown} thrown */
+const asError = (thrown) => (thrown instanceof Error ? thrown : new Error(String(thrown)));
+
+/**
+ * @template T
+ * @typedef {object} Loading
+ * @property {T | undefined} data the last result for the current inputs
+ * @property {Error | undefined} error of the last attempt
+ * @property {() => void} reload
+ */
+
+/**
+ * Loads when `inputs` change, and ignores results for earlier inputs.
+ *
+ * @template T
+ * @param {() => Promise<T>} load
+ * @param {unknown[]} inputs
+ * @param {(data: T) => number} [refreshMillis] the pause before loading again; a failure stops it
+ * @returns {Loading<T>}
+ */
+export function useLoad(load, inputs, refreshMillis) {
+  const key = useMemo(() => ({}), inputs);
+  const [attempt, setAttempt] = useState(0);
+  const [state, setState] = useState(/** @type {{key?: object, data?: T, error?: Error}} */ ({}));
+  useEffect(() => {
+    let isCurrent = true;
+    let timer = 0;
+    async function run() {
+      try {
+        const data = await load();
+        if (!isCurrent) return;
+        setState({ key, data });
+        if (refreshMillis) timer = setTimeout(run, refreshMillis(data));
+      } catch (thrown) {
+        if (!isCurrent) return;
+        setState((old) => ({ key, data: old.key === key ? old.data : undefined, error: asError(thrown) }));
+      }
+    }
+    void run();
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [key, attempt]);
+  return {
+    data: state.key === key ? state.data : undefined,
+    error: state.key === key ? state.error : undefined,
+    reload() {
+      setState((old) => ({ ...old, error: undefined }));
+      setAttempt((count) => count + 1);
+    },
+  };
+}
+
+/** Runs one action at a time and keeps its error. */
+export function useAction() {
+  const running = useRef(false);
+  const [state, setState] = useState(/** @type {{busy: boolean, error?: Error}} */ ({ busy: false }));
+  /** @param {() => unknown} action */
+  async function run(action) {
+    if (running.current) return;
+    running.current = true;
+    setState({ busy: true });
+    try {
+      await action();
+      setState({ busy: false });
+    } catch (thrown) {
+      setState({ busy: false, error: asError(thrown) });
+    } finally {
+      running.current = false;
+    }
+  }
+  return { ...state, run };
+}
+
+/** @typedef {{value: string, set: (value: string) => void}} Binding a text field's state */
+
+/**
+ * Binds the text fields of an object.
+ *
+ * @template {object} T
+ * @param {T} values
+ * @param {(values: T) => void} set
+ * @returns {(name: keyof T) => Binding}
+ */
+export const binder = (values, set) => (name) => ({
+  value: String(values[name]),
+  set: (value) => set({ ...values, [name]: value }),
+});
+
+/** @template {object} T @param {T} initial */
+export function useForm(initial) {
+  const [values, set] = useState(initial);
+  return { values, set, bind: binder(values, set) };
+}
+
+/** Holds the open dialog of a screen. Render `element`; pass `close` to the dialog. */
+export function useDialog() {
+  const [element, open] = useState(/** @type {import('preact').VNode<any> | null} */ (null));
+  return { element, open, close: () => open(null) };
+}

@@ -1,0 +1,108 @@
+// The dialogs that every result offers: its CLI command and its download.
+
+import { h } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { csv, jsonLines } from '../data/export.js';
+import { action, selectField } from './controls.js';
+import { Dialog, FormDialog } from './dialog.js';
+import { div, pre, span } from './dom.js';
+import { counted, number } from './format.js';
+import { useForm } from './hooks.js';
+import { note } from './layout.js';
+
+const DOWNLOAD_ITEMS_MAX = 100_000;
+const DOWNLOAD_CHARACTERS_MAX = 64 * 2 ** 20;
+
+/** Text to read and copy. @param {{title: string, text: string, close: () => void}} properties */
+export function TextDialog({ title, text, close }) {
+  const ref = useRef(/** @type {HTMLPreElement | null} */ (null));
+  const [outcome, setOutcome] = useState('');
+  async function copy() {
+    try {
+      await navigator.clipboard.writeText(text);
+      setOutcome('Copied');
+    } catch {
+      if (ref.current) getSelection()?.selectAllChildren(ref.current);
+      setOutcome('Press Ctrl+C to copy');
+    }
+  }
+  return h(
+    Dialog,
+    { title, close, wide: true },
+    pre({ ref, tabIndex: 0 }, text),
+    div(
+      'row end',
+      span({ class: 'note', role: 'status' }, outcome),
+      action('Close', close),
+      action('Copy', copy, { class: 'primary' }),
+    ),
+  );
+}
+
+/** @param {AsyncIterable<Item[]>} pages @param {{current: boolean}} cancelled */
+async function collect(pages, cancelled) {
+  /** @type {Item[]} */
+  const items = [];
+  let characters = 0;
+  for await (const page of pages) {
+    if (cancelled.current) break;
+    for (const item of page) items.push(item);
+    characters += JSON.stringify(page).length;
+    if (items.length > DOWNLOAD_ITEMS_MAX || characters > DOWNLOAD_CHARACTERS_MAX) {
+      throw new Error(
+        `The result exceeds ${number(DOWNLOAD_ITEMS_MAX)} items or 64 MiB. Use "partita export".`,
+      );
+    }
+  }
+  return items;
+}
+
+/** @param {string} name @param {string} content */
+function save(name, content) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}
+
+/**
+ * @param {object} properties
+ * @param {string} properties.name of the file, without its extension
+ * @param {Item[]} properties.items
+ * @param {string[]} properties.keys
+ * @param {() => AsyncIterable<Item[]>} [properties.pages] reads the whole result
+ * @param {() => void} properties.close
+ */
+export function DownloadDialog({ name, items, keys, pages, close }) {
+  const { values, bind } = useForm({ format: 'csv', scope: 'page' });
+  const cancelled = useRef(false);
+  useEffect(
+    () => () => {
+      cancelled.current = true;
+    },
+    [],
+  );
+  async function submit() {
+    const all = pages && values.scope === 'all' ? await collect(pages(), cancelled) : items;
+    if (cancelled.current) return;
+    if (values.format === 'csv') save(`${name}.csv`, csv(all, keys));
+    else save(`${name}.jsonl`, jsonLines(all, values.format === 'typed'));
+  }
+  return h(
+    FormDialog,
+    { title: 'Download items', verb: 'Download', submit, close },
+    selectField('Format', bind('format'), [
+      ['csv', 'CSV'],
+      ['plain', 'Plain JSON lines'],
+      ['typed', 'DynamoDB JSON lines'],
+    ]),
+    pages &&
+      selectField('Items', bind('scope'), [
+        ['page', `These ${counted(items.length, 'item')}`],
+        ['all', 'All pages of the result'],
+      ]),
+    values.format === 'csv' &&
+      note('Text that a spreadsheet would run as a formula gets a leading apostrophe.'),
+  );
+}

@@ -1,0 +1,50 @@
+// The address: #/tables/NAME/items?region=...&pk=...
+
+import { useEffect, useState } from 'preact/hooks';
+
+/** @typedef {{path: string[], parameters: URLSearchParams}} Route */
+
+/** @returns {Route} */
+function current() {
+  const [path, ...query] = location.hash.slice(1).split('?');
+  return { path: path.split('/').filter(Boolean), parameters: new URLSearchParams(query.join('?')) };
+}
+
+/** Renders again whenever the address changes. */
+export function useRoute() {
+  const [route, setRoute] = useState(current);
+  useEffect(() => {
+    const update = () => setRoute(current());
+    addEventListener('hashchange', update);
+    update();
+    return () => removeEventListener('hashchange', update);
+  }, []);
+  return route;
+}
+
+/**
+ * The address of a screen, in the current region unless `parameters` names another.
+ *
+ * @param {string[]} path
+ * @param {URLSearchParams | Record<string, string>} [parameters]
+ */
+export function href(path, parameters) {
+  const query = new URLSearchParams(parameters);
+  const region = current().parameters.get('region');
+  if (region && !query.has('region')) query.set('region', region);
+  const text = query.toString();
+  return `#/${path.map(encodeURIComponent).join('/')}${text && `?${text}`}`;
+}
+
+/** @param {string[]} path @param {URLSearchParams | Record<string, string>} [parameters] */
+export function go(path, parameters) {
+  location.hash = href(path, parameters);
+}
+
+/** Changes one parameter of the current address. @param {string} name @param {string} value */
+export function setParameter(name, value) {
+  const { path, parameters } = current();
+  if (value) parameters.set(name, value);
+  else parameters.delete(name);
+  go(path, parameters);
+}
