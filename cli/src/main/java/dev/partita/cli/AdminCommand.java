@@ -285,6 +285,31 @@ final class AdminCommand {
         "fail", "TableName", table, "Error", error, "Count", count, "Operation", operation);
   }
 
+  @Command(name = "link", description = "Pauses, delays or cuts the link between two regions.")
+  int link(
+      @Parameters(paramLabel = "FROM") String from,
+      @Parameters(paramLabel = "TO") String to,
+      @Parameters(
+              paramLabel = "pause|cut|TIME|up",
+              description = "A time such as 100ms is a delay; up removes the fault.")
+          String fault,
+      @Option(names = "--both-ways", description = "Also from TO to FROM.") boolean bothWays) {
+    String state =
+        switch (fault) {
+          case "pause" -> "paused";
+          case "cut", "up" -> fault;
+          default -> "delayed";
+        };
+    boolean isDelay = state.equals("delayed");
+    if (isDelay && !fault.matches("[0-9].*")) {
+      throw new ParameterException(command(), "'" + fault + "' is not pause, cut, up or a time");
+    }
+    String delay = isDelay ? fault : null;
+    String both = String.valueOf(bothWays);
+    return control(
+        "link", "From", from, "To", to, "State", state, "Delay", delay, "BothWays", both);
+  }
+
   @Command(name = "roll-shards", description = "Closes the shards of a table's stream.")
   int rollShards(@Parameters(paramLabel = "TABLE") String table) {
     return control("roll-shards", "TableName", table);

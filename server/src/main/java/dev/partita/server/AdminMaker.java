@@ -9,7 +9,9 @@ import dev.partita.server.admin.BackupRoutes;
 import dev.partita.server.admin.ClusterPlace;
 import dev.partita.server.admin.NodeParts;
 import dev.partita.server.admin.RegionRoutes;
+import dev.partita.server.admin.RemoveRegionCommand;
 import dev.partita.server.admin.ReplicationRoutes;
+import dev.partita.server.admin.SecurityMetrics;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.dax.DaxNode;
@@ -50,7 +52,7 @@ record AdminMaker(
         cluster.cluster().text(),
         self.id().text(),
         self.zone(),
-        "http://" + clients.getHostString() + ":" + clients.getPort(),
+        basics.configuration().scheme() + "://" + clients.getHostString() + ":" + clients.getPort(),
         basics.configuration().formats().newest());
   }
 
@@ -112,8 +114,10 @@ record AdminMaker(
             shared.served(),
             others == null ? List.of() : others.linked(),
             links == null ? OptionalLong::empty : links::certificateDaysLeft));
+    commands.add(new SecurityMetrics(shared.tls(), shared.audit()));
     if (global != null) {
       commands.add(new ReplicationRoutes(global.replication()));
+      commands.add(new RemoveRegionCommand(global.control()));
     }
     return new AdminEndpoint(configuration.host(), shared.address().get(), commands);
   }

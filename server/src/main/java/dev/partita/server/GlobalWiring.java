@@ -3,16 +3,19 @@ package dev.partita.server;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.testcontrol.LinkFaults;
 import dev.partita.engine.testcontrol.TestControls;
+import dev.partita.global.control.ControlHost;
+import dev.partita.global.control.GlobalTableControl;
 import dev.partita.global.link.RegionLinks;
 import dev.partita.global.replication.Replication;
 import dev.partita.global.replication.ReplicationHost;
 import dev.partita.monitoring.requests.TableRequestPoints;
 import dev.partita.peer.PeerNetwork;
 import dev.partita.server.region.NodeLinks;
+import dev.partita.storage.DataDirectoryException;
 import java.io.IOException;
 
 /** Connects a region to the others. Not loaded if there are none. */
-record GlobalWiring(RegionLinks links, Replication replication) {
+record GlobalWiring(RegionLinks links, Replication replication, GlobalTableControl control) {
 
   static GlobalWiring start(
       Parts parts, Region region, NodeLinks nodeLinks, TableRequestPoints points)
@@ -39,6 +42,22 @@ record GlobalWiring(RegionLinks links, Replication replication) {
                     basics.clock(),
                     basics.random(),
                     points::replicated)));
-    return new GlobalWiring(links, replication);
+    ControlHost host =
+        new ControlHost(
+            region.catalog(),
+            region.groups().groups(),
+            region.controlPlane(),
+            region.engine().replicas(),
+            links,
+            network,
+            basics.capacities(),
+            basics.identity(),
+            basics.random());
+    try {
+      return new GlobalWiring(
+          links, replication, parts.open(GlobalTableControl.start(host, replication)));
+    } catch (IllegalArgumentException renamed) {
+      throw new DataDirectoryException(String.valueOf(renamed.getMessage()), renamed);
+    }
   }
 }

@@ -1,5 +1,7 @@
 package dev.partita.server;
 
+import dev.partita.access.audit.AuditSettings;
+import dev.partita.access.audit.FileAuditLog;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.metadata.MetadataUnavailableException;
@@ -7,8 +9,12 @@ import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.http.HttpServer;
 import dev.partita.http.HttpServerConfiguration;
 import dev.partita.http.RequestHandler;
+import dev.partita.http.tls.ServerTls;
+import dev.partita.http.tls.TlsFiles;
 import dev.partita.model.api.Operation;
 import dev.partita.protocol.WireHandler;
+import dev.partita.server.access.AccessControl;
+import dev.partita.server.access.AccessHost;
 import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.cluster.IdentityFiles;
 import dev.partita.server.dax.DaxNode;
@@ -24,6 +30,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
@@ -46,6 +53,7 @@ public final class Node implements AutoCloseable {
 
   private volatile InetSocketAddress address = new InetSocketAddress(0);
   private volatile Contents contents = new Contents(0, 0);
+  private volatile @Nullable AccessControl access;
   private volatile boolean closing;
 
   /** The number of tables, and of their items. */
@@ -58,21 +66,30 @@ public final class Node implements AutoCloseable {
   }
 
   private void run() throws IOException, InterruptedException, MetadataUnavailableException {
+    TlsFiles tlsFiles = configuration.tls();
+    ServerTls tls = tlsFiles == null ? null : parts.open(ServerTls.start(tlsFiles, clock));
+    AuditSettings auditing = configuration.audit();
+    FileAuditLog audit = auditing == null ? null : parts.open(FileAuditLog.open(auditing, clock));
     RegionSettings others = configuration.regions();
     List<String> served =
         others == null ? List.of(configuration.region()) : others.served(configuration.region());
     List<Region> regions = openRegions(served);
     Region home = regions.getFirst();
     contents = count(regions);
+    AccessControl gatekeeper = parts.open(startAccess(home, served, audit));
+    access = gatekeeper;
     NodeLinks links = others == null ? null : parts.open(newLinks(others));
     NodeShared shared =
         new NodeShared(
             served,
             home.directory(),
             this::address,
-            new Health(readiness(home)),
+            new Health(readiness(home, gatekeeper)),
             isInitialized,
-            links);
+            links,
+            gatekeeper,
+            tls,
+            audit);
     SequencedMap<String, RequestHandler> routes = new LinkedHashMap<>();
     for (Region region : regions) {
       services.add(new RegionServices(parts, region, shared));
@@ -85,7 +102,7 @@ public final class Node implements AutoCloseable {
     if (links != null) {
       parts.open(links).start(); // They are closed before their receivers.
     }
-    startHttp(new RegionSelector(routes));
+    startHttp(gatekeeper.gate(new RegionSelector(routes)), tls);
     services.forEach(this::listening);
   }
 
@@ -118,6 +135,23 @@ public final class Node implements AutoCloseable {
     return regions;
   }
 
+  private AccessControl startAccess(Region home, List<String> served, @Nullable FileAuditLog audit)
+      throws IOException {
+    ClusterLink cluster = home.link();
+    return AccessControl.start(
+        new AccessHost(
+            configuration.access(),
+            configuration.host(),
+            home.directory().path(),
+            home.catalog(),
+            configuration.accountId(),
+            served,
+            clock,
+            home.basics().scheduler(),
+            cluster == null ? null : cluster.network(),
+            audit));
+  }
+
   private NodeLinks newLinks(RegionSettings others) {
     return new NodeLinks(
         others, configuration.region(), configuration.testControls(), clock, random);
@@ -134,12 +168,12 @@ public final class Node implements AutoCloseable {
   }
 
   /** Whether clients should use this node now. Only the home region can be in a cluster. */
-  private BooleanSupplier readiness(Region home) {
+  private BooleanSupplier readiness(Region home, AccessControl gatekeeper) {
     BooleanSupplier cluster = home.readiness();
-    return () -> !closing && isInitialized.getAsBoolean() && cluster.getAsBoolean();
+    return () -> !closing && isInitialized.getAsBoolean() && cluster.getAsBoolean() && gatekeeper.isReady();
   }
 
-  private void startHttp(RequestHandler handler) throws IOException {
+  private void startHttp(RequestHandler handler, @Nullable ServerTls tls) throws IOException {
     NodeMemory memory = configuration.memory();
     long daxBytes = configuration.dax() == null ? 0 : memory.daxShareBytes();
     HttpServer http =
@@ -154,6 +188,7 @@ public final class Node implements AutoCloseable {
                     .connectionsMax(configuration.connectionsMax())
                     .bufferedBytesMax(memory.requestBytesMax() - daxBytes)
                     .build(),
+                tls,
                 handler,
                 new ApiErrorPages(services.getFirst().protocol()),
                 clock,
@@ -247,6 +282,11 @@ public final class Node implements AutoCloseable {
   /** The entry for DynamoDB requests to the home region, without authentication. */
   public WireHandler entry() {
     return services.getFirst().entry();
+  }
+
+  /** The authentication and identities of all regions. */
+  public AccessControl access() {
+    return Objects.requireNonNull(access);
   }
 
   /** All operations of the API that this node has. */

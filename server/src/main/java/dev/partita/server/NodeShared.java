@@ -1,6 +1,9 @@
 package dev.partita.server;
 
+import dev.partita.access.audit.FileAuditLog;
 import dev.partita.http.RequestHandler;
+import dev.partita.http.tls.ServerTls;
+import dev.partita.server.access.AccessControl;
 import dev.partita.server.region.NodeLinks;
 import dev.partita.storage.DataDirectory;
 import java.net.InetSocketAddress;
@@ -17,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param address where the node listens, once it does
  * @param isInitialized whether the initial data is loaded
  * @param links null if there are no other regions
+ * @param access holds the identities of all regions, in the home region
+ * @param tls null if clients use plain HTTP
+ * @param audit null without an audit log
  */
 record NodeShared(
     List<String> served,
@@ -24,4 +30,7 @@ record NodeShared(
     Supplier<InetSocketAddress> address,
     RequestHandler health,
     BooleanSupplier isInitialized,
-    @Nullable NodeLinks links) {}
+    @Nullable NodeLinks links,
+    AccessControl access,
+    @Nullable ServerTls tls,
+    @Nullable FileAuditLog audit) {}

@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.access.authorization.TableAccess;
 import dev.partita.base.Clock;
 import dev.partita.engine.Engine;
 import dev.partita.engine.metadata.MetadataUnavailableException;
@@ -13,6 +14,7 @@ import dev.partita.monitoring.requests.TableRequestPoints;
 import dev.partita.monitoring.wire.ServiceHandler;
 import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireHandler;
+import dev.partita.server.access.AccessControl;
 import dev.partita.server.dax.DaxNode;
 import dev.partita.server.page.PageHandler;
 import dev.partita.server.region.ForeignArns;
@@ -51,10 +53,13 @@ final class RegionServices {
                 basics, shared.home(), region.groups(), region.controlPlane(), flows, engine));
     NodeLinks links = shared.links();
     GlobalWiring global = links == null ? null : GlobalWiring.start(parts, region, links, points);
+    TableAccess access = tableAccess(region, shared.access());
     this.operations =
-        backups.operations(
-            Stream.concat(engine.operations().stream(), monitoring.operations().stream()));
-    Database database = link == null ? engine : link.catchingUp(engine, catalog);
+        access.operations(
+            backups.operations(
+                Stream.concat(engine.operations().stream(), monitoring.operations().stream())));
+    Database guarded = access.guard(engine);
+    Database database = link == null ? guarded : link.catchingUp(guarded, catalog);
     RequestCounter requests = new RequestCounter(database, points, basics.clock());
     this.protocol = new JsonProtocol(requests, operations);
     WireHandler entry = link == null ? protocol : link.forwarding(protocol, operations, catalog);
@@ -85,13 +90,27 @@ final class RegionServices {
             otherServices(monitoring, points, dax));
   }
 
+  private static TableAccess tableAccess(Region region, AccessControl identities) {
+    TableAccess access =
+        new TableAccess(
+            identities.enforcement(),
+            region.basics().clock(),
+            region.basics().identity(),
+            region.catalog(),
+            region.flows().router(),
+            region.flows().streams(),
+            region.controlPlane());
+    identities.explainWith(region.name(), access);
+    return access;
+  }
+
   private static WireHandler forClients(
       Region region, WireHandler entry, JsonProtocol protocol, @Nullable GlobalWiring global) {
     Clock clock = region.basics().clock();
     WireHandler checked =
         global == null
             ? entry
-            : new ForeignArns(entry, protocol, region.name(), global.links().regions());
+            : new ForeignArns(entry, protocol::error, region.name(), global.links().regions());
     return region.basics().configuration().logRequests() ? new RequestLog(checked, clock) : checked;
   }
 

@@ -15,12 +15,10 @@ import dev.partita.server.NodeConfiguration.Builder;
 import dev.partita.server.region.LinkSettings;
 import dev.partita.server.region.RegionSettings;
 import dev.partita.storage.Durability;
+import dev.partita.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,10 +33,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
@@ -55,11 +53,6 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
  */
 public final class TestRegions implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  /** Below the ephemeral range, so that no outgoing connection takes a port before its server. */
-  private static final int PORT_MIN = 12_000;
-
-  private static final int PORT_MAX = 19_999;
 
   private final List<String> regions;
   private final Map<String, Server> servers = new ConcurrentHashMap<>();
@@ -164,20 +157,8 @@ public final class TestRegions implements AutoCloseable {
 
   /** Distinct loopback ports on which nothing listens now. */
   public static List<Integer> freePorts(int count) {
-    List<Integer> ports = new ArrayList<>();
-    while (ports.size() < count) {
-      int port = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX + 1);
-      try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        if (!ports.contains(port)) {
-          ports.add(probe.getLocalPort());
-        }
-      } catch (BindException taken) {
-        // Another port is tried.
-      } catch (IOException failed) {
-        throw new UncheckedIOException(failed);
-      }
-    }
-    return ports;
+    int first = FreePorts.first(count);
+    return IntStream.range(first, first + count).boxed().toList();
   }
 
   /** Writes the files of {@code partita cert region} with a new authority; returns the directory. */

@@ -127,6 +127,16 @@ public final class AdminCommands implements AutoCloseable {
     metrics.add(routes::writeMetrics);
   }
 
+  /** Adds the removal of a lost region from global tables. */
+  public void add(RemoveRegionCommand command) {
+    byName.put("regions/remove", AdminCommand.post(command, "Region", "TableName"));
+  }
+
+  /** Adds the metrics of TLS and the audit log. */
+  public void add(SecurityMetrics security) {
+    metrics.add(security::write);
+  }
+
   private void addChanges(NodeControl control) {
     for (NodeControl.Change change : NodeControl.Change.values()) {
       byName.put(

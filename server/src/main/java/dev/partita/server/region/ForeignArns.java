@@ -6,13 +6,14 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.RequestContext;
-import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireCallback;
 import dev.partita.protocol.WireHandler;
 import dev.partita.protocol.WireRequest;
+import dev.partita.protocol.WireResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,14 +42,14 @@ public final class ForeignArns implements WireHandler {
   private final JsonFactory json =
       JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
   private final WireHandler entry;
-  private final JsonProtocol protocol;
+  private final Function<ApiError, WireResponse> errors;
   private final String region;
   private final Set<String> others;
 
-  /** Guards the {@code entry} of {@code region}; {@code protocol} encodes the errors. */
-  public ForeignArns(WireHandler entry, JsonProtocol protocol, String region, List<String> others) {
+  /** Guards the {@code entry} of {@code region}; {@code errors} encodes a refusal. */
+  public ForeignArns(WireHandler entry, Function<ApiError, WireResponse> errors, String region, List<String> others) {
     this.entry = entry;
-    this.protocol = protocol;
+    this.errors = errors;
     this.region = region;
     this.others = Set.copyOf(others);
   }
@@ -65,7 +66,7 @@ public final class ForeignArns implements WireHandler {
             ErrorType.VALIDATION,
             "Invalid AWS region in ARN: the resource is in %s, but the request was sent to %s"
                 .formatted(foreign, region));
-    callback.respond(() -> protocol.error(error));
+    callback.respond(() -> errors.apply(error));
   }
 
   /** Whether the body has a string that begins with {@code arn:}, or an escape that may hide one. */
