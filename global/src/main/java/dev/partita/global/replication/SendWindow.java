@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * tables share. Used by one thread; after an exception it can only be closed.
  */
 final class SendWindow implements AutoCloseable {
-  /** The bytes that all senders to one region may hold. */
-  static final int REGION_BYTES_MAX = 16 << 20;
+  /** The bytes that all senders to one region may hold; less than a link carries at once. */
+  static final int REGION_BYTES_MAX = 12 << 20;
 
-  /** Allows 60 MB/s at a round trip of 100 ms. */
-  static final int WINDOW_BYTES_MAX = 6 << 20;
+  /** Allows 50 MB/s at a round trip of 100 ms. */
+  static final int WINDOW_BYTES_MAX = 5 << 20;
 
   /** How far ahead of its clock a region accepts a version. */
   static final long TOLERATED_SKEW_MILLIS = 500;
