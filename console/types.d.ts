@@ -185,7 +185,6 @@ interface ReplicaStatus {
 
 interface NodeStatus {
   Region: string;
-  Regions?: string[];
   UptimeSeconds: number;
   Cluster?: string;
   Node?: string;
@@ -226,6 +225,7 @@ interface RegionStatus {
 
 /** The responses of the admin API by command. */
 interface AdminResponses {
+  'served-regions': { Region: string; Regions: string[] };
   status: NodeStatus;
   cluster: ClusterStatus;
   heat: TableHeat;

@@ -15,13 +15,11 @@ export const DEFAULT_REGION = 'us-east-1';
 /** @param {Api} api @returns {Promise<Session>} */
 async function open(api) {
   const { credentials } = api;
-  const status = await api.admin('status').catch((error) => {
-    if (error instanceof ApiError) return null;
+  const served = await api.admin('served-regions').catch((error) => {
+    if (error instanceof ApiError && !isUnauthenticated(error)) return null;
     throw error;
   });
-  if (status) {
-    return { credentials, region: status.Region, regions: status.Regions ?? [status.Region] };
-  }
+  if (served) return { credentials, region: served.Region, regions: served.Regions };
   // Without access to the admin API, the user may still have access to tables.
   const region = api.region || DEFAULT_REGION;
   await new Api(region, credentials).call('ListTables', { Limit: 1 }).catch((error) => {

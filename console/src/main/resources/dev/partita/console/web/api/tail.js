@@ -1,5 +1,7 @@
 // Follows a stream across its shards.
 
+import { isError } from './client.js';
+
 /** @param {Api} api @param {string} StreamArn */
 async function shardsOf(api, StreamArn) {
   /** @type {Shard[]} */
@@ -60,14 +62,21 @@ export class Tail {
   }
 
   /**
-   * Reads one page of each open shard. After a failure, the next call continues where it stopped.
+   * Reads one page of each open shard. After a failure, the next call continues where it stopped,
+   * or at the latest record if that position has expired.
    *
    * @param {(records: StreamRecord[]) => void} receive
    */
   async poll(receive) {
     if (this.#needsShards) await this.#openShards();
     for (const [id, ShardIterator] of this.#iterators) {
-      const page = await this.#api.call('GetRecords', { ShardIterator });
+      const page = await this.#api.call('GetRecords', { ShardIterator }).catch((error) => {
+        if (isError(error, 'ExpiredIteratorException') || isError(error, 'TrimmedDataAccessException')) {
+          this.#iterators.clear();
+          this.#fromLatest = this.#needsShards = true;
+        }
+        throw error;
+      });
       if (page.NextShardIterator) {
         this.#iterators.set(id, page.NextShardIterator);
       } else {

@@ -2,7 +2,9 @@
 
 import { createContext } from 'preact';
 import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { Api } from '../api/client.js';
+import { Api, ApiError } from '../api/client.js';
+
+const RETRY_MILLIS = 5000;
 
 export const ApiContext = createContext(new Api('', null));
 
@@ -26,7 +28,7 @@ const asError = (thrown) => (thrown instanceof Error ? thrown : new Error(String
  * @template T
  * @param {() => Promise<T>} load
  * @param {unknown[]} inputs
- * @param {(data: T) => number} [refreshMillis] the pause before loading again; a failure stops it
+ * @param {(data: T) => number} [refreshMillis] the pause before loading again; a client error stops it
  * @returns {Loading<T>}
  */
 export function useLoad(load, inputs, refreshMillis) {
@@ -45,6 +47,8 @@ export function useLoad(load, inputs, refreshMillis) {
       } catch (thrown) {
         if (!isCurrent) return;
         setState((old) => ({ key, data: old.key === key ? old.data : undefined, error: asError(thrown) }));
+        const isPermanent = thrown instanceof ApiError && thrown.status < 500;
+        if (refreshMillis && !isPermanent) timer = setTimeout(run, RETRY_MILLIS);
       }
     }
     void run();
