@@ -76,16 +76,18 @@ record Principals(boolean negated, boolean everyone, Set<String> arns) {
   }
 
   Match match(Principal caller) {
-    boolean account = everyone || arns.contains(Principal.rootArn(caller.account()));
     boolean role = everyone || arns.contains(caller.principalArn());
-    boolean itself = everyone || arns.contains(caller.arn());
+    boolean itself = arns.contains(caller.arn());
     if (negated) {
       // Naming the account exempts only its root user.
       return role || itself ? Match.NONE : Match.CALLER;
     }
-    if (everyone) {
+    if (itself) {
+      return Match.CALLER;
+    }
+    if (role) {
       return caller.type() == Principal.Type.ROLE_SESSION ? Match.ROLE : Match.CALLER;
     }
-    return itself ? Match.CALLER : role ? Match.ROLE : account ? Match.ACCOUNT : Match.NONE;
+    return arns.contains(Principal.rootArn(caller.account())) ? Match.ACCOUNT : Match.NONE;
   }
 }
