@@ -1,6 +1,7 @@
 package dev.partita.bench.regions;
 
 import dev.partita.client.JsonTree;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -57,6 +58,7 @@ public record ReplicaReport(
     fields.put("probes", probes);
     fields.put("lagP50Millis", Math.round(lagP50Millis));
     fields.put("lagP99Millis", Math.round(lagP99Millis));
+    fields.replaceAll((_, number) -> BigDecimal.valueOf((Long) number));
     return new JsonTree(fields).json() + "\n";
   }
 }
