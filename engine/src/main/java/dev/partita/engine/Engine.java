@@ -34,6 +34,7 @@ import dev.partita.engine.operation.table.DescribeTimeToLive;
 import dev.partita.engine.operation.table.ListContributorInsights;
 import dev.partita.engine.operation.table.ListTables;
 import dev.partita.engine.operation.table.ListTagsOfResource;
+import dev.partita.engine.operation.table.Replicas;
 import dev.partita.engine.operation.table.TableDescriptions;
 import dev.partita.engine.operation.table.TagResource;
 import dev.partita.engine.operation.table.TaggedTables;
@@ -109,6 +110,7 @@ public final class Engine implements Database {
   private final List<Operation<?>> operations;
   private final Streams streams;
   private final TableDescriptions descriptions;
+  private final Replicas replicas;
 
   /**
    * Wires the operations.
@@ -157,13 +159,25 @@ public final class Engine implements Database {
     executeTransaction =
         new ExecuteTransaction(statements, router, transactWriteItems, transactGetItems);
     descriptions = new TableDescriptions(router, reads, identity, capacities.clock());
+    replicas = new Replicas(router, controlPlane);
+    operations = tableOperations(catalog, router, controlPlane, identity, endpoint, clock, capacities);
+    this.streams = streams;
+  }
+
+  private List<Operation<?>> tableOperations(
+      TableCatalog catalog,
+      RequestRouter router,
+      ControlPlane controlPlane,
+      ServerIdentity identity,
+      Supplier<String> endpoint,
+      Clock clock,
+      Capacities capacities) {
     ThroughputQuotas quotas = new ThroughputQuotas(catalog, capacities, identity);
     TableSettingsRules settings = new TableSettingsRules(identity);
     TaggedTables tagged = new TaggedTables(router, identity);
-    operations =
-        List.of(
+    return List.of(
             new CreateTable(catalog, controlPlane, descriptions, settings, quotas, clock),
-            new DeleteTable(router, controlPlane, descriptions),
+            new DeleteTable(router, descriptions, replicas),
             new DescribeContinuousBackups(router, clock),
             new DescribeContributorInsights(router),
             new DescribeEndpoints(endpoint),
@@ -177,14 +191,19 @@ public final class Engine implements Database {
             new TagResource(tagged, controlPlane),
             new UntagResource(tagged, controlPlane),
             new UpdateContributorInsights(router, controlPlane, clock),
-            new UpdateTable(router, controlPlane, descriptions, settings, quotas, clock),
-            new UpdateTimeToLive(router, controlPlane, clock),
+            new UpdateTable(router, controlPlane, descriptions, settings, quotas, clock, replicas),
+            new UpdateTimeToLive(router, controlPlane, clock, replicas),
             LegacyGlobalTables.create(),
             LegacyGlobalTables.describe(),
             LegacyGlobalTables.describeSettings(),
             LegacyGlobalTables.list(),
-            LegacyGlobalTables.update());
-    this.streams = streams;
+            LegacyGlobalTables.update(),
+            LegacyGlobalTables.updateSettings());
+  }
+
+  /** Where the control plane of global tables is connected. */
+  public Replicas replicas() {
+    return replicas;
   }
 
   /** Describes tables for operations of other modules. */

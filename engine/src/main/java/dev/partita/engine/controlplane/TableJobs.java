@@ -187,8 +187,8 @@ final class TableJobs implements Backfill.Listener {
   }
 
   private void finishDeletion(Turn turn, TableDescriptor table, Consumer<StepOutcome> end) {
-    if (!table.derived().subscriptions().isEmpty()) {
-      // The deletion continues when the last subscriber has drained the table and unsubscribed.
+    if (table.replication() != null || !table.derived().subscriptions().isEmpty()) {
+      // The deletion continues when the last subscriber or replica has drained the table.
       bring(turn, table, end);
       return;
     }

@@ -9,6 +9,7 @@ import dev.partita.model.api.StreamViewType;
 import dev.partita.model.api.TableClass;
 import dev.partita.model.api.WarmThroughput;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What all replicas of a global table have in common, unless {@link ReplicaOverrides} say otherwise.
  *
- * @param globalIndexes with the number 0, because each region numbers them itself
+ * @param globalIndexes ordered by name, and with the number 0, because each region numbers them itself
  * @param capacities by the name of the global index, and {@link #TABLE}
  * @param timeToLiveAttribute null if items do not expire
  */
@@ -77,6 +78,7 @@ public record SharedSettings(
         capacities.put(own.name(), units(Throughput.of(own)));
       }
     }
+    global.sort(Comparator.comparing(IndexDefinition::name));
     TimeToLive timeToLive = table.derived().timeToLive();
     StreamDescriptor stream = table.derived().enabledStream();
     return new SharedSettings(

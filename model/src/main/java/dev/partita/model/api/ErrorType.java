@@ -26,6 +26,7 @@ public enum ErrorType {
   LIMIT_EXCEEDED(Namespace.DYNAMODB, "LimitExceededException", 400, true),
   POINT_IN_TIME_RECOVERY_UNAVAILABLE(
       Namespace.DYNAMODB, "PointInTimeRecoveryUnavailableException", 400, false),
+  POLICY_NOT_FOUND(Namespace.DYNAMODB, "PolicyNotFoundException", 400, false),
   PROVISIONED_THROUGHPUT_EXCEEDED(
       Namespace.DYNAMODB, "ProvisionedThroughputExceededException", 400, true),
   REQUEST_LIMIT_EXCEEDED(Namespace.DYNAMODB, "RequestLimitExceeded", 400, true),

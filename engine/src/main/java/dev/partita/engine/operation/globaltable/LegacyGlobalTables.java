@@ -4,8 +4,10 @@ import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
+import dev.partita.model.api.BillingMode;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
+import dev.partita.model.api.TableClass;
 import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
@@ -115,6 +117,67 @@ public final class LegacyGlobalTables {
               ? unsupported()
               : notFound("", update.name);
         });
+  }
+
+  /** UpdateGlobalTableSettings. No table is found, so the settings are only validated. */
+  public static Operation<?> updateSettings() {
+    return new Legacy<>(
+        "UpdateGlobalTableSettings",
+        slots -> {
+          var _ = slots.enumeration("GlobalTableBillingMode", BillingMode.values());
+          capacity(slots, "GlobalTableProvisionedWriteCapacity");
+          var _ =
+              slots.list(
+                  "GlobalTableGlobalSecondaryIndexSettingsUpdate",
+                  index -> indexSettings(index, "ProvisionedWriteCapacity"));
+          var _ = slots.list("ReplicaSettingsUpdate", LegacyGlobalTables::replicaSettings);
+          return name(slots);
+        },
+        name -> {
+          throw notFound("", name);
+        });
+  }
+
+  private static StructureBinding<Region> replicaSettings(Slots slots) {
+    capacity(slots, "ReplicaProvisionedReadCapacity");
+    var _ =
+        slots.list(
+            "ReplicaGlobalSecondaryIndexSettingsUpdate",
+            index -> indexSettings(index, "ProvisionedReadCapacity"));
+    var _ = slots.enumeration("ReplicaTableClass", TableClass.values());
+    return region(slots);
+  }
+
+  private static StructureBinding<String> indexSettings(Slots slots, String prefix) {
+    capacity(slots, prefix);
+    return slots.string("IndexName")::require;
+  }
+
+  private static void capacity(Slots slots, String prefix) {
+    var _ = slots.longInteger(prefix + "Units");
+    var _ = slots.structure(prefix + "AutoScalingSettingsUpdate", LegacyGlobalTables::scaling);
+  }
+
+  private static StructureBinding<Boolean> scaling(Slots slots) {
+    var _ = slots.longInteger("MinimumUnits");
+    var _ = slots.longInteger("MaximumUnits");
+    var _ = slots.bool("AutoScalingDisabled");
+    var _ = slots.string("AutoScalingRoleArn");
+    var _ = slots.structure("ScalingPolicyUpdate", LegacyGlobalTables::policy);
+    return _ -> true;
+  }
+
+  private static StructureBinding<Double> policy(Slots slots) {
+    var _ = slots.string("PolicyName");
+    return slots.structure("TargetTrackingScalingPolicyConfiguration", LegacyGlobalTables::target)
+        ::require;
+  }
+
+  private static StructureBinding<Double> target(Slots slots) {
+    var _ = slots.bool("DisableScaleIn");
+    var _ = slots.integer("ScaleInCooldown");
+    var _ = slots.integer("ScaleOutCooldown");
+    return slots.decimal("TargetValue")::require;
   }
 
   private static StructureBinding<String> name(Slots slots) {

@@ -21,13 +21,20 @@ import dev.partita.model.member.StructureBinding;
 /** DeleteTable. */
 public final class DeleteTable implements Operation<String> {
   private final RequestRouter router;
-  private final ControlPlane controlPlane;
+  private final Replicas replicas;
   private final TableDescriptions descriptions;
 
+  /** For a server without other regions. */
   public DeleteTable(
       RequestRouter router, ControlPlane controlPlane, TableDescriptions descriptions) {
+    this(router, descriptions, new Replicas(router, controlPlane));
+  }
+
+  /** Passes the changes of global tables to {@code replicas}. */
+  public DeleteTable(
+      RequestRouter router, TableDescriptions descriptions, Replicas replicas) {
+    this.replicas = replicas;
     this.router = router;
-    this.controlPlane = controlPlane;
     this.descriptions = descriptions;
   }
 
@@ -49,11 +56,17 @@ public final class DeleteTable implements Operation<String> {
 
   @Override
   public void execute(String tableName, ApiCallback callback) {
-    descriptions.count(tableName, callback, counts -> delete(tableName, counts, callback));
+    descriptions.count(tableName, callback, counts -> {
+          try {
+            delete(tableName, counts, callback);
+          } catch (ApiException refused) {
+            callback.failed(refused.error());
+          }
+        });
   }
 
   private void delete(String tableName, TableCounts counts, ApiCallback callback) {
-    controlPlane.submit(
+    replicas.submit(
         tableName,
         _ -> {
           TableDescriptor table = ExistingTables.find(router, tableName);

@@ -3,6 +3,7 @@ package dev.partita.engine.operation.table;
 import dev.partita.base.Clock;
 import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.metadata.Index;
+import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
@@ -72,7 +73,7 @@ public final class TableDescriptions {
     StreamDescriptor latest = table.derived().latestStream();
     IndexDescriptions.ByKind described =
         indexes.of(going ? List.of() : table.indexes(), table, counts);
-    return new AnswerMembers()
+    AnswerMembers description = new AnswerMembers()
         .addStructures("AttributeDefinitions", going ? null : attributeDefinitions(table))
         .add("TableName", table.name())
         .addStructures("KeySchema", going ? null : keySchema(table.keySchema()))
@@ -97,6 +98,16 @@ public final class TableDescriptions {
         .add("DeletionProtectionEnabled", settings.deletionProtectionEnabled())
         .add("OnDemandThroughput", onDemand(settings.onDemandThroughput()))
         .add("WarmThroughput", going ? null : warmThroughput(table));
+    ReplicationRecord replication = table.replication();
+    if (replication != null) {
+      ReplicaDescriptions.addTo(description, table, replication);
+    }
+    return description;
+  }
+
+  /** The region of the tables. */
+  String region() {
+    return identity.region();
   }
 
   /** The attributes of all keys, ordered by name as AWS gives them. */

@@ -1,6 +1,7 @@
 package dev.partita.engine.operation.table;
 
 import dev.partita.engine.metadata.StreamDescriptor;
+import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.ServerIdentity;
@@ -79,7 +80,9 @@ public final class TaggedTables {
     }
     TableDescriptor table = router.findByArn(resource.group(1));
     String label = resource.group(2);
-    if (table != null && table.derived().load() == null) {
+    if (table != null
+        && table.derived().load() == null
+        && !table.name().equals(TableCatalog.INTERNAL_NAME)) {
       if (label == null) {
         return new Tagged(table, null);
       }

@@ -5,10 +5,14 @@ import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.TableChange;
 import dev.partita.engine.controlplane.TableMaker;
 import dev.partita.engine.metadata.DerivedData;
+import dev.partita.engine.metadata.Member;
+import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableSettings;
 import dev.partita.engine.operation.table.schema.GlobalIndexUpdates;
 import dev.partita.engine.operation.table.schema.IndexThroughputRules;
+import dev.partita.engine.operation.table.schema.ReplicaRules;
+import dev.partita.engine.operation.table.schema.ReplicaUpdate;
 import dev.partita.engine.operation.table.schema.StreamRules;
 import dev.partita.engine.operation.table.schema.TableSettingsRules;
 import dev.partita.engine.operation.table.schema.ThroughputQuotas;
@@ -18,6 +22,8 @@ import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.TableCounts;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.GlobalSecondaryIndexUpdate;
 import dev.partita.model.api.Operation;
 import dev.partita.model.api.TableStatus;
@@ -29,12 +35,19 @@ import java.util.List;
 /** UpdateTable. */
 public final class UpdateTable implements Operation<UpdateTableRequest> {
   private final RequestRouter router;
+  private final Replicas replicas;
   private final ControlPlane controlPlane;
   private final TableDescriptions descriptions;
   private final TableSettingsRules settingsRules;
   private final ThroughputQuotas quotas;
   private final Clock clock;
 
+  private enum Consistency {
+    EVENTUAL,
+    STRONG
+  }
+
+  /** For a server without other regions. */
   public UpdateTable(
       RequestRouter router,
       ControlPlane controlPlane,
@@ -42,6 +55,18 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
       TableSettingsRules settingsRules,
       ThroughputQuotas quotas,
       Clock clock) {
+    this(router, controlPlane, descriptions, settingsRules, quotas, clock, new Replicas(router, controlPlane));
+  }
+
+  /** Passes the changes of global tables to {@code replicas}. */
+  public UpdateTable(
+      RequestRouter router,
+      ControlPlane controlPlane,
+      TableDescriptions descriptions,
+      TableSettingsRules settingsRules,
+      ThroughputQuotas quotas,
+      Clock clock, Replicas replicas) {
+    this.replicas = replicas;
     this.router = router;
     this.controlPlane = controlPlane;
     this.descriptions = descriptions;
@@ -66,12 +91,17 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
     Slot<List<GlobalSecondaryIndexUpdate>> globalIndexUpdates =
         slots.list("GlobalSecondaryIndexUpdates", IndexMembers::globalUpdate);
     slots.refuseList("VectorIndexUpdates");
-    slots.refuse("ReplicaUpdates");
-    slots.refuse("MultiRegionConsistency");
+    Slot<List<ReplicaUpdate>> replicaUpdates = slots.list("ReplicaUpdates", ReplicaMembers::update);
+    Slot<Consistency> consistency =
+        slots.enumeration("MultiRegionConsistency", Consistency.values());
     slots.refuse("GlobalTableWitnessUpdates");
-    slots.refuse("DisassociationProtectionEnabled");
-    return input ->
-        new UpdateTableRequest(
+    Slot<Boolean> protection = slots.bool("DisassociationProtectionEnabled");
+    return input -> {
+      if (consistency.get(input) == Consistency.STRONG) {
+        throw ApiException.invalidValues(
+            "Partita does not support MultiRegionConsistency STRONG yet");
+      }
+      return new UpdateTableRequest(
             settings.tableName.require(input),
             settings.definitions.get(input),
             settings.billingMode.get(input),
@@ -82,7 +112,10 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
             settings.tableClass.get(input),
             settings.deletionProtection.get(input),
             settings.warm.get(input),
-            settings.onDemand.get(input));
+            settings.onDemand.get(input),
+            replicaUpdates.get(input),
+            protection.get(input));
+    };
   }
 
   @Override
@@ -92,23 +125,81 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
   }
 
   private void update(UpdateTableRequest request, TableCounts counts, ApiCallback callback) {
-    controlPlane.submit(
-        request.tableName(),
-        maker -> {
-          TableDescriptor table = ExistingTables.findLoaded(router, request.tableName());
-          GlobalIndexUpdates indexUpdates =
-              new GlobalIndexUpdates(table, request, quotas.partitionLimits());
-          indexUpdates.checkOneAtATime();
-          ExistingTables.checkChangeable(table);
-          // Tests may shift it, to see what AWS allows tomorrow.
-          long now = quotas.now();
-          TableDescriptor changed = changed(table, request, indexUpdates, maker, now);
-          quotas.check(table, changed);
-          return new TableChange(
-              changed,
-              new AnswerMembers().add("TableDescription", descriptions.of(changed, counts)));
-        },
-        callback);
+    String name = request.tableName();
+    List<ReplicaUpdate> replicaUpdates = request.replicaUpdates();
+    Boolean protection = request.disassociationProtectionEnabled();
+    try {
+      if (replicaUpdates != null) {
+        replicas.update(
+            descriptions.region(),
+            name,
+            replicaUpdates,
+            table -> replicasResponse(table, counts),
+            callback);
+      } else if (protection != null) {
+        controlPlane.submit(name, _ -> protect(name, protection, counts), callback);
+      } else if (request.deletionProtectionEnabled() != null) {
+        controlPlane.submit(name, maker -> decide(request, counts, maker), callback);
+      } else {
+        replicas.submit(name, maker -> decide(request, counts, maker), callback);
+      }
+    } catch (ApiException refused) {
+      callback.failed(refused.error());
+    }
+  }
+
+  private TableChange decide(UpdateTableRequest request, TableCounts counts, TableMaker maker) {
+    TableDescriptor table = ExistingTables.findLoaded(router, request.tableName());
+    checkReplicasAtRest(table);
+    GlobalIndexUpdates indexUpdates =
+        new GlobalIndexUpdates(table, request, quotas.partitionLimits());
+    indexUpdates.checkOneAtATime();
+    ExistingTables.checkChangeable(table);
+    // Tests may shift it, to see what AWS allows tomorrow.
+    long now = quotas.now();
+    TableDescriptor changed = changed(table, request, indexUpdates, maker, now);
+    quotas.check(table, changed);
+    return change(changed, counts);
+  }
+
+  private TableChange protect(String name, boolean enabled, TableCounts counts) {
+    TableDescriptor table = ExistingTables.findLoaded(router, name);
+    ReplicationRecord record = table.replication();
+    if (record == null) {
+      throw ApiException.validation(
+          "DisassociationProtectionEnabled can only be set on a replica of a global table");
+    }
+    checkReplicasAtRest(table);
+    return change(
+        table.withDerived(table.derived().withReplication(record.withProtection(enabled))), counts);
+  }
+
+  /** The other regions may show this replica as ACTIVE a moment before it learns of that. */
+  private static void checkReplicasAtRest(TableDescriptor table) {
+    ReplicationRecord record = table.replication();
+    if (record != null
+        && !record.global().isAtRest()
+        && record.self().status() != Member.Status.COPIED) {
+      throw ReplicaRules.inUse();
+    }
+  }
+
+  private TableChange change(TableDescriptor changed, TableCounts counts) {
+    return new TableChange(
+        changed, new AnswerMembers().add("TableDescription", descriptions.of(changed, counts)));
+  }
+
+  /** As on AWS, the response does not list the replica that the request creates. */
+  private ApiResponse replicasResponse(TableDescriptor table, TableCounts counts) {
+    AnswerMembers description = descriptions.of(table, counts);
+    ReplicationRecord record = table.replication();
+    if (record != null) {
+      List<Member> listed = record.others().stream().filter(each -> !each.isJoining()).toList();
+      description
+          .add("TableStatus", TableStatus.UPDATING)
+          .addStructures("Replicas", ReplicaDescriptions.of(listed, record.global().settings()));
+    }
+    return new AnswerMembers().add("TableDescription", description);
   }
 
   private TableDescriptor changed(

@@ -25,10 +25,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UpdateTimeToLive implements Operation<UpdateTimeToLive.Request> {
   private final RequestRouter router;
+  private final Replicas replicas;
   private final ControlPlane controlPlane;
   private final Clock clock;
 
+  /** For a server without other regions. */
   public UpdateTimeToLive(RequestRouter router, ControlPlane controlPlane, Clock clock) {
+    this(router, controlPlane, clock, new Replicas(router, controlPlane));
+  }
+
+  /** Passes the changes of global tables to {@code replicas}. */
+  public UpdateTimeToLive(RequestRouter router, ControlPlane controlPlane, Clock clock, Replicas replicas) {
+    this.replicas = replicas;
     this.router = router;
     this.controlPlane = controlPlane;
     this.clock = clock;
@@ -67,7 +75,7 @@ public final class UpdateTimeToLive implements Operation<UpdateTimeToLive.Reques
   @Override
   public void execute(Request request, ApiCallback callback) {
     Specification asked = request.specification();
-    controlPlane.submit(
+    replicas.submit(
         request.tableName(),
         _ -> {
           TableDescriptor table = ExistingTables.findLoaded(router, request.tableName());

@@ -229,7 +229,7 @@ class TableAnswersTest {
         "CreateTable", table + "'VectorIndexes':[]}", INVALID + "List of VectorIndexes is empty");
     refuses(
         "UpdateTable",
-        "{'TableName':'abc','ReplicaUpdates':[{'Delete':{'RegionName':'eu-west-1'}}]}",
-        INVALID + "Partita does not support ReplicaUpdates yet");
+        "{'TableName':'abc','MultiRegionConsistency':'STRONG'}",
+        INVALID + "Partita does not support MultiRegionConsistency STRONG yet");
   }
 }

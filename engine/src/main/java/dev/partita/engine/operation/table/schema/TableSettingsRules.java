@@ -13,14 +13,17 @@ import dev.partita.model.api.TableClass;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** What CreateTable and UpdateTable accept as settings, and what becomes of them. */
 public final class TableSettingsRules {
   private static final long UNITS_MAX = 1_000_000_000_000L;
 
   private final ServerIdentity identity;
+  private final AtomicBoolean warnedOfEncryption = new AtomicBoolean();
 
   public TableSettingsRules(ServerIdentity identity) {
     this.identity = identity;
@@ -75,7 +78,7 @@ public final class TableSettingsRules {
     checkUnits("WriteCapacityUnits", throughput.writeCapacityUnits());
   }
 
-  private static void checkUnits(String member, long units) {
+  static void checkUnits(String member, long units) {
     if (units > UNITS_MAX) {
       throw ApiException.validation(
           "Given value " + units + " for " + member + " is out of bounds");
@@ -103,12 +106,19 @@ public final class TableSettingsRules {
     if (asked.sseType() == null && asked.kmsMasterKeyId() != null) {
       throw ApiException.invalidValues("SSEType KMS is required if KMSMasterKeyId is specified");
     }
-    String key = asked.kmsMasterKeyId() == null ? "alias/aws/dynamodb" : asked.kmsMasterKeyId();
-    String arn =
-        key.startsWith("arn:")
-            ? key
-            : "arn:aws:kms:" + identity.region() + ":" + identity.accountId() + ":" + resource(key);
-    return new Encryption(SseType.KMS, arn);
+    if (!warnedOfEncryption.getAndSet(true)) {
+      LoggerFactory.getLogger(TableSettingsRules.class)
+          .warn("SSESpecification is only recorded: to encrypt data at rest, encrypt the disk");
+    }
+    return new Encryption(SseType.KMS, keyArn(identity, asked.kmsMasterKeyId()));
+  }
+
+  /** The ARN of a KMS key in a region; of the AWS managed key if {@code keyId} is null. */
+  public static String keyArn(ServerIdentity in, @Nullable String keyId) {
+    String key = keyId == null ? "alias/aws/dynamodb" : keyId;
+    return key.startsWith("arn:")
+        ? key
+        : "arn:aws:kms:" + in.region() + ":" + in.accountId() + ":" + resource(key);
   }
 
   private static String resource(String key) {

@@ -70,7 +70,7 @@ final class ThroughputBounds {
     return asked.maxReadRequestUnits() != null ? "MaxReadRequestUnits" : "MaxWriteRequestUnits";
   }
 
-  private static void checkRange(
+  static void checkRange(
       String member, @Nullable Long bound, boolean mayRemove, @Nullable String indexName) {
     if (bound != null && bound < 1 && !(mayRemove && bound == NO_BOUND)) {
       throw ApiException.invalidValues(

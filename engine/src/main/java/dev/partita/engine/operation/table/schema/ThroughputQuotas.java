@@ -95,6 +95,15 @@ public final class ThroughputQuotas {
     checkAccount(WRITE, before, after, Throughput::writeUnits);
   }
 
+  /** Checks the read capacity that one replica of {@code table} is to have. */
+  public void checkOverride(TableDescriptor table, ReplicaUpdate.Reads reads) {
+    if (capacities.resource(table.tableId()).isEnforced()) {
+      String index = reads.name().isEmpty() ? null : reads.name();
+      checkUnits(READ, index, 0, reads.units() == null ? 0 : reads.units());
+      checkAsked("MaxReadRequestUnits for OnDemandThroughput", READ, index, reads.maximum());
+    }
+  }
+
   private void checkThroughput(
       @Nullable String index, @Nullable Throughput present, Throughput after, long now) {
     Throughput before = present == null ? Throughput.NONE : present;

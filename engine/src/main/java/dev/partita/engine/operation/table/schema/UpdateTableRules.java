@@ -21,6 +21,16 @@ public final class UpdateTableRules {
 
   public static void check(UpdateTableRequest request) {
     checkChangesSomething(request);
+    boolean isProtection = request.disassociationProtectionEnabled() != null;
+    if (request.replicaUpdates() != null) {
+      checkAlone(
+          count(request) > 0 || isProtection,
+          "Replica modification must be the only operation in the request");
+      ReplicaRules.check(request.replicaUpdates());
+    }
+    checkAlone(
+        isProtection && count(request) > 0,
+        "DisassociationProtection modification must be the only operation in the request");
     List<GlobalSecondaryIndexUpdate> updates = request.globalSecondaryIndexUpdates();
     if (updates != null) {
       checkIndexUpdates(updates);
@@ -83,6 +93,8 @@ public final class UpdateTableRules {
         && request.deletionProtectionEnabled() == null
         && request.warmThroughput() == null
         && request.onDemandThroughput() == null
+        && request.replicaUpdates() == null
+        && request.disassociationProtectionEnabled() == null
         && !changesIndexes(request)) {
       throw ApiException.validation(
           "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled,"
