@@ -23,7 +23,8 @@ public enum PeerMessage {
   RECOVERY(31),
   DAX_GOSSIP(32),
   REPLICATION_REPORT(40),
-  REGION_REQUEST(41);
+  REGION_REQUEST(41),
+  REMOVE_REGION(42);
 
   private final int kind;
 
