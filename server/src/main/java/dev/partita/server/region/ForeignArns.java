@@ -18,13 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses requests that name a resource of another configured region by ARN. Without this they
- * would act on the local table of the same name. Restores may name a source in another region.
+ * would act on the local table of the same name. A backup of any region can be restored.
  */
 public final class ForeignArns implements WireHandler {
   private static final Set<String> MEMBERS =
       Set.of(
           "TableName",
           "TableArn",
+          "SourceTableArn",
           "ResourceArn",
           "StreamArn",
           "BackupArn",

@@ -20,6 +20,7 @@ class ForeignArnsTest {
   private static final List<String> NAMING =
       List.of(
           "{'Item': {'TableName': {'S': 'x'}}, 'TableName': 'ARN'}",
+          "{'SourceTableArn': 'ARN'}",
           "{'StreamArn': 'ARN/stream/2026'}",
           "{'RequestItems': {'Other': {'Keys': [{}]}, 'ARN': []}}",
           "{'TransactItems': [{'Put': {'TableName': 'U'}}, {'Delete': {'TableName': 'ARN'}}]}");
@@ -60,12 +61,11 @@ class ForeignArnsTest {
   }
 
   @Test
-  void itemsAndSourcesOfRestoresMayHoldAnyArn() {
+  void itemsAndRestoredBackupsMayHoldAnyArn() {
     for (String request :
         List.of(
             "{'Item': {'TableName': {'S': 'ARN'}, 'Put': {'M': {'TableName': {'S': 'ARN'}}}}}",
-            "{'RequestItems': {'T': [{'PutRequest': {'Item': {'ARN': {'S': 'ARN'}}}}]}}",
-            "{'SourceTableArn': 'ARN'}")) {
+            "{'RequestItems': {'T': [{'PutRequest': {'Item': {'ARN': {'S': 'ARN'}}}}]}}")) {
       assertFalse(isRefused("Any", json(request, ARN)), request);
     }
     byte[] backup = json("{'BackupArn': 'ARN/backup/1'}", ARN);
