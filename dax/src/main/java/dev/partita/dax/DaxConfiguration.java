@@ -68,6 +68,6 @@ public record DaxConfiguration(
     }
   }
 
-  /** PEM files: the certificate chain, and its private key in PKCS #8. */
+  /** PEM files: the certificate chain, and its private key. */
   public record Tls(Path certificate, Path key) {}
 }

@@ -1,8 +1,10 @@
 package dev.partita.server;
 
+import dev.partita.access.authorization.TableAccess;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.system.SystemTable;
 import dev.partita.protocol.WireHandler;
+import dev.partita.server.access.AccessControl;
 import dev.partita.server.dax.DaxHost;
 import dev.partita.server.dax.DaxNode;
 import java.io.IOException;
@@ -18,7 +20,9 @@ final class DaxWiring {
       TableCatalog catalog,
       SystemTable records,
       WireHandler entry,
-      @Nullable ClusterLink link)
+      @Nullable ClusterLink link,
+      AccessControl access,
+      TableAccess tables)
       throws IOException {
     NodeConfiguration configuration = basics.configuration();
     return new DaxNode(
@@ -36,6 +40,8 @@ final class DaxWiring {
             link == null
                 ? null
                 : new DaxHost.Peers(
-                    link.access().configuration(), link.network(), link.format(catalog))));
+                    link.access().configuration(), link.network(), link.format(catalog))),
+        access,
+        tables);
   }
 }

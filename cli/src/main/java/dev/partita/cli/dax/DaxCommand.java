@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.partita.base.Clock;
 import dev.partita.cli.options.ServerOptions;
+import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
 import dev.partita.dax.DaxConfiguration;
 import dev.partita.dax.DaxServer;
@@ -11,6 +12,7 @@ import dev.partita.dax.cache.AttributeListFile;
 import dev.partita.dax.port.AttributeListStore;
 import dev.partita.dax.port.DaxCluster;
 import dev.partita.dax.port.DaxPorts;
+import dev.partita.dax.port.Gate;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -37,12 +39,18 @@ import picocli.CommandLine.Spec;
     showDefaultValues = true,
     footer = {
       "",
-      "Clients are not authenticated: whoever can connect uses this command's credentials.",
+      "Every client acts with this command's credentials. With --auth required, it must sign",
+      "with the same key.",
       "Exit code: 0 after SIGTERM or Ctrl-C, 1 for a failure, 2 for wrong options."
     })
 public final class DaxCommand implements Callable<Integer> {
   /** The JDK keeps only five idle HTTP connections unless this says otherwise. */
   private static final String IDLE_CONNECTIONS = "http.maxConnections";
+
+  private enum Mode {
+    OPEN,
+    REQUIRED
+  }
 
   private final Consumer<Runnable> onStop;
 
@@ -89,6 +97,14 @@ public final class DaxCommand implements Callable<Integer> {
   private @Nullable Path key;
 
   @Option(
+      names = "--auth",
+      paramLabel = "open|required",
+      description =
+          "Whether clients must sign with this command's key. Default: required if the endpoint is"
+              + " a Partita server that requires signatures, otherwise open.")
+  private @Nullable Mode auth;
+
+  @Option(
       names = "--cache-size",
       paramLabel = "MIB",
       description = "Memory for both caches. Default: a third of the Java heap.")
@@ -118,6 +134,9 @@ public final class DaxCommand implements Callable<Integer> {
     try {
       endpoint = server.read();
       configuration = configuration();
+      if (auth == Mode.REQUIRED && endpoint.credentials().isEmpty()) {
+        throw new IllegalArgumentException("--auth required needs the key that clients sign with");
+      }
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command, e.getMessage(), e);
     }
@@ -125,7 +144,7 @@ public final class DaxCommand implements Callable<Integer> {
     try (AttributeListFile file = data == null ? null : AttributeListFile.open(data)) {
       AttributeListStore lists = file == null ? AttributeListStore.NONE : file;
       DaxPorts ports =
-          new DaxPorts(new RemoteBackend(endpoint), null, lists, DaxCluster.ALONE, Clock.SYSTEM);
+          new DaxPorts(new RemoteBackend(endpoint), null, lists, DaxCluster.ALONE, Clock.SYSTEM, gate(endpoint, command));
       try (DaxServer dax = DaxServer.start(configuration, ports)) {
         CountDownLatch stopped = new CountDownLatch(1);
         onStop.accept(stopped::countDown);
@@ -140,6 +159,24 @@ public final class DaxCommand implements Callable<Integer> {
       command.getErr().println("partita dax: " + (namesOnlyFile ? e : e.getMessage()));
       return 1;
     }
+  }
+
+  /** Without credentials no gate is needed: a backend that requires them refuses everything. */
+  private Gate gate(Endpoint endpoint, CommandLine command) {
+    if (auth == Mode.OPEN || endpoint.credentials().isEmpty()) {
+      return Gate.OPEN;
+    }
+    Credentials keys = endpoint.credentials().get();
+    OwnKeyGate gate =
+        new OwnKeyGate(keys, auth == null ? new BackendMode(endpoint) : () -> true, Clock.SYSTEM);
+    try {
+      if (gate.isRequired()) {
+        command.getErr().println("partita dax: clients must sign with " + keys.accessKeyId());
+      }
+    } catch (IOException unreachable) {
+      command.getErr().println("partita dax: " + unreachable.getMessage());
+    }
+    return gate;
   }
 
   private DaxConfiguration configuration() {

@@ -2,6 +2,7 @@ package dev.partita.dax.codec;
 
 import dev.partita.dax.cbor.CborException;
 import dev.partita.dax.cbor.CborWriter;
+import dev.partita.dax.port.NotAdmittedException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ public final class DaxException extends RuntimeException {
   private static final int CODE_RETRYABLE_FAULT = 1;
   private static final int CODE_CLIENT_ERROR = 4;
   private static final int CODE_INTERNAL = 47;
+  private static final int CODE_AUTHENTICATION_FAILED = 32;
+  private static final int CODE_AUTHENTICATION_REQUIRED = 33;
 
   /** The last number of the code sequence, from which clients choose the exception's class. */
   private static final Map<String, Integer> CODES =
@@ -37,6 +40,9 @@ public final class DaxException extends RuntimeException {
   private final int status;
   private final transient Json reasons;
   private final byte @Nullable [] encodedReasons;
+
+  /** Not 0 if the DAX server itself refuses the credentials. */
+  private int authenticationCode;
 
   private DaxException(
       String type, int status, String message, Json reasons, byte @Nullable [] encodedReasons) {
@@ -68,6 +74,20 @@ public final class DaxException extends RuntimeException {
       // Not JSON, such as the error page of a proxy.
     }
     return internal("The DynamoDB endpoint answered with HTTP status " + status);
+  }
+
+  /** The error for a caller whom the gate has refused. */
+  public static DaxException notAdmitted(NotAdmittedException refused) {
+    String message = String.valueOf(refused.getMessage());
+    if (refused.type().equals(NotAdmittedException.UNAVAILABLE)) {
+      return internal(message);
+    }
+    DaxException error = of(refused.type(), 400, message);
+    error.authenticationCode =
+        refused.type().equals(NotAdmittedException.MISSING)
+            ? CODE_AUTHENTICATION_REQUIRED
+            : CODE_AUTHENTICATION_FAILED;
+    return error;
   }
 
   /** A ValidationException. */
@@ -134,6 +154,12 @@ public final class DaxException extends RuntimeException {
 
   /** The reply: the code sequence, the message, and the details. */
   public byte[] toReply() {
+    if (authenticationCode != 0) {
+      // 23, 31 marks an error of authentication, after which clients sign their connection again.
+      CborWriter out = new CborWriter().array(4).integer(CODE_CLIENT_ERROR).integer(23).integer(31);
+      out.integer(authenticationCode).text(getMessage());
+      return out.array(3).nil().text(type).integer(status).toBytes();
+    }
     Integer code = isFault() ? Integer.valueOf(CODE_INTERNAL) : CODES.get(type);
     CborWriter out = new CborWriter().array(code == null ? 4 : 5);
     // 37, 38, 39 marks an error of DynamoDB.

@@ -7,7 +7,8 @@ import dev.partita.dax.codec.Method;
 import dev.partita.dax.codec.RequestMemory;
 import dev.partita.dax.operation.Client;
 import dev.partita.dax.operation.Request;
-import dev.partita.dax.port.Caller;
+import dev.partita.dax.port.Gate;
+import dev.partita.dax.port.NotAdmittedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -20,8 +21,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,8 +38,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private static final int FRAME_HEADER_BYTES = 8;
   private static final int FRAME_IS_LAST = 1 << 24;
-  private static final Pattern ACCESS_KEY = Pattern.compile("[!-~]{1,128}");
-  private static final Pattern SCOPE = Pattern.compile("\n\\d{8}/([A-Za-z0-9-]{1,64})/");
   private static final Set<Method> WRITES =
       Set.of(
           Method.PUT_ITEM,
@@ -65,7 +62,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   /** Input that waits for memory. Nothing more is read meanwhile. */
   private final Queue<ByteBuf> waiting = new ArrayDeque<>(2);
 
-  private @Nullable Client client;
+  private @Nullable Admission admission;
   private boolean closed;
   private volatile State state = State.RECEIVING;
 
@@ -156,17 +153,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private void handle(Method method) {
     if (method == Method.AUTHORIZE_CONNECTION) {
-      client = new Client(readCaller(framer.arguments()), framer.alwaysSelects());
+      admission = Admission.read(channel, framer.arguments(), framer.argumentBytes());
       framer.consume();
       return;
     }
-    if (client == null) {
-      client = new Client(Caller.ANONYMOUS, framer.alwaysSelects());
+    if (admission == null) {
+      admission = Admission.anonymous(channel);
     }
+    Client client = new Client(admission.claimed(), framer.alwaysSelects());
+    // A gate may block, so it takes even hits off the event loop.
+    Admission toCheck = listener.operations().gate().isActive() ? admission : null;
     byte[] reply = null;
-    if (method == Method.ENDPOINTS) {
-      reply = listener.discovery().reply((InetSocketAddress) channel.localAddress());
-    } else if (framer.argumentBytes() <= INLINE_BYTES_MAX) {
+    if (toCheck == null && method == Method.ENDPOINTS) {
+      reply = endpoints();
+    } else if (toCheck == null && framer.argumentBytes() <= INLINE_BYTES_MAX) {
       reply = listener.operations().cached(method, framer.arguments(), client);
     }
     if (reply != null) {
@@ -178,7 +178,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     framer.consume();
     memory.reset(trimmedBuffer() + (long) request.in().remaining());
     enter(State.EXECUTING);
-    listener.requests().execute(() -> execute(method, request));
+    listener.requests().execute(() -> execute(method, request, toCheck));
+  }
+
+  private byte[] endpoints() {
+    return listener.discovery().reply((InetSocketAddress) channel.localAddress());
   }
 
   private int trimmedBuffer() {
@@ -186,10 +190,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** Runs on a virtual thread. */
-  private void execute(Method method, Request request) {
+  private void execute(Method method, Request request, @Nullable Admission toCheck) {
     byte[] reply = null;
     try {
-      reply = listener.operations().execute(method, request);
+      reply =
+          toCheck == null
+              ? listener.operations().execute(method, request)
+              : executeIfAdmitted(method, request, toCheck);
     } finally {
       byte[] result = reply;
       try {
@@ -197,6 +204,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
       } catch (RejectedExecutionException e) {
         LOG.debug("The server stopped during a request", e);
       }
+    }
+  }
+
+  private byte[] executeIfAdmitted(Method method, Request request, Admission toCheck) {
+    Gate gate = listener.operations().gate();
+    try {
+      Client client = new Client(toCheck.admit(gate), request.client().alwaysSelects());
+      return method == Method.ENDPOINTS
+          ? endpoints()
+          : listener.operations().execute(method, new Request(request.in(), client, memory));
+    } catch (NotAdmittedException refused) {
+      return listener.operations().failed(DaxException.notAdmitted(refused));
     }
   }
 
@@ -218,15 +237,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
       channel.config().setAutoRead(true);
       process();
     }
-  }
-
-  private static Caller readCaller(CborReader in) {
-    String accessKeyId = in.text();
-    in.skip();
-    Matcher scope = SCOPE.matcher(in.name());
-    return new Caller(
-        ACCESS_KEY.matcher(accessKeyId).matches() ? accessKeyId : Caller.ANONYMOUS.accessKeyId(),
-        scope.find() ? scope.group(1) : Caller.ANONYMOUS.region());
   }
 
   private void send(Method method, byte[] reply) {

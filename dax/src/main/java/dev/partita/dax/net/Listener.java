@@ -1,7 +1,10 @@
 package dev.partita.dax.net;
 
+import dev.partita.base.Clock;
 import dev.partita.dax.operation.Operations;
 import dev.partita.dax.port.DaxCluster;
+import dev.partita.http.tls.ServerTls;
+import dev.partita.http.tls.TlsFiles;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -14,8 +17,6 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,7 +63,7 @@ public final class Listener implements AutoCloseable {
   private final MemoryPool memory;
   private final int connectionsMax;
   private final EventLoopGroup loops;
-  private @Nullable SslContext tls;
+  private @Nullable ServerTls tls;
 
   /**
    * Creates a listener that is not bound yet.
@@ -86,11 +87,11 @@ public final class Listener implements AutoCloseable {
             Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   }
 
-  /** Serves TLS with these PEM files. Call this before {@link #bind}. */
+  /** Serves TLS with these PEM files, also after they change. Call this before {@link #bind}. */
   public void secure(Path certificate, Path key) throws IOException {
     try {
-      tls = SslContextBuilder.forServer(certificate.toFile(), key.toFile()).build();
-    } catch (IllegalArgumentException | IOException e) {
+      tls = ServerTls.start(new TlsFiles(certificate, key), Clock.SYSTEM);
+    } catch (IOException e) {
       throw new IOException("failed to load the DAX certificate or key: " + e.getMessage(), e);
     }
   }
@@ -209,5 +210,8 @@ public final class Listener implements AutoCloseable {
   public void close() {
     loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS);
     requests.shutdownNow();
+    if (tls != null) {
+      tls.close();
+    }
   }
 }

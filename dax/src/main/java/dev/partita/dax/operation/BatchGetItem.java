@@ -57,6 +57,7 @@ final class BatchGetItem {
   byte[] execute() {
     readParts(request.in());
     Options options = request.options();
+    context.upstream().authorize("BatchGetItem", () -> asSent(options), request.caller());
     List<Part> joined = new ArrayList<>();
     try (BatchFill fill = new BatchFill(context)) {
       List<CacheKey> owned = new ArrayList<>();
@@ -137,20 +138,30 @@ final class BatchGetItem {
     int count = fill.size();
     for (Part part : parts) {
       if (!isCached(part)) {
-        Expressions expressions = new Expressions();
-        body.name(part.table.name()).object().member("ConsistentRead", part.consistent);
-        body.member("ProjectionExpression", expressions.projection(part.projection));
-        expressions.writePlaceholders(body);
-        body.name("Keys").array();
-        part.keys.forEach(body::item);
-        body.end().end();
+        write(body, part);
         count += part.keys.size();
       }
     }
     int weight = Upstream.items(count);
-    response = context.upstream().call("BatchGetItem", body.finish(), request.caller(), weight);
+    response = context.upstream().call("BatchGetItem", body.finish(), request.caller().forCache(), weight);
     fill.complete(response);
     capacities.addAll(response.get("ConsumedCapacity").elements());
+  }
+
+  private byte[] asSent(Options options) {
+    RequestBody body = options.writeReports(request.newBody()).name("RequestItems").object();
+    parts.forEach(part -> write(body, part));
+    return body.finish();
+  }
+
+  private static void write(RequestBody body, Part part) {
+    Expressions expressions = new Expressions();
+    body.name(part.table.name()).object().member("ConsistentRead", part.consistent);
+    body.member("ProjectionExpression", expressions.projection(part.projection));
+    expressions.writePlaceholders(body);
+    body.name("Keys").array();
+    part.keys.forEach(body::item);
+    body.end().end();
   }
 
   private byte[] encode() {

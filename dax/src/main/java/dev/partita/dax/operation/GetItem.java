@@ -58,7 +58,8 @@ final class GetItem {
     Options options = request.options();
     Projection projection = options.projection();
     if (options.isConsistent() || (projection != null && !projection.isValid())) {
-      Json response = call(request, table, key, options, options.isConsistent(), projection);
+      byte[] body = body(request, table, key, options, options.isConsistent(), projection);
+      Json response = context.upstream().call("GetItem", body, request.caller(), Upstream.ITEM);
       CborWriter out = Replies.fields();
       CborItem item = Items.orNull(response.get("Item"));
       if (item != null) {
@@ -66,6 +67,12 @@ final class GetItem {
       }
       return Replies.withCapacity(out.end().toBytes(), response);
     }
+    context
+        .upstream()
+        .authorize(
+            "GetItem",
+            () -> body(request, table, key, options, false, projection),
+            request.caller());
     CacheKey cacheKey = CacheKey.ofItem(table, key);
     CachedReply cached = lookUp(table, cacheKey);
     Context.Read read =
@@ -85,19 +92,21 @@ final class GetItem {
     return reply;
   }
 
-  /** Reads an item into the cache. */
+  /** Reads an item into the cache. The request must have been authorized. */
   Context.Read fill(Request request, Table table, CborItem key, Options options) {
     return context.fill(
         table,
         CacheKey.ofItem(table, key),
         fill -> {
-          Json response = call(request, table, key, options, fill.isStrong(), null);
+          byte[] body = body(request, table, key, options, fill.isStrong(), null);
+          Json response =
+              context.upstream().call("GetItem", body, request.caller().forCache(), Upstream.ITEM);
           CborItem item = Items.orNull(response.get("Item"));
           return new Context.Read(context.items().reply(table, item), response);
         });
   }
 
-  private Json call(
+  private static byte[] body(
       Request request,
       Table table,
       CborItem key,
@@ -109,6 +118,6 @@ final class GetItem {
     body.name("Key").item(key).member("ConsistentRead", consistent);
     body.member("ProjectionExpression", expressions.projection(projection));
     expressions.writePlaceholders(body);
-    return context.upstream().call("GetItem", body.finish(), request.caller(), Upstream.ITEM);
+    return body.finish();
   }
 }

@@ -64,10 +64,12 @@ final class ItemWrites {
     RequestBody body = request.newBody().member("TableName", table.name()).name("Key").item(key);
     body.member("UpdateExpression", expressions.update(options.update()));
     String wanted = options.returnValues();
+    // Policies may depend on ReturnValues, so a verified caller's request is sent unchanged.
+    boolean mayWiden = request.caller().proof() == null;
     Set<String> kept =
         switch (wanted) {
-          case "NONE" -> Set.of();
-          case "UPDATED_NEW" -> expressions.updatedAttributes();
+          case "NONE" -> mayWiden ? Set.of() : null;
+          case "UPDATED_NEW" -> mayWiden ? expressions.updatedAttributes() : null;
           default -> null;
         };
     boolean returnsNew = kept != null || wanted.equals("ALL_NEW");

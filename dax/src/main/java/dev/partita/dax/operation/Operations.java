@@ -12,6 +12,7 @@ import dev.partita.dax.codec.Replies;
 import dev.partita.dax.metrics.DaxCounters;
 import dev.partita.dax.metrics.DaxMetric;
 import dev.partita.dax.port.DaxPorts;
+import dev.partita.dax.port.Gate;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public final class Operations {
               Method.TRANSACT_WRITE_ITEMS, DaxMetric.TRANSACT_WRITE_ITEMS_REQUESTS));
 
   private final Context context;
+  private final Gate gate;
   private final AttributeLists lists;
   private final GetItem getItem;
   private final Search query;
@@ -54,8 +56,9 @@ public final class Operations {
       AttributeLists lists,
       DaxCounters counters,
       long responseBytes) {
-    Upstream upstream = new Upstream(ports.backend(), responseBytes);
-    Tables tables = new Tables(upstream, ports.tables());
+    Upstream upstream = new Upstream(ports.backend(), ports.gate(), responseBytes);
+    Tables tables = new Tables(upstream, ports.tables(), ports.gate());
+    this.gate = ports.gate();
     this.context = new Context(upstream, tables, cache, new Items(lists), counters);
     this.lists = lists;
     this.getItem = new GetItem(context);
@@ -63,6 +66,11 @@ public final class Operations {
     this.scan = new Search(context, false);
     this.writes = new ItemWrites(context);
     this.transactions = new Transactions(context);
+  }
+
+  /** Decides who may send requests. While it is active, {@link #cached} must not be called. */
+  public Gate gate() {
+    return gate;
   }
 
   /** Checks whether the tables in use were dropped or created again. Blocks. */

@@ -63,6 +63,9 @@ final class Search {
     CborReader keyCondition = isQuery ? request.in().nestedOrNull() : null;
     Options options = request.options();
     CacheKey key = key(table, keyCondition, options);
+    context
+        .upstream()
+        .authorize(operation(), () -> body(request, table, keyCondition, options), request.caller());
     if (!options.isConsistent()) {
       byte[] cached = hit(table, key);
       if (cached != null) {
@@ -79,18 +82,28 @@ final class Search {
     return Replies.withCapacity(read.reply().bytes(), read.response());
   }
 
+  private String operation() {
+    return isQuery ? "Query" : "Scan";
+  }
+
   private Context.Read read(
+      Request request, Table table, @Nullable CborReader keyCondition, Options options) {
+    byte[] body = body(request, table, keyCondition, options);
+    Json page =
+        context.upstream().call(operation(), body, request.caller().forCache(), Upstream.PAGE);
+    return new Context.Read(encode(table, page, options.projection(), options.hasIndex()), page);
+  }
+
+  private static byte[] body(
       Request request, Table table, @Nullable CborReader keyCondition, Options options) {
     Expressions expressions = new Expressions();
     Projection projection = options.projection();
     RequestBody body = options.writeReports(request.newBody()).member("TableName", table.name());
-    body.member("KeyConditionExpression", expressions.condition(keyCondition));
+    body.member("KeyConditionExpression", expressions.condition(keyCondition == null ? null : keyCondition.duplicate()));
     body.member("ProjectionExpression", expressions.projection(projection));
     options.writeSearch(body, expressions, table.keys());
     expressions.writePlaceholders(body);
-    String operation = isQuery ? "Query" : "Scan";
-    Json page = context.upstream().call(operation, body.finish(), request.caller(), Upstream.PAGE);
-    return new Context.Read(encode(table, page, projection, options.hasIndex()), page);
+    return body.finish();
   }
 
   private CachedReply encode(

@@ -10,6 +10,7 @@ import dev.partita.dax.codec.Json;
 import dev.partita.dax.codec.KeyCodec;
 import dev.partita.dax.codec.RequestBody;
 import dev.partita.dax.port.Caller;
+import dev.partita.dax.port.Gate;
 import dev.partita.dax.port.TableIdentities;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +30,7 @@ final class Tables {
   private final Cache<String, Known> known =
       Caffeine.newBuilder().executor(Runnable::run).maximumSize(TABLES_MAX).build();
   private final Upstream upstream;
+  private final Gate gate;
   private final @Nullable TableIdentities identities;
 
   private static final class Known {
@@ -49,7 +51,8 @@ final class Tables {
     }
   }
 
-  Tables(Upstream upstream, @Nullable TableIdentities identities) {
+  Tables(Upstream upstream, @Nullable TableIdentities identities, Gate gate) {
+    this.gate = gate;
     this.upstream = upstream;
     this.identities = identities;
   }
@@ -89,7 +92,7 @@ final class Tables {
   private Table refresh(String name, Caller caller) {
     Known entry;
     try {
-      entry = describe(name, caller);
+      entry = describe(name, caller.forCache());
     } catch (DaxException e) {
       // While a remote endpoint is unavailable, the cache still answers.
       boolean isTransient = identities == null && (e.isFault() || e.isThrottling());
@@ -116,6 +119,10 @@ final class Tables {
       if (e.isNotFound()) {
         known.invalidate(name);
         throw DaxException.notFound();
+      }
+      if (gate.isActive() && !e.isFault() && !e.isThrottling()) {
+        // The backend refuses the key, so nothing that was read with it may be served any more.
+        known.invalidate(name);
       }
       throw e;
     }

@@ -4,12 +4,14 @@ import dev.partita.dax.codec.DaxException;
 import dev.partita.dax.codec.Json;
 import dev.partita.dax.port.Backend;
 import dev.partita.dax.port.Caller;
+import dev.partita.dax.port.Gate;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** Calls the backend and waits for it. Limits the calls in progress by the size of responses. */
 final class Upstream {
@@ -25,9 +27,11 @@ final class Upstream {
   private static final Duration TIMEOUT = Duration.ofSeconds(50);
 
   private final Backend backend;
+  private final Gate gate;
   private final Semaphore permits;
 
-  Upstream(Backend backend, long bytesMax) {
+  Upstream(Backend backend, Gate gate, long bytesMax) {
+    this.gate = gate;
     this.backend = backend;
     this.permits = new Semaphore(Math.clamp(bytesMax / BYTES_PER_PERMIT, PERMITS_MIN, 1024), true);
   }
@@ -58,6 +62,21 @@ final class Upstream {
       return Json.parse(response.body());
     } finally {
       permits.release(weight);
+    }
+  }
+
+  /**
+   * Authorizes a read that the cache may answer.
+   *
+   * @param body the client's own request; built only if policies apply to the caller
+   * @throws DaxException if the caller may not send it
+   */
+  void authorize(String operation, Supplier<byte[]> body, Caller caller) {
+    if (caller.proof() != null) {
+      Backend.Response response = await(gate.authorize(operation, body.get(), caller));
+      if (response.status() != 200) {
+        throw DaxException.of(response.status(), response.body());
+      }
     }
   }
 

@@ -14,4 +14,16 @@ public record DaxPorts(
     @Nullable TableIdentities tables,
     AttributeListStore attributeLists,
     DaxCluster cluster,
-    Clock clock) {}
+    Clock clock,
+    Gate gate) {
+
+  /** The ports of a server that admits everyone. */
+  public DaxPorts(
+      Backend backend,
+      @Nullable TableIdentities tables,
+      AttributeListStore attributeLists,
+      DaxCluster cluster,
+      Clock clock) {
+    this(backend, tables, attributeLists, cluster, clock, Gate.OPEN);
+  }
+}

@@ -1,5 +1,6 @@
 package dev.partita.server.dax;
 
+import dev.partita.access.authorization.TableAccess;
 import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.dax.DaxServer;
@@ -7,12 +8,14 @@ import dev.partita.dax.metrics.DaxMetric;
 import dev.partita.dax.port.AttributeListStore;
 import dev.partita.dax.port.DaxCluster;
 import dev.partita.dax.port.DaxPorts;
+import dev.partita.dax.port.Gate;
 import dev.partita.dax.port.TableIdentities;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.http.Route;
 import dev.partita.monitoring.requests.TableRequestPoints;
 import dev.partita.monitoring.wire.ServiceHandler;
+import dev.partita.server.access.AccessControl;
 import dev.partita.server.cluster.ClusterConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -39,8 +42,18 @@ public final class DaxNode implements AutoCloseable {
   private final @Nullable Gossip gossip;
   private final @Nullable ThreadScheduler gossipThread;
 
-  /** Starts to listen. */
+  /** Starts to listen, and admits everyone. */
   public DaxNode(DaxSettings settings, DaxHost host) throws IOException {
+    this(settings, host, Gate.OPEN);
+  }
+
+  /** Starts to listen, with the node's keys and policies. */
+  public DaxNode(DaxSettings settings, DaxHost host, AccessControl access, TableAccess tables)
+      throws IOException {
+    this(settings, host, new NodeGate(access, tables, host.shareBytes()));
+  }
+
+  private DaxNode(DaxSettings settings, DaxHost host, Gate gate) throws IOException {
     this.host = host;
     DaxHost.Peers peers = host.peers();
     if (peers == null) {
@@ -48,7 +61,7 @@ public final class DaxNode implements AutoCloseable {
       self = SINGLE_NODE;
       gossip = null;
       gossipThread = null;
-      server = listen(settings, host, DaxCluster.ALONE);
+      server = listen(settings, host, DaxCluster.ALONE, gate);
       return;
     }
     if (peers.format() < FORMAT) {
@@ -70,7 +83,7 @@ public final class DaxNode implements AutoCloseable {
             host.clock(),
             host.random().nextLong() >>> 1);
     try {
-      server = listen(settings, host, gossip);
+      server = listen(settings, host, gossip, gate);
     } catch (IOException failed) {
       gossipThread.close();
       throw failed;
@@ -80,7 +93,7 @@ public final class DaxNode implements AutoCloseable {
         new Gossip.Cache(server::invalidate, server::invalidateAll));
   }
 
-  private static DaxServer listen(DaxSettings settings, DaxHost host, DaxCluster cluster)
+  private static DaxServer listen(DaxSettings settings, DaxHost host, DaxCluster cluster, Gate gate)
       throws DaxStartException {
     TableIdentities tables =
         name -> {
@@ -96,7 +109,8 @@ public final class DaxNode implements AutoCloseable {
               new StoredAttributeLists(
                   host.records(), AttributeListStore.LISTS_MAX, AttributeListStore.BYTES_MAX),
               cluster,
-              host.serviceClock()));
+              host.serviceClock(),
+              gate));
     } catch (IOException failed) {
       throw new DaxStartException(String.valueOf(failed.getMessage()), failed);
     }

@@ -32,13 +32,22 @@ final class NodeBackend implements Backend {
   public CompletableFuture<Response> call(String operation, byte[] body, Caller caller) {
     Call call = new Call();
     entry.handle(
-        caller.equals(Caller.ANONYMOUS)
-            ? new RequestContext.Parsed(new Anonymous(), null, null, null)
-            : new RequestContext.Parsed(
-                new AccessKey(caller.accessKeyId()), caller.region(), null, null),
+        context(caller),
         new WireRequest("DynamoDB_20120810." + operation, "application/x-amz-json-1.0", null, body),
         call);
     return call.response;
+  }
+
+  private static RequestContext context(Caller caller) {
+    if (caller.proof() instanceof RequestContext verified) {
+      return verified;
+    }
+    if (caller.equals(Caller.CACHE)) {
+      return RequestContext.SERVICE;
+    }
+    return caller.equals(Caller.ANONYMOUS)
+        ? new RequestContext.Parsed(new Anonymous(), null, null, null)
+        : new RequestContext.Parsed(new AccessKey(caller.accessKeyId()), caller.region(), null, null);
   }
 
   private final class Call implements WireCallback {
