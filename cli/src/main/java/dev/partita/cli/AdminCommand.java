@@ -1,14 +1,14 @@
 package dev.partita.cli;
 
 import dev.partita.cli.options.AdminClient;
-import dev.partita.cli.options.ServerAddress;
+import dev.partita.cli.options.AdminOptions;
 import dev.partita.server.DirectorySalvage;
 import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -18,6 +18,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -41,18 +42,9 @@ import picocli.CommandLine.Spec;
 final class AdminCommand {
   private static final String CONTROLS = "test-controls/";
 
-  private final Map<String, String> environment;
-
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      scope = ScopeType.INHERIT,
-      description =
-          "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL or"
-              + " http://127.0.0.1:8000.")
-  private @Nullable URI endpoint;
+  @Mixin private final AdminOptions server;
 
   @Option(
       names = {"-h", "--help"},
@@ -63,7 +55,7 @@ final class AdminCommand {
   private boolean help;
 
   AdminCommand(Map<String, String> environment) {
-    this.environment = environment;
+    this.server = new AdminOptions(environment);
   }
 
   /** A request to the server. */
@@ -77,25 +69,17 @@ final class AdminCommand {
     return command.commandLine();
   }
 
-  private URI endpoint() {
-    if (endpoint != null) {
-      return endpoint;
-    }
-    String address = ServerAddress.of(environment);
-    try {
-      return URI.create(address);
-    } catch (IllegalArgumentException wrong) {
-      throw new ParameterException(command(), address + " is not an address", wrong);
-    }
-  }
-
   private int send(Question question) {
     try {
-      String answer = question.send(new AdminClient(endpoint()));
+      String answer = question.send(server.client());
       command().getOut().print(answer);
       command().getOut().flush();
       return isInconsistent(answer) ? 1 : 0;
     } catch (IOException failed) {
+      if (failed.getCause() instanceof IllegalArgumentException wrong
+          && wrong.getCause() instanceof URISyntaxException) {
+        throw new ParameterException(command(), failed.getMessage(), failed);
+      }
       command().getErr().println("partita admin: " + failed.getMessage());
       return 1;
     }
@@ -111,8 +95,10 @@ final class AdminCommand {
   }
 
   private int control(String name, @Nullable String... namesAndValues) {
-    command().getErr().println("partita admin: changes " + endpoint());
-    return send(client -> client.post(CONTROLS + name, parameters(namesAndValues)));
+    return send(client -> {
+      command().getErr().println("partita admin: changes " + client.endpoint());
+      return client.post(CONTROLS + name, parameters(namesAndValues));
+    });
   }
 
   private static Map<String, String> parameters(@Nullable String... namesAndValues) {

@@ -68,7 +68,9 @@ final class RegionServices {
     this.dax =
         basics.configuration().dax() == null
             ? null
-            : parts.open(DaxWiring.start(basics, catalog, region.records(), clients, link));
+            : parts.open(
+                DaxWiring.start(
+                    basics, catalog, region.records(), clients, link, shared.access(), access));
     this.admin =
         new AdminGate(
             new AdminMaker(

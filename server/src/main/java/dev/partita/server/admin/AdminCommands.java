@@ -129,7 +129,7 @@ public final class AdminCommands implements AutoCloseable {
 
   /** Adds the removal of a lost region from global tables. */
   public void add(RemoveRegionCommand command) {
-    byName.put("regions/remove", AdminCommand.post(command, "Region", "TableName"));
+    command.addTo(byName);
   }
 
   /** Adds the metrics of TLS and the audit log. */
