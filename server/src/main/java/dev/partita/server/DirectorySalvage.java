@@ -1,11 +1,14 @@
 package dev.partita.server;
 
+import dev.partita.access.identity.Setup;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.group.ChangeListener;
+import dev.partita.engine.metadata.AccessRecords;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.salvage.Salvage;
 import dev.partita.engine.salvage.SalvageReport;
+import dev.partita.server.access.AccessFiles;
 import dev.partita.server.admin.AdminJson;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code partita admin salvage}: copies everything readable from a damaged data
@@ -78,7 +82,12 @@ public final class DirectorySalvage {
       replicas.forEach((group, replica) -> stores.put(group, replica.store()));
       Salvage salvage = new Salvage(stores, Clock.SYSTEM.wallMillis(), progress);
       Map<Integer, String> missing = missingGroups(salvage, replicas);
-      String report = json(restore(salvage, unfinished), replicas, missing);
+      SalvageReport restored = restore(salvage, unfinished);
+      SalvagedStore metadata = stores.get(0);
+      byte[] setup =
+          metadata == null ? null : SalvageSources.read(metadata, AccessRecords.key(Setup.NAME));
+      String access = AccessFiles.salvage(damaged, setup, unfinished);
+      String report = json(restored, replicas, missing, access);
       Files.writeString(unfinished.resolve(REPORT_FILE), report);
       DataDirectory.rename(unfinished, name);
       return new Result(report, List.copyOf(missing.keySet()));
@@ -136,8 +145,12 @@ public final class DirectorySalvage {
   private static String json(
       SalvageReport report,
       Map<Integer, SalvageSources.Replica> replicas,
-      Map<Integer, String> missing) {
+      Map<Integer, String> missing,
+      @Nullable String accessRemark) {
     List<String> remarks = new ArrayList<>(missing.values());
+    if (accessRemark != null) {
+      remarks.add(accessRemark);
+    }
     List<Map<String, Object>> sources = new ArrayList<>();
     replicas.forEach((group, replica) -> {
       remarks.addAll(replica.remarks());

@@ -115,7 +115,7 @@ final class SalvageSources implements AutoCloseable {
   }
 
   /** The latest readable value of a META record that is never deleted. */
-  private static byte @Nullable [] read(SalvagedStore store, byte[] wanted) {
+  static byte @Nullable [] read(SalvagedStore store, byte[] wanted) {
     AtomicReference<byte[]> found = new AtomicReference<>();
     WriteSetVisitor visitor =
         new WriteSetVisitor() {

@@ -20,6 +20,7 @@ public final class Identities {
   private final Map<String, User> ownersByKeyId = new HashMap<>();
   private final List<MetricsToken> tokens;
   private final @Nullable Setup setup;
+  private final long generation;
 
   /** By the id of a user or role. */
   private final Map<String, PolicySet> policySets = new ConcurrentHashMap<>();
@@ -27,6 +28,7 @@ public final class Identities {
   /** Decodes {@code source}, and reuses what has not changed since {@code previous}. */
   public Identities(Map<String, byte[]> source, @Nullable Identities previous) {
     this.source = source;
+    this.generation = previous == null ? 1 : previous.generation + 1;
     for (Map.Entry<String, byte[]> entry : source.entrySet()) {
       String name = entry.getKey();
       StoredRecord record =
@@ -47,6 +49,11 @@ public final class Identities {
   /** The stored records from which this was decoded. */
   public Map<String, byte[]> source() {
     return source;
+  }
+
+  /** Greater than that of the previous instance. */
+  public long generation() {
+    return generation;
   }
 
   /** Null if access control has never been turned on. */

@@ -49,7 +49,7 @@ public final class AdminAccess {
       return "requests from web pages are refused here";
     }
     List<String> hosts = request.headerValues("Host");
-    if (hosts.size() != 1 || !isOwn(HostName.of(hosts.getFirst()))) {
+    if (hosts.size() != 1 || !(request.isSecure() || isOwn(HostName.of(hosts.getFirst())))) {
       return "the Host header names neither this machine nor the server's address";
     }
     if (request.method().equals("POST") && !isMeant(request)) {

@@ -1,0 +1,65 @@
+package dev.partita.access.gate;
+
+import dev.partita.access.authorization.Requester;
+import dev.partita.http.HostName;
+import dev.partita.iam.Principal;
+import dev.partita.model.api.Caller;
+import dev.partita.model.api.RequestContext;
+import dev.partita.storage.format.FieldWriter;
+import java.util.Base64;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The context of a request whose signature is verified.
+ *
+ * @param host the Host header; null if the protocol has none
+ */
+public record VerifiedContext(
+    Session session,
+    Requester requester,
+    String region,
+    @Nullable Supplier<String> id,
+    @Nullable String host)
+    implements RequestContext {
+  /** The caller with its policies. */
+  public Principal principal() {
+    return requester.principal();
+  }
+
+  @Override
+  public Caller caller() {
+    return new Caller.AccessKey(session.accessKeyId());
+  }
+
+  @Override
+  public @Nullable String requestId() {
+    return id == null ? null : id.get();
+  }
+
+  @Override
+  public @Nullable String endpoint() {
+    return host == null || HostName.of(host).text().isEmpty() ? null : host;
+  }
+
+  /** {@link Authenticator#forwarded} reads it. */
+  @Override
+  public String verifiedCaller() {
+    FieldWriter fields = new FieldWriter().bytes(1, session.encode());
+    fields.integer(2, requester.secure() ? 1 : 0);
+    String sourceIp = requester.sourceIp();
+    if (sourceIp != null) {
+      fields.text(3, sourceIp);
+    }
+    String userAgent = requester.userAgent();
+    if (userAgent != null) {
+      fields.text(4, userAgent);
+    }
+    return Base64.getEncoder().encodeToString(fields.toRecord());
+  }
+
+  @Override
+  public String toString() {
+    return principal().arn();
+  }
+}

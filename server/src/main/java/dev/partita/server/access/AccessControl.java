@@ -1,0 +1,236 @@
+package dev.partita.server.access;
+
+import dev.partita.access.authorization.Enforcement;
+import dev.partita.access.authorization.Requester;
+import dev.partita.access.authorization.TableAccess;
+import dev.partita.access.authorization.Verdict;
+import dev.partita.access.gate.VerifiedContext;
+import dev.partita.access.identity.AuthMode;
+import dev.partita.access.signature.AuthenticationException;
+import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.metadata.AccessRecords;
+import dev.partita.http.HttpRequest;
+import dev.partita.http.HttpResponse;
+import dev.partita.http.RequestHandler;
+import dev.partita.http.Responder;
+import dev.partita.model.api.RequestContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The access control of a process. Until a mode is set or an identity is created, it only checks
+ * that there are no records, and everything else stays unloaded.
+ */
+public final class AccessControl implements AutoCloseable {
+  static final String IAM_PATH = "/_partita/iam/";
+
+  /** A node that has not heard from the metadata leader for this long distrusts its identities. */
+  private static final long STALE_MILLIS_MAX = 5_000;
+
+  private static final long WATCH_MILLIS = 200;
+
+  private final AccessHost host;
+  private final AccessRecords records;
+  private final Map<String, TableAccess> tables = new ConcurrentHashMap<>();
+  private volatile @Nullable AccessService service;
+  private volatile boolean known;
+  private volatile boolean closed;
+
+  private AccessControl(AccessHost host) {
+    this.host = host;
+    this.records = new AccessRecords(host.catalog());
+    this.known = host.transport() == null;
+  }
+
+  /**
+   * Applies the settings. A node of a cluster without a quorum does that later, and serves only
+   * health checks and recovery commands until then.
+   *
+   * @throws IOException if the settings cannot be applied; the message is for the operator
+   */
+  public static AccessControl start(AccessHost host) throws IOException {
+    AccessControl control = new AccessControl(host);
+    Transport transport = host.transport();
+    if (transport != null) {
+      transport.receive(PeerMessage.ACCESS.kind(), (_, request, responder) -> control.receive(request, responder));
+    }
+    if (host.settings().mode() != null
+        || host.settings().keyFile() != null
+        || !control.records.current().isEmpty()
+        || Files.exists(host.directory().resolve(AccessFiles.MARKER))
+        || Files.exists(host.directory().resolve(AccessFiles.RESET))) {
+      try {
+        control.service().upkeep.start();
+      } catch (UncheckedIOException failed) {
+        throw new IOException(failed.getMessage(), failed);
+      }
+    }
+    if (transport != null) {
+      control.watch();
+    }
+    return control;
+  }
+
+  private void receive(Transport.Request request, Transport.Responder responder) {
+    Thread.startVirtualThread(() -> responder.answer(service().commands.answer(request.body())));
+  }
+
+  /** Notices what other nodes change. */
+  private void watch() {
+    if (!closed) {
+      host.scheduler().schedule(this::watch, WATCH_MILLIS);
+      if (isKnown() && isInUse()) {
+        service().upkeep.runIfDue();
+      }
+    }
+  }
+
+  private boolean isInUse() {
+    return service != null || !records.current().isEmpty();
+  }
+
+  private AccessService service() {
+    AccessService present = service;
+    return present == null ? createService() : present;
+  }
+
+  private synchronized AccessService createService() {
+    AccessService present = service;
+    if (present == null) {
+      try {
+        present = new AccessService(host, records, this, tables);
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
+      service = present;
+    }
+    return present;
+  }
+
+  boolean isCurrent() {
+    return host.catalog().millisBehind() <= STALE_MILLIS_MAX || host.transport() == null;
+  }
+
+  boolean isKnown() {
+    if (!known && (host.catalog().isLed() || isCurrent())) {
+      known = true;
+    }
+    return known;
+  }
+
+  /** Whether nothing is checked. The order matters: the mode counts only once it is known. */
+  private boolean checksNothing() {
+    return isKnown() && (!isInUse() || service().mode() == AuthMode.OPEN);
+  }
+
+  /** The mode in force. */
+  public AuthMode mode() {
+    return isInUse() ? service().mode() : AuthMode.OPEN;
+  }
+
+  /** Whether requests without a verified signature may be served now. */
+  public boolean isOpen() {
+    return isKnown() && mode() != AuthMode.REQUIRED;
+  }
+
+  /** Whether this node can decide requests now. */
+  public boolean isReady() {
+    return checksNothing() || isOpen() || service().canVerify();
+  }
+
+  /** The file with the administrator's key. It exists once access control is turned on. */
+  public Path credentialsFile() {
+    return host.directory().resolve(AccessFiles.CREDENTIALS);
+  }
+
+  /** Lets {@code partita iam explain} use the tags and resource policies of a region's tables. */
+  public void explainWith(String region, TableAccess access) {
+    tables.put(region, access);
+  }
+
+  /** Puts the gate in front of {@code routes}, and adds the admin API of identities. */
+  public RequestHandler gate(RequestHandler routes) {
+    RequestHandler all =
+        (request, responder) -> {
+          if (request.path().startsWith(IAM_PATH)) {
+            service().endpoint.handle(request, responder);
+          } else {
+            routes.handle(request, responder);
+          }
+        };
+    return new RequestHandler() {
+      @Override
+      public void handle(HttpRequest request, Responder responder) {
+        if (checksNothing()) {
+          all.handle(request, responder);
+        } else {
+          service().gate.handle(request, responder, all);
+        }
+      }
+
+      @Override
+      public @Nullable HttpResponse refuseHead(HttpRequest head) {
+        HttpResponse refusal = checksNothing() ? null : service().gate.refuseHead(head);
+        return refusal == null ? routes.refuseHead(head) : refusal;
+      }
+    };
+  }
+
+  /** What the authorization of DynamoDB requests asks and reports to. */
+  public Enforcement enforcement() {
+    return new Enforcement() {
+      @Override
+      public @Nullable Requester requester(RequestContext context) {
+        return checksNothing() ? null : service().enforcer.requester(context);
+      }
+
+      @Override
+      public boolean enforce(RequestContext context, Verdict verdict) {
+        return service().enforcer.enforce(context, verdict);
+      }
+
+      @Override
+      public boolean principalExists(String arn) {
+        return checksNothing() || service().enforcer.principalExists(arn);
+      }
+    };
+  }
+
+  /**
+   * Verifies the signature with which a DAX client opens a connection. A failure is counted and
+   * audited; the caller serves the client all the same if {@link #isOpen}.
+   */
+  public VerifiedContext verify(
+      String accessKeyId,
+      String signature,
+      String stringToSign,
+      @Nullable String sessionToken,
+      String sourceIp,
+      boolean secure,
+      @Nullable String userAgent)
+      throws AuthenticationException {
+    return service()
+        .verify(accessKeyId, signature, stringToSign, sessionToken, sourceIp, secure, userAgent);
+  }
+
+  /** The caller of a connection with its present policies; throws if it is revoked or expired. */
+  public VerifiedContext refresh(VerifiedContext context) throws AuthenticationException {
+    return service().refresh(context);
+  }
+
+  /** Waits for writes to the data directory, and makes no more. */
+  @Override
+  public void close() {
+    closed = true;
+    AccessService present = service;
+    if (present != null) {
+      present.upkeep.close();
+    }
+  }
+}

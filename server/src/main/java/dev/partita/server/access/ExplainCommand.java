@@ -1,0 +1,86 @@
+package dev.partita.server.access;
+
+import dev.partita.access.authorization.Requester;
+import dev.partita.access.authorization.TableAccess;
+import dev.partita.access.identity.Command;
+import dev.partita.access.identity.CommandException;
+import dev.partita.access.identity.Edit;
+import dev.partita.access.identity.Identities;
+import dev.partita.access.identity.Members;
+import dev.partita.access.identity.Role;
+import dev.partita.access.identity.User;
+import dev.partita.iam.AccessRequest;
+import dev.partita.iam.ConditionKeys;
+import dev.partita.iam.Decision;
+import dev.partita.iam.Policy;
+import dev.partita.iam.PolicyKind;
+import dev.partita.iam.Principal;
+import java.util.Map;
+import java.util.Objects;
+
+/** Decides an action for a user or role without executing it, and names the deciding statement. */
+record ExplainCommand(AccessHost host, Map<String, TableAccess> tables) {
+  private static final int TEXT_LENGTH_MAX = 2048;
+
+  Command command() {
+    return Command.reading(this::explain, "UserName", "RoleName", "Action", "Resource", "Context");
+  }
+
+  private Map<String, Object> explain(Edit edit, Members members) throws CommandException {
+    String action = members.text("Action");
+    String resource = members.text("Resource");
+    if (!action.matches("[\\w-]{1,64}:\\w{1,128}")) {
+      throw CommandException.invalid("Action must be one action, such as dynamodb:GetItem");
+    }
+    if (resource.length() > TEXT_LENGTH_MAX
+        || !(resource.equals("*") || resource.startsWith("arn:"))) {
+      throw CommandException.invalid("Resource must be an ARN or *");
+    }
+    ConditionKeys keys = ConditionKeys.of(members.lists("Context"));
+    Identities identities = edit.before();
+    Principal principal;
+    if (Edit.namesUser(members)) {
+      User user = edit.user(members);
+      if (!user.enabled()) {
+        return Members.object("Allowed", false, "Reason", "denied: the user is disabled");
+      }
+      principal = identities.principal(host.accountId(), user);
+    } else {
+      long now = host.clock().wallMillis();
+      principal = identities.principal(host.accountId(), edit.role(members), "explain", now);
+    }
+    Decision decision = decide(identities, principal, new AccessRequest(action, resource, keys));
+    Map<String, Object> result =
+        Members.object("Allowed", decision.allowed(), "Reason", decision.explanation());
+    String policy = decision.policy();
+    if (policy != null) {
+      result.put("Policy", policy);
+      result.put("Statement", decision.statement());
+    }
+    return result;
+  }
+
+  private Decision decide(Identities identities, Principal principal, AccessRequest request) {
+    Requester requester = new Requester(principal, null, /* secure= */ true, null);
+    String resource = request.resource();
+    String[] parts = resource.split(":", 6);
+    String region =
+        parts.length == 6 && tables.containsKey(parts[3]) ? parts[3] : host.regions().getFirst();
+    TableAccess access = Objects.requireNonNull(tables.get(region));
+    if (parts.length == 6 && parts[2].equals("dynamodb")) {
+      return access.explain(requester, request.action(), resource, request.keys());
+    }
+    if (!request.action().equalsIgnoreCase("sts:AssumeRole")) {
+      return access.authorizer().decide(requester, request, null);
+    }
+    Role role = identities.role(resource.substring(resource.indexOf('/') + 1));
+    return role == null
+        ? Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.TRUST)
+        : access
+            .authorizer()
+            .decide(
+                requester,
+                request,
+                Policy.stored(PolicyKind.TRUST, role.profile().name(), role.trustPolicy()));
+  }
+}

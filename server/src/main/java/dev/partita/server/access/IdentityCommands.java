@@ -1,0 +1,244 @@
+package dev.partita.server.access;
+
+import dev.partita.access.gate.AccessState;
+import dev.partita.access.identity.Command;
+import dev.partita.access.identity.CommandException;
+import dev.partita.access.identity.Edit;
+import dev.partita.access.identity.KeyRing;
+import dev.partita.access.identity.Members;
+import dev.partita.access.identity.SetupCommands;
+import dev.partita.base.NodeId;
+import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.metadata.AccessRecords;
+import dev.partita.engine.metadata.MetadataUnavailableException;
+import dev.partita.storage.format.FieldReader;
+import dev.partita.storage.format.FieldWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs commands on identities: those that read on this node, those that write on the metadata
+ * leader, one after another. Also exchanges encryption keys with other nodes. Its methods block.
+ */
+final class IdentityCommands {
+  /** Commands that only nodes send. No admin path can name them. */
+  static final String RAISE_MODE = " raise-mode";
+
+  static final String RESET = " reset";
+  static final String OLD_FORMAT =
+      "access control needs format 5: upgrade all nodes, then run partita cluster finalize";
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(IdentityCommands.class);
+  private static final String KEYS = " keys";
+  private static final int OK = 200;
+  private static final int UNAVAILABLE = 503;
+  private static final int RESPONSE_BYTES_MAX = 1 << 20;
+  private static final int COMMAND_TIMEOUT_MILLIS = 10_000;
+  private static final int KEYS_TIMEOUT_MILLIS = 1_000;
+  private static final int POLL_MILLIS = 2;
+  private static final int POLLS_MAX = 2_500;
+
+  private final AccessHost host;
+  private final AccessRecords records;
+  private final AccessState state;
+  private final KeyRing ring;
+  private final Map<String, Command> byName;
+  private final ReentrantLock writing = new ReentrantLock();
+
+  /** An HTTP status and a JSON body. */
+  record Result(int status, byte[] json) {
+    static Result error(int status, String message) {
+      return new Result(status, Members.json(Map.of("Error", message)));
+    }
+
+    boolean isOk() {
+      return status == OK;
+    }
+  }
+
+  IdentityCommands(
+      AccessHost host,
+      AccessRecords records,
+      AccessState state,
+      KeyRing ring,
+      Map<String, Command> byName) {
+    this.host = host;
+    this.records = records;
+    this.state = state;
+    this.ring = ring;
+    this.byName = byName;
+  }
+
+  /** The commands of the admin API. */
+  Set<String> names() {
+    return byName.keySet();
+  }
+
+  private @Nullable Command find(String name) {
+    return switch (name) {
+      case RAISE_MODE -> SetupCommands.RAISE_MODE;
+      case RESET -> SetupCommands.RESET;
+      default -> byName.get(name);
+    };
+  }
+
+  /** Runs a command of this node itself, and throws if it fails. */
+  void require(String name, Map<String, String> members) throws IOException {
+    Result result = run(name, Members.json(members));
+    if (!result.isOk()) {
+      try {
+        throw new IOException(new Members(result.json(), List.of("Error")).text("Error"));
+      } catch (CommandException malformed) {
+        throw new IOException("the metadata leader sent a malformed error", malformed);
+      }
+    }
+  }
+
+  /** Runs a command. After a success this node knows the change. */
+  Result run(String name, byte[] body) {
+    Command command = find(name);
+    Transport transport = host.transport();
+    String leader = host.catalog().isLed() ? null : host.catalog().leaderHint();
+    if (command == null
+        || !command.changes()
+        || transport == null
+        || leader == null
+        || host.catalog().format() < AccessRecords.FORMAT) {
+      return runHere(name, body);
+    }
+    Transport.Reply reply =
+        send(transport, new NodeId(leader), name, body, RESPONSE_BYTES_MAX, COMMAND_TIMEOUT_MILLIS)
+            .join();
+    return switch (reply) {
+      case Transport.Reply.Answer(byte[] answer) -> received(FieldReader.ofRecord(answer));
+      case Transport.Reply.NotReached _ ->
+          Result.error(UNAVAILABLE, "the metadata leader is unreachable; nothing was changed");
+      case Transport.Reply.Lost _ ->
+          Result.error(UNAVAILABLE, "the metadata leader did not respond; the outcome is unknown");
+    };
+  }
+
+  private Result received(FieldReader answer) {
+    try {
+      for (int polls = 0; host.catalog().version() < answer.integer(3, 0); polls++) {
+        if (polls == POLLS_MAX) {
+          return Result.error(UNAVAILABLE, "the command ran, but this node is lagging behind");
+        }
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return Result.error(UNAVAILABLE, "this node is stopping");
+    }
+    return new Result((int) answer.integer(1, UNAVAILABLE), answer.bytes(2));
+  }
+
+  private Result runHere(String name, byte[] body) {
+    Command command = find(name);
+    if (command == null) {
+      return Result.error(404, "unknown command; known are " + String.join(", ", names()));
+    }
+    try {
+      Members members = new Members(body, command.members());
+      return new Result(
+          OK,
+          Members.json(
+              command.changes() ? change(command, members) : command.action().run(edit(), members)));
+    } catch (CommandException refused) {
+      return Result.error(refused.status(), String.valueOf(refused.getMessage()));
+    } catch (MetadataUnavailableException unavailable) {
+      return Result.error(UNAVAILABLE, "failed to write the metadata: " + unavailable.getMessage());
+    } catch (IOException failed) {
+      return Result.error(UNAVAILABLE, "failed to write the key file: " + failed);
+    } catch (RuntimeException defect) {
+      LOGGER.error("An identity command failed: name={}", name, defect);
+      return Result.error(500, "internal error; see the server's log");
+    }
+  }
+
+  private Edit edit() {
+    return new Edit(state.identities(), ring, host.accountId(), host.clock().wallMillis());
+  }
+
+  private Map<String, Object> change(Command command, Members members)
+      throws CommandException, IOException, MetadataUnavailableException {
+    if (host.catalog().format() < AccessRecords.FORMAT) {
+      throw CommandException.conflict(OLD_FORMAT);
+    }
+    host.catalog().resume();
+    if (!host.catalog().isUpToDate()) {
+      throw new CommandException(UNAVAILABLE, "the metadata cannot be written now; try again");
+    }
+    writing.lock();
+    try {
+      Edit edit = edit();
+      Map<String, Object> result = command.action().run(edit, members);
+      if (!edit.changes().isEmpty()) {
+        records.write(edit.before().source(), edit.changes());
+      }
+      return result;
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  /** Answers another node, and never passes its request on. */
+  byte[] answer(byte[] message) {
+    FieldReader request = FieldReader.ofRecord(message);
+    if (request.text(1).equals(KEYS)) {
+      return new FieldWriter().text(2, ring.export()).toRecord();
+    }
+    Result result = runHere(request.text(1), request.bytes(2));
+    return new FieldWriter()
+        .integer(1, result.status())
+        .bytes(2, result.json())
+        .integer(3, host.catalog().version())
+        .toRecord();
+  }
+
+  /** Asks the other nodes for their keys, until this node can read all secrets. */
+  void fetchKeys() throws IOException {
+    Transport transport = Objects.requireNonNull(host.transport());
+    List<CompletableFuture<Transport.Reply>> replies = new ArrayList<>();
+    for (NodeId node : host.catalog().membership().nodes().keySet()) {
+      replies.add(
+          send(transport, node, KEYS, new byte[0], KeyRing.TEXT_BYTES_MAX, KEYS_TIMEOUT_MILLIS));
+    }
+    while (!replies.isEmpty() && !state.identities().isReadableWith(ring)) {
+      CompletableFuture.anyOf(replies.toArray(new CompletableFuture<?>[0])).join();
+      for (CompletableFuture<Transport.Reply> reply : List.copyOf(replies)) {
+        if (reply.isDone()
+            && replies.remove(reply)
+            && reply.join() instanceof Transport.Reply.Answer(byte[] answer)) {
+          ring.merge(FieldReader.ofRecord(answer).text(2));
+        }
+      }
+    }
+  }
+
+  /** The future always completes soon after the timeout. */
+  private static CompletableFuture<Transport.Reply> send(
+      Transport transport, NodeId to, String name, byte[] body, int bytesMax, int timeoutMillis) {
+    CompletableFuture<Transport.Reply> reply = new CompletableFuture<>();
+    byte[] message = new FieldWriter().text(1, name).bytes(2, body).toRecord();
+    transport.send(
+        to,
+        new Transport.Request(PeerMessage.ACCESS.kind(), message, bytesMax, timeoutMillis),
+        reply::complete);
+    return reply.completeOnTimeout(
+        new Transport.Reply.Lost(Transport.Reason.TIMEOUT),
+        2L * timeoutMillis,
+        TimeUnit.MILLISECONDS);
+  }
+}

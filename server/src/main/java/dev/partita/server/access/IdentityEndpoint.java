@@ -1,0 +1,94 @@
+package dev.partita.server.access;
+
+import dev.partita.access.identity.Members;
+import dev.partita.http.HttpRequest;
+import dev.partita.http.HttpResponse;
+import dev.partita.http.RequestHandler;
+import dev.partita.http.Responder;
+import dev.partita.server.access.IdentityCommands.Result;
+import dev.partita.server.admin.AdminAccess;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** The admin API of {@code partita iam}. The gate has authorized its requests. */
+final class IdentityEndpoint implements RequestHandler {
+  private static final int BODY_BYTES_MAX = 256 << 10;
+  private static final int RUNNING_MAX = 64;
+
+  private final AdminAccess access;
+  private final IdentityCommands commands;
+  private final AccessUpkeep upkeep;
+  private final Path credentials;
+  private final Semaphore running = new Semaphore(RUNNING_MAX);
+
+  IdentityEndpoint(AccessHost host, IdentityCommands commands, AccessUpkeep upkeep) {
+    this.access = new AdminAccess(host.host(), new InetSocketAddress(host.host(), 0));
+    this.commands = commands;
+    this.upkeep = upkeep;
+    this.credentials = host.directory().resolve(AccessFiles.CREDENTIALS);
+  }
+
+  @Override
+  public void handle(HttpRequest request, Responder responder) {
+    String name = request.path().substring(AccessControl.IAM_PATH.length());
+    Result refusal = refusal(request, name);
+    if (refusal != null) {
+      respond(responder, refusal);
+    } else if (!running.tryAcquire()) {
+      respond(responder, Result.error(503, "too many admin requests are waiting"));
+    } else {
+      Thread.startVirtualThread(() -> {
+        Result result = Result.error(500, "internal error; see the server's log");
+        try {
+          result = run(name, request.body());
+        } finally {
+          running.release();
+          respond(responder, result);
+        }
+      });
+    }
+  }
+
+  private @Nullable Result refusal(HttpRequest request, String name) {
+    String why = access.refusal(request);
+    if (why != null) {
+      return Result.error(403, why);
+    }
+    if (!commands.names().contains(name)) {
+      return Result.error(404, "unknown command; known are " + String.join(", ", commands.names()));
+    }
+    if (!request.method().equals("POST")) {
+      return Result.error(405, "only POST is served under this path");
+    }
+    if (request.query() != null) {
+      return Result.error(400, "identity commands take their members from the body, not the query");
+    }
+    return request.body().length > BODY_BYTES_MAX
+        ? Result.error(413, "the body has more than " + BODY_BYTES_MAX + " bytes")
+        : null;
+  }
+
+  private Result run(String name, byte[] body) {
+    Result result = commands.run(name, body);
+    if (!result.isOk() || !name.equals("set-mode")) {
+      return result;
+    }
+    upkeep.run(/* reports= */ true);
+    Map<String, Object> members = Members.object("Mode", upkeep.mode().text());
+    if (Files.exists(credentials)) {
+      members.put("CredentialsFile", credentials.toString());
+    }
+    return new Result(200, Members.json(members));
+  }
+
+  private static void respond(Responder responder, Result result) {
+    HttpResponse response =
+        new HttpResponse(result.status(), "application/json", result.json())
+            .withHeader("Cache-Control", "no-store");
+    responder.respond(() -> result.status() == 405 ? response.withHeader("Allow", "POST") : response);
+  }
+}
