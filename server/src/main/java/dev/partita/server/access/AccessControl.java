@@ -60,7 +60,8 @@ public final class AccessControl implements AutoCloseable {
     if (transport != null) {
       transport.receive(PeerMessage.ACCESS.kind(), (_, request, responder) -> control.receive(request, responder));
     }
-    if (host.settings().mode() != null
+    AuthMode given = host.settings().mode();
+    if ((given != null && given != AuthMode.OPEN)
         || host.settings().keyFile() != null
         || !control.records.current().isEmpty()
         || Files.exists(host.directory().resolve(AccessFiles.MARKER))
