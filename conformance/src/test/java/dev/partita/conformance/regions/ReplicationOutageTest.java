@@ -1,0 +1,152 @@
+package dev.partita.conformance.regions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.backup.BackupSettings;
+import dev.partita.base.Clock;
+import dev.partita.conformance.CommandRun;
+import dev.partita.conformance.Patience;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Long outages, restarts and wrong clocks of two servers that are linked over TLS. */
+@Tag("slow")
+class ReplicationOutageTest {
+  private static final String US = "us-east-1";
+  private static final String EU = "eu-west-1";
+  private static final BackupSettings SMALL_BACKLOG =
+      new BackupSettings("", BackupSettings.DEFAULT.archiveBucket(), "", 1 << 20);
+
+  private final Map<String, ShiftedClock> clocks =
+      Map.of(US, new ShiftedClock(), EU, new ShiftedClock());
+  @TempDir private Path directory;
+  private TestRegions regions;
+  private ReplicatedTable table;
+
+  private static final class ShiftedClock implements Clock {
+    private final AtomicLong aheadMillis = new AtomicLong();
+
+    @Override
+    public long wallMillis() {
+      return Clock.SYSTEM.wallMillis() + aheadMillis.get();
+    }
+
+    @Override
+    public long monotonicNanos() {
+      return Clock.SYSTEM.monotonicNanos();
+    }
+  }
+
+  @BeforeEach
+  void start() {
+    regions =
+        TestRegions.linked(
+            directory, (_, builder) -> builder.backup(SMALL_BACKLOG), clocks::get, US, EU);
+    table = ReplicatedTable.create(regions, "items", US, EU);
+  }
+
+  @AfterEach
+  void stop() {
+    regions.close();
+  }
+
+  private CommandRun command(String region, String... words) throws Exception {
+    List<String> all = new ArrayList<>(List.of("regions"));
+    all.addAll(List.of(words));
+    all.add("--endpoint=" + regions.endpoint(region));
+    return CommandRun.of(all.toArray(String[]::new));
+  }
+
+  @Test
+  void beyondTheBacklogLimitAScanDeliversWritesAndDeletesAlsoAcrossRestarts() {
+    table.put(US, "deleted", "1");
+    table.put(US, "overwritten", "1");
+    table.awaitItems(Map.of("deleted", "1", "overwritten", "1"), EU);
+    regions.stop(EU);
+    table.delete(US, "deleted");
+    Map<String, String> expected = new TreeMap<>();
+    for (int turn = 0; table.status(US, EU).path("Resyncs").asInt() == 0; turn++) {
+      assertTrue(turn < 20_000, "the backlog never overflowed");
+      expected.put("large" + turn % 8, turn + "x".repeat(300_000));
+      table.put(US, "large" + turn % 8, expected.get("large" + turn % 8));
+      Patience.pause();
+    }
+    // The pending scan must be stored, because the changes that it replaces are gone.
+    regions.restart(US);
+    regions.restart(EU);
+    table.put(EU, "overwritten", "2");
+    expected.put("overwritten", "2");
+    regions.awaitLinks();
+    table.awaitItems(expected, US, EU);
+    table.assertConverges(expected, US, EU);
+  }
+
+  @Test
+  void aClockAheadIsReportedHeldBackAndDragsNoOtherAlong() throws Exception {
+    clocks.get(EU).aheadMillis.set(600_000);
+    table.put(EU, "early", "1");
+    table.awaitStatus(EU, US, "State", "HELD_BACK");
+    assertEquals(1, table.status(EU, US).path("HeldBackItems").asInt());
+    assertEquals(Map.of(), table.items(US));
+    // Had the other clock followed, this write would beat the earlier one.
+    table.put(US, "early", "2");
+    table.put(US, "other", "1");
+    table.awaitItems(Map.of("early", "1", "other", "1"), EU);
+    String status = command(EU, "status").output();
+    assertTrue(status.matches("(?s).*items +us-east-1 +HELD_BACK .* ms ahead of.*"), status);
+    CommandRun lagging = command(US, "verify", "items");
+    assertEquals(3, lagging.exitCode(), lagging.output());
+    assertTrue(lagging.output().contains("items: 2, lagging: 1, diverged: 0"), lagging.output());
+    clocks.get(US).aheadMillis.set(600_000);
+    table.assertConverges(Map.of("early", "1", "other", "1"), US, EU);
+    table.awaitStatus(EU, US, "State", "STREAMING");
+  }
+
+  @Test
+  void verifyFindsAReplicaThatWasResetToOlderDataAndALostRegionCanBeRemoved() throws Exception {
+    regions.stop(EU);
+    copy(directory.resolve(EU), directory.resolve("older"));
+    regions.restart(EU);
+    table.put(US, "missed", "1");
+    table.awaitItems(Map.of("missed", "1"), EU);
+    table.awaitStatus(US, EU, "SentItems", "1");
+    regions.stop(EU);
+    Files.move(directory.resolve(EU), directory.resolve("newer"));
+    Files.move(directory.resolve("older"), directory.resolve(EU));
+    regions.restart(EU);
+    regions.awaitLinks();
+    Patience.await("the write is known as delivered", () -> table.verify(US).get("Lagging") == 0);
+    CommandRun diverged = command(US, "verify", "items");
+    assertEquals(4, diverged.exitCode(), diverged.output());
+    assertTrue(
+        diverged.output().startsWith("{\"pk\":{\"S\":\"missed\"}}\n  eu-west-1: absent\n"),
+        diverged.output());
+    CommandRun refused = command(US, "remove", EU);
+    assertEquals(1, refused.exitCode());
+    assertTrue(refused.output().contains("is reachable"), refused.output());
+    regions.cut(US, EU);
+    assertEquals(new CommandRun(0, "Removed eu-west-1 from items\n"), command(US, "remove", EU));
+    Patience.await("the table is regional", () -> !table.describe(US).has("Replicas"));
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+}
