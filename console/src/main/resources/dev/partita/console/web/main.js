@@ -12,10 +12,9 @@ function App() {
   const session = useLoad(resume, []);
   if (session.data === undefined) return div('centered', loaded(session, () => null));
   if (session.data === null) return h(SignIn, { done: session.reload });
-  // Reloading drops all data that the user has seen.
   const leave = () => {
     signOut();
-    location.reload();
+    session.reload();
   };
   return h(Shell, { session: session.data, signOut: leave });
 }

@@ -81,7 +81,8 @@ public final class PageHandler implements RequestHandler {
 
   private HttpResponse page(
       HttpRequest request, List<TableDescriptor> tables, @Nullable TableCounts counts) {
-    String url = "http://" + Objects.requireNonNullElse(request.header("Host"), "127.0.0.1:8000");
+    String host = Objects.requireNonNullElse(request.header("Host"), "127.0.0.1:8000");
+    String url = (request.isSecure() ? "https://" : "http://") + host;
     if (request.path().equals("/")) {
       return framed(200, "Partita", startPage(url, tables, counts), request);
     }
@@ -118,6 +119,8 @@ public final class PageHandler implements RequestHandler {
         .markup("</code>, region <code>")
         .text(region)
         .markup("</code>, with any credentials.</p>");
+    page.markup("<p><a href=\"/console/\"><strong>Open the console</strong></a> to browse and")
+        .markup(" edit items, follow streams and find hot keys.</p>");
     page.markup("<h2>Tables</h2>");
     tables(page, tables, counts);
     String tour = documents.find(Documents.START);

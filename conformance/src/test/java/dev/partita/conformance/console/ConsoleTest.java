@@ -1,0 +1,225 @@
+package dev.partita.conformance.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.conformance.Patience;
+import dev.partita.conformance.RawClient;
+import dev.partita.conformance.ServerCluster;
+import dev.partita.conformance.ServerProcess;
+import dev.partita.conformance.access.ClosedServer;
+import dev.partita.conformance.regions.TestRegions;
+import dev.partita.testing.FreePorts;
+import java.io.IOException;
+import java.io.Reader;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+
+/** Uses every screen of the console in one browser. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ConsoleTest {
+  private final int daxPort = FreePorts.first(1);
+  private Chromium browser;
+  private Page page;
+  private ServerProcess server;
+  private RawClient client;
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws Exception {
+    server =
+        ServerProcess.launch(
+            directory.resolve("data"),
+            "--test-controls",
+            "--partition-limit=10",
+            "--dax",
+            "--dax-port=" + daxPort);
+    browser = new Chromium(directory.resolve("profile"));
+    page = new Page(browser, directory.resolve("downloads"));
+    assertTrue(server.awaitReady(), () -> server.output().toString());
+    client = new RawClient(server.address());
+  }
+
+  @AfterEach
+  void noScriptFailed() {
+    page.leave();
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    for (AutoCloseable started : new AutoCloseable[] {browser, client, server}) {
+      if (started != null) {
+        started.close();
+      }
+    }
+  }
+
+  private Page open() {
+    return page.open(server.address());
+  }
+
+  @Test
+  void createsChangesAndDeletesATable() {
+    new TableScreens(open(), "Devices").changeAndDelete();
+  }
+
+  @Test
+  void restoresABackupAndAPointInTime() {
+    new TableScreens(open(), "Readings").backUpAndRestore();
+  }
+
+  @Test
+  void editsEveryTypeAndKeepsConcurrentChanges() throws IOException {
+    ItemScreens items = new ItemScreens(open(), "Types");
+    items.editEveryType();
+    items.editLargeItem();
+  }
+
+  @Test
+  void randomItemsSurviveBothFormats() {
+    long seed = Long.getLong("partita.seed", 1);
+    assertEquals("", open().drive("checkItemText", seed, 2_000).asText(), "seed " + seed);
+  }
+
+  @Test
+  void hostileTextStaysText() throws IOException {
+    new ItemScreens(open(), "Hostile").showHostileText();
+  }
+
+  @Test
+  void theCopiedCommandRunsInAShell() throws Exception {
+    new ItemScreens(open(), "Quotes").runCopiedCommand();
+  }
+
+  @Test
+  void queriesFiltersPagesAndDeletes() throws IOException {
+    new ItemScreens(open(), "Orders").withOrders().queryFilterAndPage();
+  }
+
+  @Test
+  void showsCollectionsAndRunsStatements() {
+    ItemScreens items = new ItemScreens(open(), "Shop").withOrders();
+    items.groupCollections();
+    items.runStatements();
+  }
+
+  @Test
+  void tailsAStreamAcrossASplit() {
+    String table = "{'TableName':'Parcels'}";
+    new ItemScreens(open(), "Parcels")
+        .tailStream(() ->
+            assertEquals(200, client.postToAdmin("test-controls/split-partitions", table).status()));
+  }
+
+  @Test
+  void showsAHotKey() {
+    new MonitoringScreens(open(), client, "Events").showHotKey();
+  }
+
+  @Test
+  void showsChartsCostAlarmsAndHitRate() throws IOException {
+    MonitoringScreens screens = new MonitoringScreens(open(), client, "Sessions");
+    screens.chartAndPriceTraffic();
+    screens.listAlarms();
+    screens.showHitRate(daxPort);
+  }
+
+  @Test
+  void describesASingleServerAndRemembersTheTheme() {
+    open().click("Regions").see("This server has one region").inspect("one-region");
+    page.click("Cluster").see("This is a single server").inspect("server");
+    String background = "getComputedStyle(document.body).backgroundColor";
+    String light = page.fill("Theme", "light").evaluate(background).asText();
+    assertNotEquals(light, page.fill("Theme", "dark").reload().evaluate(background).asText());
+    page.fill("Theme", "system").go("/nothing").see("No such page");
+  }
+
+  @Test
+  void addsAReplicaAndShowsItsLink() {
+    try (TestRegions regions = TestRegions.start("us-east-1", "eu-west-1")) {
+      page.open(regions.endpoint("us-east-1")).see("No tables yet").inspect("no-tables");
+      new ItemScreens(page, "Global").withOrders();
+      page.click("Replicas").click("Add replica").see("Replica region").submit("Add");
+      page.see("Replication lag").gone("Creating").gone("Updating").inspect("replicas");
+      page.click("Regions").see("Connected").see("Streaming").inspect("regions");
+      regions.cut("us-east-1", "eu-west-1");
+      page.see("Disconnected");
+      regions.heal();
+      page.see("Connected").go("/tables/Global").fill("Region", "eu-west-1").see("10 returned");
+      page.fill("Region", "us-east-1").click("Replicas").click("Delete");
+      page.fill("Type eu-west-1 to confirm", "eu-west-1").submit("Delete").see("No replicas");
+      page.fill("Region", "eu-west-1").see("There is no table Global in eu-west-1");
+    }
+  }
+
+  private Page signIn(String id, String secret) {
+    return page.fill("Access key ID", id).fill("Secret access key", secret).click("Sign in");
+  }
+
+  @Test
+  void aUserHasOnlyTheirOwnPermissions() throws Exception {
+    try (ClosedServer closed = ClosedServer.start()) {
+      URI address = closed.endpoint();
+      page.open(URI.create("http://" + Chromium.REMOTE_HOST + ":" + address.getPort()));
+      page.see("only over HTTPS or on localhost").screenshot("insecure").open(address);
+      AwsCredentials administrator = closed.administrator();
+      signIn(administrator.accessKeyId(), administrator.secretAccessKey()).see("No tables yet");
+      new ItemScreens(page, "Private").withOrders();
+      page.click("Sign out").see("Sign in to Partita");
+      assertEquals(0, page.evaluate("sessionStorage.length").asInt());
+
+      AwsCredentials reader =
+          closed.user(
+              "reader",
+              """
+              {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Resource": "*",
+                "Action": ["dynamodb:DescribeTable", "dynamodb:Scan"]}]}
+              """);
+      signIn(reader.accessKeyId(), reader.secretAccessKey()).see("10 returned");
+      page.click("Select all").click("Delete 10 items").click("Delete").see("Deleted 0 of 10");
+      page.submit("Cancel").click("Heat").see("AccessDeniedException").screenshot("denied");
+    }
+  }
+
+  @Test
+  void worksOnAClusterWithAccessControl(@TempDir Path directory) throws IOException {
+    try (ServerCluster cluster = ServerCluster.start(3, directory, "--auth=required")) {
+      Path file = cluster.dataDirectory(0).resolve("administrator.credentials");
+      Patience.await("the first key exists", () -> Files.exists(file));
+      Properties key = new Properties();
+      try (Reader reader = Files.newBufferedReader(file)) {
+        key.load(reader);
+      }
+      String id = key.getProperty("aws_access_key_id");
+      page.open(cluster.nodes().getFirst().address()).inspect("sign-in");
+      signIn(id, "wrong").see("InvalidSignatureException");
+      signIn(id, key.getProperty("aws_secret_access_key")).click("Cluster").see("Healthy");
+      page.see("node2").see("Leader").see("repaired since").inspect("cluster");
+
+      ItemScreens items = new ItemScreens(page, "Clustered");
+      items.editEveryType();
+      items.showHostileText();
+      items.editLargeItem();
+      items.withOrders().runStatements();
+      for (String tab : "heat charts cost indexes backups replicas settings".split(" ", -1)) {
+        page.go("/tables/Clustered/" + tab).inspect("clustered-" + tab);
+      }
+      for (String screen : "tables backups alarms dax regions".split(" ", -1)) {
+        page.go("/" + screen).inspect("cluster-" + screen);
+      }
+      cluster.kill(2);
+      page.click("Cluster").see("node node2 does not respond").see("Down").screenshot("degraded");
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package dev.partita.conformance.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.partita.conformance.Patience;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The console in a browser. Actions wait for their target, and {@link #see} fails with the page's
+ * text. {@code -Dpartita.screenshots=DIRECTORY} saves a picture at each {@link #inspect}.
+ */
+final class Page {
+  private static final String SCREENSHOTS = System.getProperty("partita.screenshots", "");
+  private static final long PATIENCE_MILLIS =
+      Long.getLong("partita.console.patience", Patience.MAX.toSeconds()) * 1000;
+
+  private final Chromium browser;
+  private final Path downloads;
+
+  Page(Chromium browser, Path downloads) throws IOException {
+    this.browser = browser;
+    this.downloads = Files.createDirectories(downloads);
+    browser.send("Page.enable", Map.of());
+    browser.send("Runtime.enable", Map.of());
+    browser.send(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+    browser.send(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", 1280, "height", 860, "deviceScaleFactor", 1, "mobile", false));
+    try (InputStream driver = Page.class.getResourceAsStream("/console/driver.js")) {
+      String source =
+          "window.patienceMillis = " + PATIENCE_MILLIS + ";" + new String(driver.readAllBytes(), UTF_8);
+      browser.send("Page.addScriptToEvaluateOnNewDocument", Map.of("source", source));
+    }
+  }
+
+  /** Loads the console of a server. */
+  Page open(URI server) {
+    browser.send("Page.navigate", Map.of("url", server.resolve("/console/").toString()));
+    return step("settled");
+  }
+
+  /** Loads the current address anew. */
+  Page reload() {
+    String address = evaluate("location.href").asText();
+    browser.send("Page.navigate", Map.of("url", "about:blank"));
+    browser.send("Page.navigate", Map.of("url", address));
+    return step("settled");
+  }
+
+  /** Goes to a screen, such as {@code /tables}. */
+  Page go(String path) {
+    return step("go", path);
+  }
+
+  Page click(String name) {
+    return step("click", name);
+  }
+
+  /** Clicks a dialog's button and waits until the dialog has closed. */
+  Page submit(String name) {
+    return click(name).step("closed");
+  }
+
+  Page fill(String label, String value) {
+    return step("fill", label, value);
+  }
+
+  String value(String label) {
+    return drive("value", label).asText();
+  }
+
+  Page see(String text) {
+    return step("see", text);
+  }
+
+  Page gone(String text) {
+    return step("gone", text);
+  }
+
+  /** Presses a key, such as Enter with code 13. */
+  Page press(String key, int code, boolean control) {
+    for (String type : List.of("rawKeyDown", "keyUp")) {
+      browser.send(
+          "Input.dispatchKeyEvent",
+          Map.of("type", type, "key", key, "windowsVirtualKeyCode", code, "modifiers", control ? 2 : 0));
+    }
+    return this;
+  }
+
+  /** Calls the API as the signed-in user. Apostrophes in the request mean quotation marks. */
+  JsonNode call(String operation, String request) {
+    try {
+      return Chromium.JSON.readTree(drive("call", operation, request.replace('\'', '"')).asText());
+    } catch (IOException malformed) {
+      throw new UncheckedIOException(malformed);
+    }
+  }
+
+  /** Waits for a downloaded file, and returns its content. */
+  String downloaded(String name) throws IOException {
+    Path file = downloads.resolve(name);
+    Patience.await(name + " is downloaded", () -> file.toFile().length() > 0);
+    String content = Files.readString(file);
+    Files.delete(file);
+    return content;
+  }
+
+  /** Checks that the screen has loaded without errors and fits the window. */
+  Page inspect(String name) {
+    step("settled").screenshot(name);
+    assertEquals("", evaluate("document.querySelector('[role=alert]')?.innerText ?? ''").asText());
+    assertFalse(evaluate("document.documentElement.scrollWidth > innerWidth").asBoolean(), name);
+    return this;
+  }
+
+  Page screenshot(String name) {
+    if (!SCREENSHOTS.isEmpty()) {
+      String png = browser.send("Page.captureScreenshot", Map.of()).path("data").asText();
+      try {
+        Path directory = Files.createDirectories(Path.of(SCREENSHOTS));
+        Files.write(directory.resolve(name + ".png"), Base64.getDecoder().decode(png));
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
+    }
+    return this;
+  }
+
+  /** Checks that no script failed or violated the content security policy, and leaves the page. */
+  void leave() {
+    String violations = evaluate("window.drive?.violations().join() ?? ''").asText();
+    browser.send("Page.navigate", Map.of("url", "about:blank"));
+    assertEquals(List.of(), browser.takeExceptions());
+    assertEquals("", violations);
+  }
+
+  private Page step(String function, Object... arguments) {
+    drive(function, arguments);
+    return this;
+  }
+
+  /** Calls a function of {@code driver.js}. */
+  JsonNode drive(String function, Object... arguments) {
+    return evaluate("drive." + function + "(..." + Chromium.JSON.valueToTree(arguments) + ")");
+  }
+
+  JsonNode evaluate(String expression) {
+    JsonNode result =
+        browser.send(
+            "Runtime.evaluate",
+            Map.of("expression", expression, "awaitPromise", true, "returnByValue", true));
+    if (result.has("exceptionDetails")) {
+      screenshot("failure-" + Integer.toHexString(expression.hashCode()));
+      throw new AssertionError(result.at("/exceptionDetails/exception/description").asText());
+    }
+    return result.at("/result/value");
+  }
+}
