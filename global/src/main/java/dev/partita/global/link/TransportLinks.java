@@ -8,7 +8,6 @@ import dev.partita.engine.testcontrol.LinkFaults;
 import dev.partita.engine.testcontrol.LinkFaults.Direction;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -180,7 +179,7 @@ public final class TransportLinks implements RegionLinks {
     if (!inFlightBytes.containsKey(to)) {
       return new LinkState(false, 0, "not configured in --regions or --links");
     }
-    LinkState state = Objects.requireNonNull(states.apply(to));
+    LinkState state = states.apply(to);
     long fault = faults == null ? 0 : faults.fault(new Direction(region, to));
     if (fault == 0) {
       return state;
