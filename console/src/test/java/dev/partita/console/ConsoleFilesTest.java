@@ -83,6 +83,6 @@ class ConsoleFilesTest {
   void anUnchangedFileIsNotSentAgain() throws Exception {
     Map<String, String> cached = Map.of("If-None-Match", get("/console/main.js").header("ETag"));
     assertEquals(304, send("GET", "/console/main.js", cached).status());
-    assertEquals(200, send("GET", "/console/console.css", cached).status());
+    assertEquals(200, send("GET", "/console/icon.svg", cached).status());
   }
 }

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
@@ -87,7 +88,7 @@ final class Documents {
 
   /**
    * Renders a document, or part of one, from {@code path}. Links to files that exist only in the
-   * repository, such as sources, become plain text.
+   * repository, such as sources, become plain text. Images are not in the jar and are hidden.
    */
   String html(String markdown, String path) {
     URI base = URI.create(path);
@@ -98,6 +99,9 @@ final class Documents {
             (node, _, attributes) -> {
               if (node instanceof Link link && !hasTarget(base, link.getDestination())) {
                 attributes.remove("href");
+              } else if (node instanceof Image) {
+                attributes.remove("src");
+                attributes.put("hidden", "");
               }
             })
         .build()
