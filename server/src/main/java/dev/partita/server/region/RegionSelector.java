@@ -4,6 +4,7 @@ import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
+import dev.partita.model.api.RequestContext;
 import dev.partita.protocol.Credentials;
 import dev.partita.server.admin.AdminJson;
 import io.netty.util.AsciiString;
@@ -47,8 +48,14 @@ public final class RegionSelector implements RequestHandler {
   }
 
   private RequestHandler signedFor(HttpRequest request) {
-    Credentials credentials =
-        regions.size() == 1 ? null : Credentials.parse(request.header(AUTHORIZATION));
+    if (regions.size() == 1) {
+      return home;
+    }
+    // The region that was authorized must be the one that serves, however the header is written.
+    if (request.verification() instanceof RequestContext verified) {
+      return regions.getOrDefault(verified.region(), home);
+    }
+    Credentials credentials = Credentials.parse(request.header(AUTHORIZATION));
     return credentials == null ? home : regions.getOrDefault(credentials.region(), home);
   }
 
