@@ -15,6 +15,11 @@ import dev.partita.bench.backup.BackupBenchmark;
 import dev.partita.bench.backup.BackupReport;
 import dev.partita.bench.ceiling.CeilingComparison;
 import dev.partita.bench.ceiling.CeilingReport;
+import dev.partita.bench.regions.ReplicaBenchmark;
+import dev.partita.bench.regions.ReplicaReport;
+import dev.partita.cli.bench.AccessBenchmark;
+import dev.partita.cli.bench.AccessReport;
+import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.client.Endpoint;
 import java.io.IOException;
@@ -23,6 +28,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,6 +41,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** {@code partita bench}: measures an endpoint. */
@@ -109,6 +117,10 @@ final class BenchCommand implements Callable<Integer> {
     long seed = 1;
 
     BenchmarkSettings.Workload read() {
+      return read(operation);
+    }
+
+    BenchmarkSettings.Workload read(String operation) {
       OperationMix operations =
           OperationMix.parse(
               operation.equalsIgnoreCase("mixed")
@@ -259,6 +271,30 @@ final class BenchCommand implements Callable<Integer> {
       description = "Rounds of the PutItem measurements of --backups.")
   private int backupRounds = 3;
 
+  @Option(
+      names = "--access",
+      description =
+          "Starts servers of its own, with data in the current directory, and compares put and get"
+              + " (or --operation) when open, signed, with 50 policies, and over TLS.")
+  private boolean access;
+
+  @Option(names = "--access-rounds", paramLabel = "N", description = "Rounds of --access.")
+  private int accessRounds = 3;
+
+  @Option(
+      names = "--replica",
+      paramLabel = "REGION",
+      description =
+          "Measures a global table with a replica in REGION: lag, PutItem with the link paused,"
+              + " and how fast the backlog drains. The servers need --test-controls.")
+  private @Nullable String replicaRegion;
+
+  @Option(
+      names = "--replica-endpoint",
+      paramLabel = "URL",
+      description = "The server of --replica. Default: as for --endpoint.")
+  private @Nullable URI replicaEndpoint;
+
   BenchCommand(Map<String, String> environment) {
     this.server = new ServerOptions(environment);
   }
@@ -280,8 +316,11 @@ final class BenchCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
-    // It creates the table if it is missing, and most workloads write.
-    command.commandLine().getErr().println("partita bench: changes " + settings.target().endpoint());
+    if (!access) {
+      // It creates the table if it is missing, and most workloads write.
+      URI changed = settings.target().endpoint();
+      command.commandLine().getErr().println("partita bench: changes " + changed);
+    }
     try {
       return measurement.run();
     } catch (IOException e) {
@@ -290,7 +329,63 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
+  private Measurement accessMeasurement(BenchmarkSettings settings, PrintWriter out) {
+    ParseResult given = Objects.requireNonNull(spec).commandLine().getParseResult();
+    if (given.hasMatchedOption("--endpoint") || replicaRegion != null || measuresMore()) {
+      throw new IllegalArgumentException("--access measures its own servers, and nothing else");
+    }
+    Map<String, BenchmarkSettings.Workload> workloads = new LinkedHashMap<>();
+    for (String name :
+        given.hasMatchedOption("--operation") ? List.of(workload.operation) : List.of("put", "get")) {
+      workloads.put(name, workload.read(name));
+    }
+    AccessBenchmark benchmark =
+        new AccessBenchmark(settings, workloads, accessRounds, Clock.SYSTEM, System.err);
+    return () -> {
+      AccessReport report = benchmark.run(Path.of(""));
+      print(out, report.text(), report.json());
+      return report.withinErrorBound() ? 0 : 1;
+    };
+  }
+
+  private Measurement replicaMeasurement(
+      BenchmarkSettings settings, String region, PrintWriter out) {
+    if (measuresMore() || settings.target().dax().isPresent()) {
+      throw new IllegalArgumentException("--replica needs HTTP, and measures nothing else");
+    }
+    Endpoint own = settings.target().api();
+    URI address = replicaEndpoint == null ? own.address() : replicaEndpoint;
+    ReplicaBenchmark benchmark =
+        new ReplicaBenchmark(
+            settings,
+            new Endpoint(address, region, own.credentials(), own.trust()),
+            (at, path, parameters) ->
+                parameters == null
+                    ? new AdminClient(at).get(path)
+                    : new AdminClient(at).post(path, parameters),
+            Clock.SYSTEM,
+            System.err);
+    return () -> {
+      ReplicaReport report = benchmark.run();
+      print(out, report.text(), report.json());
+      return 0;
+    };
+  }
+
+  private boolean measuresMore() {
+    return ceiling || indexLag || readStream || backupBucket != null;
+  }
+
   private Measurement measurement(BenchmarkSettings settings, PrintWriter out) {
+    if (replicaEndpoint != null && replicaRegion == null) {
+      throw new IllegalArgumentException("--replica-endpoint needs --replica");
+    }
+    if (access) {
+      return accessMeasurement(settings, out);
+    }
+    if (replicaRegion != null) {
+      return replicaMeasurement(settings, replicaRegion, out);
+    }
     if (backupBucket != null) {
       if (ceiling || indexLag || readStream) {
         throw new IllegalArgumentException("--backups measures nothing else in the same run");

@@ -1,0 +1,180 @@
+package dev.partita.cli.bench;
+
+import dev.partita.base.Clock;
+import dev.partita.bench.Benchmark;
+import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.BenchmarkSettings;
+import dev.partita.cli.cert.LocalCertificates;
+import dev.partita.cli.options.AdminClient;
+import dev.partita.client.AwsProfile;
+import dev.partita.client.Credentials;
+import dev.partita.client.Endpoint;
+import dev.partita.client.ServerTrust;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/**
+ * Measures an open server, one that requires signatures, and one that also uses TLS, in turns, so
+ * that the noise of the machine affects all. The generator signs its requests to the open server
+ * too, so that the ratios show the server's cost; for TLS they include the generator's.
+ */
+public final class AccessBenchmark {
+  private static final String OPEN = "open";
+  private static final String REGION = "us-east-1";
+  private static final Duration SETTLE = Duration.ofMillis(300);
+  private static final int POLICIES = 50;
+  private static final int STATEMENTS = 20;
+
+  private final BenchmarkSettings settings;
+  private final Map<String, BenchmarkSettings.Workload> workloads;
+  private final int rounds;
+  private final Clock clock;
+  private final PrintStream progress;
+  private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
+
+  /**
+   * Prepares the benchmark.
+   *
+   * @param settings the table, the pace and the error bound; the duration is that of one round
+   * @param workloads by name
+   * @param rounds 1 to 100
+   */
+  public AccessBenchmark(
+      BenchmarkSettings settings,
+      Map<String, BenchmarkSettings.Workload> workloads,
+      int rounds,
+      Clock clock,
+      PrintStream progress) {
+    if (rounds < 1 || rounds > 100) {
+      throw new IllegalArgumentException("the rounds must be 1 to 100");
+    }
+    this.settings = settings;
+    this.workloads = workloads;
+    this.rounds = rounds;
+    this.clock = clock;
+    this.progress = progress;
+  }
+
+  /** Runs all rounds, with the servers' data in a temporary directory below {@code parent}. */
+  public AccessReport run(Path parent) throws IOException, InterruptedException {
+    Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "partita-bench");
+    Thread onSignal = new Thread(() -> clean(directory));
+    Runtime.getRuntime().addShutdownHook(onSignal);
+    try {
+      Map<String, Endpoint> variants = start(directory);
+      List<AccessReport.Row> rows = new ArrayList<>();
+      for (Map.Entry<String, BenchmarkSettings.Workload> workload : workloads.entrySet()) {
+        Map<String, List<BenchmarkReport>> measured = measure(variants, workload.getValue());
+        List<BenchmarkReport> open = measured.getOrDefault(OPEN, List.of());
+        measured.forEach((variant, reports) ->
+            rows.add(new AccessReport.Row(workload.getKey(), variant, reports, open)));
+      }
+      return new AccessReport(rows);
+    } finally {
+      clean(directory);
+      Runtime.getRuntime().removeShutdownHook(onSignal);
+    }
+  }
+
+  private Map<String, Endpoint> start(Path directory) throws IOException {
+    LocalCertificates files = new LocalCertificates(directory.resolve("certificates"));
+    files.issue("bench", List.of(), Instant.ofEpochMilli(clock.wallMillis()));
+    Endpoint signed = closed(directory.resolve("signed"), Optional.empty(), "--auth=required");
+    Endpoint tls =
+        closed(
+            directory.resolve("tls"),
+            Optional.of(ServerTrust.only(files.authority())),
+            "--auth=required",
+            "--tls-cert=" + files.certificate(),
+            "--tls-key=" + files.key());
+    servers.add(new ServerProcess(directory.resolve(OPEN)));
+    Map<String, Endpoint> variants = new LinkedHashMap<>();
+    variants.put(OPEN, new Endpoint(servers.getLast().endpoint(), REGION, signed.credentials()));
+    variants.put("signed", user(signed, "few", 1, 1));
+    variants.put("50 policies", user(signed, "many", POLICIES, STATEMENTS));
+    variants.put("TLS", user(tls, "few", 1, 1));
+    return variants;
+  }
+
+  /** Starts a server, and returns its endpoint for the administrator. */
+  private Endpoint closed(Path data, Optional<ServerTrust> trust, String... options)
+      throws IOException {
+    servers.add(new ServerProcess(data, options));
+    String file = data.resolve("administrator.credentials").toString();
+    Credentials keys =
+        AwsProfile.find("default", Map.of("AWS_SHARED_CREDENTIALS_FILE", file))
+            .orElseThrow(() -> new IOException("the server did not write " + file))
+            .credentials(REGION);
+    return new Endpoint(servers.getLast().endpoint(), REGION, Optional.of(keys), trust);
+  }
+
+  private Endpoint user(Endpoint server, String name, int policies, int statements)
+      throws IOException {
+    Credentials keys =
+        new BenchmarkUsers(new AdminClient(server), settings.target().table().name())
+            .create(name, policies, statements);
+    return new Endpoint(server.address(), REGION, Optional.of(keys), server.trust());
+  }
+
+  private Map<String, List<BenchmarkReport>> measure(
+      Map<String, Endpoint> variants, BenchmarkSettings.Workload workload)
+      throws IOException, InterruptedException {
+    Map<String, Benchmark> benchmarks = new LinkedHashMap<>();
+    for (Map.Entry<String, Endpoint> variant : variants.entrySet()) {
+      progress.println(variant.getKey() + ": warming up");
+      Benchmark benchmark = new Benchmark(at(variant.getValue(), workload), clock, progress);
+      benchmark.prepare();
+      benchmark.measure(settings.pace().warmUp(), SETTLE);
+      benchmarks.put(variant.getKey(), benchmark);
+    }
+    Map<String, List<BenchmarkReport>> measured = new LinkedHashMap<>();
+    for (int round = 1; round <= rounds; round++) {
+      for (Map.Entry<String, Benchmark> variant : benchmarks.entrySet()) {
+        progress.println("round " + round + ": " + variant.getKey());
+        BenchmarkReport report = variant.getValue().measure(SETTLE, settings.pace().duration());
+        measured.computeIfAbsent(variant.getKey(), _ -> new ArrayList<>()).add(report);
+      }
+    }
+    return measured;
+  }
+
+  private BenchmarkSettings at(Endpoint server, BenchmarkSettings.Workload workload) {
+    return new BenchmarkSettings(
+        new BenchmarkSettings.Target(
+            server.address(),
+            server.region(),
+            server.credentials(),
+            settings.target().table(),
+            Optional.empty(),
+            server.trust()),
+        workload,
+        settings.pace(),
+        false,
+        settings.filling(),
+        settings.maxErrorRatio());
+  }
+
+  private synchronized void clean(Path directory) {
+    servers.forEach(ServerProcess::close);
+    servers.clear();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    } catch (IOException failed) {
+      progress.println("failed to delete " + directory + ": " + failed);
+    }
+  }
+}

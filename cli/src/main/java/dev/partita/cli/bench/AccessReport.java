@@ -1,0 +1,88 @@
+package dev.partita.cli.bench;
+
+import dev.partita.bench.BenchmarkReport;
+import dev.partita.cli.text.Columns;
+import dev.partita.server.admin.AdminJson;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** The throughput of each variant, and its ratio to that of the open server. */
+public record AccessReport(List<Row> rows) {
+
+  /**
+   * One workload with one variant.
+   *
+   * @param rounds the measurements of the variant
+   * @param open those of the open server in the same rounds
+   */
+  public record Row(
+      String workload, String variant, List<BenchmarkReport> rounds, List<BenchmarkReport> open) {
+    double throughput() {
+      return median(rounds.stream().mapToDouble(BenchmarkReport::throughput));
+    }
+
+    double ratio() {
+      return median(
+          IntStream.range(0, rounds.size())
+              .mapToDouble(i -> rounds.get(i).throughput() / open.get(i).throughput()));
+    }
+
+    double p99Millis() {
+      return median(rounds.stream().mapToDouble(round -> round.latency().p99() / 1e6));
+    }
+
+    long failed() {
+      return rounds.stream().mapToLong(BenchmarkReport::failed).sum();
+    }
+  }
+
+  private static double median(DoubleStream values) {
+    double[] sorted = values.sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+
+  /** Whether the error ratio of every measurement is within the limit. */
+  public boolean withinErrorBound() {
+    return rows.stream()
+        .allMatch(row -> row.rounds.stream().allMatch(BenchmarkReport::withinErrorBound));
+  }
+
+  /** The medians of the rounds as a table. */
+  public String text() {
+    List<List<String>> cells = new ArrayList<>();
+    cells.add(List.of("workload", "variant", "requests/s", "p99 ms", "errors", "ratio"));
+    for (Row row : rows) {
+      cells.add(
+          List.of(
+              row.workload,
+              row.variant,
+              String.format(Locale.ROOT, "%.0f", row.throughput()),
+              String.format(Locale.ROOT, "%.2f", row.p99Millis()),
+              Long.toString(row.failed()),
+              String.format(Locale.ROOT, "%.3f", row.ratio())));
+    }
+    return Columns.of(cells, Set.of(2, 3, 4, 5));
+  }
+
+  /** The same as JSON. */
+  public String json() {
+    List<Map<String, Object>> members = new ArrayList<>();
+    for (Row row : rows) {
+      members.add(
+          Map.of(
+              "workload", row.workload,
+              "variant", row.variant,
+              "throughput", row.throughput(),
+              "p99Millis", row.p99Millis(),
+              "failed", row.failed(),
+              "ratio", row.ratio()));
+    }
+    return new String(AdminJson.write(Map.of("rows", members)), StandardCharsets.UTF_8);
+  }
+}
