@@ -13,6 +13,7 @@ import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.peer.certificate.CertificateFiles;
 import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
+import dev.partita.server.access.AccessSettings;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.dax.DaxSettings;
@@ -93,6 +94,7 @@ final class ConfigurationReader {
     BackupSettings backup = backup(values);
     errors.addAll(backup.errors(data.orElse(null)));
     @Nullable DaxSettings dax = dax(values);
+    AccessSettings access = access(values);
     @Nullable TlsFiles tls = tls(values);
     @Nullable AuditSettings audit = audit(values);
     if (!errors.isEmpty()) {
@@ -114,6 +116,7 @@ final class ConfigurationReader {
             .cluster(cluster)
             .backup(backup)
             .dax(dax)
+            .access(access)
             .tls(tls)
             .audit(audit)
             .transitionDelay(transitionDelay)
@@ -340,6 +343,14 @@ final class ConfigurationReader {
             value(values, Setting.ALARM_COMMAND).text());
     errors.addAll(settings.errors());
     return settings;
+  }
+
+  private AccessSettings access(Map<Setting, Value> values) {
+    Value mode = value(values, Setting.AUTH);
+    return AccessOptions.read(
+        mode.text(),
+        file(value(values, Setting.AUTH_KEY_FILE)),
+        () -> wrong(mode, "is not open, warn or required"));
   }
 
   private Durability durability(Value value) {

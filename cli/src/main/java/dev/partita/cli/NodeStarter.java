@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import dev.partita.access.identity.AuthMode;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.server.Node;
@@ -7,6 +8,7 @@ import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,16 @@ interface NodeStarter {
 
     /** What the node contained when it started. */
     Node.Contents contents();
+
+    /** The mode of access control. */
+    default AuthMode authMode() {
+      return AuthMode.OPEN;
+    }
+
+    /** The file with the administrator's key; null if it has none. */
+    default @Nullable Path credentialsFile() {
+      return null;
+    }
 
     /** The URL of its DAX endpoint; null if it has none. */
     default @Nullable String daxUrl() {

@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import dev.partita.access.identity.AuthMode;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.server.Node;
@@ -7,6 +8,7 @@ import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,16 @@ record RunningServer(Node node) implements NodeStarter.RunningNode {
   @Override
   public Node.Contents contents() {
     return node.contents();
+  }
+
+  @Override
+  public AuthMode authMode() {
+    return node.access().mode();
+  }
+
+  @Override
+  public Path credentialsFile() {
+    return node.access().credentialsFile();
   }
 
   @Override

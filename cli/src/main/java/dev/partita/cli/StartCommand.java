@@ -191,7 +191,6 @@ final class StartCommand {
   private static void greet(
       PrintWriter out, NodeStarter.RunningNode node, NodeConfiguration configuration) {
     InetSocketAddress address = node.address();
-    boolean isOpen = !address.getAddress().isLoopbackAddress();
     String url = url(configuration, address);
     Path directory = configuration.dataDirectory();
     out.println(
@@ -201,12 +200,7 @@ final class StartCommand {
                 : directory.toAbsolutePath().normalize() + ", " + text(node.contents())));
     out.println(
         "takes up to " + size(configuration.memoryBytes()) + " of memory; --memory sets that");
-    out.println(
-        isOpen
-            ? "open  to everyone who can reach this machine on port "
-                + address.getPort()
-                + ": signatures are not checked, all data can be read and changed"
-            : "open  to this machine only; --host changes that");
+    AccessOptions.greet(out, node);
     if (configuration.allowedOrigins().contains("*")) {
       out.println("cors  every web page that a browser here visits can read and change all data");
     }
@@ -229,7 +223,7 @@ final class StartCommand {
       out.println("dax   " + node.daxUrl());
     }
     out.println("try   open " + url + " in a browser, or");
-    out.println("      AWS_ACCESS_KEY_ID=partita AWS_SECRET_ACCESS_KEY=partita \\");
+    out.println("      " + AccessOptions.exampleCredentials(node) + " \\");
     out.println(
         "      aws dynamodb list-tables --endpoint-url "
             + url

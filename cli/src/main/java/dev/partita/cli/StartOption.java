@@ -37,6 +37,8 @@ enum StartOption {
       Setting.TIME_TO_LIVE_INTERVAL,
       "SECONDS",
       "Minimum time between two changes of a table's time to live. Default: 3600, as on AWS."),
+  AUTH(Setting.AUTH, "MODE", "open, warn or required. Default: the stored mode, at first open."),
+  AUTH_KEY_FILE(Setting.AUTH_KEY_FILE, "FILE", "Encrypts stored secrets. Default: DATA/access.key."),
   TLS_CERT(Setting.TLS_CERT, "FILE", "A PEM certificate chain: serve https://. Reloaded on change."),
   TLS_KEY(Setting.TLS_KEY, "FILE", "Its private key in PEM."),
   AUDIT_LOG(Setting.AUDIT_LOG, "FILE", "Log who did what; needs --auth warn or required."),

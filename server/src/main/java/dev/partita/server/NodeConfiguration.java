@@ -8,6 +8,7 @@ import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.engine.ttl.ExpirySettings;
 import dev.partita.http.tls.TlsFiles;
 import dev.partita.monitoring.notification.NotificationSettings;
+import dev.partita.server.access.AccessSettings;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxSettings;
 import dev.partita.server.region.RegionSettings;
@@ -59,6 +60,7 @@ import org.jspecify.annotations.Nullable;
  * @param backup the object store and the Kinesis endpoint; default a folder in the data directory
  * @param dax the DAX endpoint; null for none; default null
  * @param notifications where the actions of alarms go; default nowhere
+ * @param access access control; default the stored mode, which is open in a new directory
  * @param tls the certificate for clients; null for plain HTTP; default null
  * @param audit the audit log; null for none; default null
  * @param regions the other regions, in this process or linked; null for none; default null
@@ -89,6 +91,7 @@ public record NodeConfiguration(
     BackupSettings backup,
     @Nullable DaxSettings dax,
     NotificationSettings notifications,
+    AccessSettings access,
     @Nullable TlsFiles tls,
     @Nullable AuditSettings audit,
     @Nullable RegionSettings regions) {
@@ -153,6 +156,7 @@ public record NodeConfiguration(
         BackupSettings.DEFAULT,
         null,
         NotificationSettings.NONE,
+        AccessSettings.DEFAULT,
         null,
         null,
         null);
@@ -282,6 +286,7 @@ public record NodeConfiguration(
     private @Nullable ClusterConfiguration cluster;
     private BackupSettings backup = BackupSettings.DEFAULT;
     private @Nullable DaxSettings dax;
+    private AccessSettings access = AccessSettings.DEFAULT;
     private @Nullable TlsFiles tls;
     private @Nullable AuditSettings audit;
     private @Nullable RegionSettings regions;
@@ -429,6 +434,11 @@ public record NodeConfiguration(
       return this;
     }
 
+    public Builder access(AccessSettings value) {
+      access = value;
+      return this;
+    }
+
     /** Returns the settings without checking them: see {@link NodeConfiguration#errors()}. */
     public NodeConfiguration build() {
       return new NodeConfiguration(
@@ -457,6 +467,7 @@ public record NodeConfiguration(
           backup,
           dax,
           notifications,
+          access,
           tls,
           audit,
           regions);
