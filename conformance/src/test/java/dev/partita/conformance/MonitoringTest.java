@@ -3,6 +3,7 @@ package dev.partita.conformance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.conformance.regions.TestRegions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,9 +35,15 @@ class MonitoringTest {
   private final HttpClient http = HttpClient.newHttpClient();
   private ServerCluster cluster;
 
+  /** Of a node of the cluster, and of a server with the features that the cluster lacks. */
+  private String metrics;
+
   @BeforeAll
   void start(@TempDir Path directory) {
     cluster = ServerCluster.start(3, directory);
+    try (TestRegions regions = TestRegions.start("us-east-1", "eu-west-1")) {
+      metrics = get(0, "metrics").body() + regions.get("us-east-1", "metrics");
+    }
   }
 
   @AfterAll
@@ -81,7 +88,7 @@ class MonitoringTest {
     find(ROW, file("docs/operate/monitoring.md"))
         .forEach(names -> explained.addAll(find(METRIC, names)));
     Set<String> declared = new TreeSet<>();
-    Matcher declarations = DECLARED.matcher(get(0, "metrics").body());
+    Matcher declarations = DECLARED.matcher(metrics);
     while (declarations.find()) {
       declared.add(declarations.group(1));
     }
@@ -91,7 +98,7 @@ class MonitoringTest {
   @Test
   void alertsAndDashboardUseMetricsThatExist() throws IOException {
     Set<String> samples = new TreeSet<>();
-    Matcher declarations = DECLARED.matcher(get(0, "metrics").body());
+    Matcher declarations = DECLARED.matcher(metrics);
     while (declarations.find()) {
       samples.add(declarations.group(1));
       if (declarations.group(2).equals("histogram")) {

@@ -3,10 +3,10 @@ package dev.partita.conformance.regions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.backup.BackupSettings;
 import dev.partita.base.Clock;
 import dev.partita.conformance.CommandRun;
 import dev.partita.conformance.Patience;
+import dev.partita.server.BackupSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
