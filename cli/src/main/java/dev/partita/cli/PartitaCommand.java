@@ -10,6 +10,7 @@ import dev.partita.cli.heat.HeatCommand;
 import dev.partita.cli.iam.IamCommand;
 import dev.partita.cli.logging.LogProvider;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.regions.RegionsCommand;
 import dev.partita.cli.sql.SqlCommand;
 import dev.partita.cli.transfer.ExportCommand;
 import dev.partita.cli.transfer.ImportCommand;
@@ -128,6 +129,7 @@ public final class PartitaCommand {
             new CommandLine(new ClusterCommand(environment, surroundings, stopSignal::onStop))
                 .addSubcommand(new AdoptCommand(environment)));
     commands.put("iam", () -> new IamCommand(environment));
+    commands.put("regions", () -> RegionsCommand.create(environment));
     commands.put("cert", () -> new CertCommand(Clock.SYSTEM));
     commands.put("train", () -> new TrainingCommand(starter));
     return commands;

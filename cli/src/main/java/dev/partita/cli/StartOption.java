@@ -80,7 +80,7 @@ enum StartOption {
   CHANGE_BACKLOG_MAX(
       Setting.CHANGE_BACKLOG_MAX,
       "SIZE",
-      "Changes that a partition retains while the object store or Kinesis is down. Default: 1G."),
+      "Changes that a partition retains for an unreachable store, Kinesis or region. Default: 1G."),
   DAX(Setting.DAX, "", "Also serve DAX clients from a cache; see docs/use/dax.md."),
   DAX_PORT(Setting.DAX_PORT, "PORT", "Default: 8111, or 9111 with a certificate."),
   DAX_ADVERTISE(
