@@ -52,6 +52,7 @@ record GlobalWiring(RegionLinks links, Replication replication, GlobalTableContr
             network,
             basics.capacities(),
             basics.identity(),
+            basics.clock(),
             basics.random());
     try {
       return new GlobalWiring(
