@@ -14,7 +14,7 @@ spec:
     - {name: peers, port: 7000}
     - {name: log, port: 7001}
 ---
-# What clients use: http://partita:8000
+# What clients use: https://partita:8000
 apiVersion: v1
 kind: Service
 metadata:
@@ -69,6 +69,8 @@ spec:
       labels: {app: partita, job: partita, partita-zone-anchor: "true"}
       annotations:
         prometheus.io/scrape: "true"
+        # The scrape job needs a token and the authority: deploy/prometheus/scrape.yml.
+        prometheus.io/scheme: https
         prometheus.io/port: "8000"
         prometheus.io/path: /_partita/metrics
     spec:
@@ -116,6 +118,12 @@ spec:
               value: -Djava.security.properties=/java-config/dns.security -Dnetworkaddress.cache.ttl=2
             - name: PARTITA_CERTIFICATES
               value: /certificates
+            - name: PARTITA_AUTH
+              value: required
+            - name: PARTITA_TLS_CERT
+              value: /certificates/server.pem
+            - name: PARTITA_TLS_KEY
+              value: /certificates/server.key
             - name: PARTITA_DATA
               value: /data/partita
             # Three quarters of the limit; the rest is for the system's cache of files.
@@ -130,17 +138,17 @@ spec:
             limits: {memory: 8Gi}
           # A starting node answers only when most others are there. Waiting is no reason to kill it.
           startupProbe:
-            httpGet: {path: /_partita/health/live, port: api}
+            httpGet: {path: /_partita/health/live, port: api, scheme: HTTPS}
             periodSeconds: 2
             failureThreshold: 1000000
           livenessProbe:
-            httpGet: {path: /_partita/health/live, port: api}
+            httpGet: {path: /_partita/health/live, port: api, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           # Longer than an election, in which no node is ready.
           readinessProbe:
-            httpGet: {path: /_partita/health/ready, port: api}
+            httpGet: {path: /_partita/health/ready, port: api, scheme: HTTPS}
             periodSeconds: 3
             timeoutSeconds: 2
             failureThreshold: 3

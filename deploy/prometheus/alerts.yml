@@ -144,3 +144,42 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} dropped changes for Kinesis"
+      - alert: PartitaTlsCertificateExpires
+        expr: partita_tls_certificate_days_left < 14
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate that {{ $labels.instance }} shows to clients expires in {{ $value | humanize }} days"
+      - alert: PartitaTlsReloadFailing
+        expr: partita_tls_reload_failing == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its new certificate files"
+      - alert: PartitaAuditRecordsDropped
+        expr: increase(partita_audit_records_dropped_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The audit log of {{ $labels.instance }} has gaps"
+      - alert: PartitaReplicationBehind
+        expr: max by (job, table, from, to) (partita_replication_lag_seconds) > 60 or max by (job, table, from, to) (partita_replication_failing) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.table }} is not replicating from {{ $labels.from }} to {{ $labels.to }} in time"
+      - alert: PartitaReplicationResync
+        expr: increase(partita_replication_resyncs_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.from }} scans {{ $labels.table }} to repair its replica in {{ $labels.to }}"
+      - alert: PartitaRegionLinkDown
+        expr: partita_region_link_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} in {{ $labels.from }} has no link to {{ $labels.to }}"
+      - alert: PartitaRegionClockSkew
+        expr: abs(partita_region_clock_ahead_seconds) > 0.5
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clocks of {{ $labels.from }} and {{ $labels.to }} differ by {{ $value | humanizeDuration }}"

@@ -133,15 +133,8 @@ final class IamSession {
 
   /** Reads a policy, in any of the encodings that other files may have. */
   static String document(Path file) throws IOException {
-    try (TextReader reader = TextReader.open(file, null)) {
-      StringBuilder text = new StringBuilder();
-      char[] buffer = new char[4096];
-      for (int count = reader.read(buffer); count >= 0; count = reader.read(buffer)) {
-        if (text.append(buffer, 0, count).length() > DOCUMENT_LENGTH_MAX) {
-          throw new IOException(file + " is too large for a policy");
-        }
-      }
-      return text.toString();
+    try {
+      return TextReader.readAll(file, null, DOCUMENT_LENGTH_MAX);
     } catch (NoSuchFileException missing) {
       throw new IOException("no such file: " + file, missing);
     } catch (FileSystemException failed) {
