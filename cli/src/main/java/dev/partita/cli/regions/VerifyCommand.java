@@ -35,6 +35,7 @@ final class VerifyCommand extends RegionsSubcommand {
   int run(PrintWriter out) throws IOException {
     Map<String, Object> request = new HashMap<>(Map.of("TableName", table));
     long items = 0;
+    long tombstones = 0;
     long lagging = 0;
     long diverged = 0;
     int shown = 0;
@@ -42,6 +43,7 @@ final class VerifyCommand extends RegionsSubcommand {
     do {
       slice = post("regions/verify", request);
       items += number(slice, "Items");
+      tombstones += number(slice, "Tombstones");
       lagging += number(slice, "Lagging");
       diverged += number(slice, "Diverged");
       for (JsonTree example : slice.get("Examples").elements()) {
@@ -58,8 +60,8 @@ final class VerifyCommand extends RegionsSubcommand {
     String verdict = diverged > 0 ? "DIVERGED" : lagging > 0 ? "lagging" : "identical";
     out.println(
         Printable.line(
-            "%s: %s in %s (items: %s, lagging: %s, diverged: %s)"
-                .formatted(table, verdict, regions, items, lagging, diverged)));
+            "%s: %s in %s (items: %s, lagging: %s, diverged: %s, tombstones: %s)"
+                .formatted(table, verdict, regions, items, lagging, diverged, tombstones)));
     return diverged > 0 ? DIVERGED : lagging > 0 ? LAGGING : 0;
   }
 

@@ -134,7 +134,7 @@ record ReplicatedTable(TestRegions regions, String name) {
       String from = slice.has("Next") ? ",\"From\":" + slice.get("Next") : "";
       String request = "{\"TableName\":\"" + name + "\"" + from + "}";
       slice = TestRegions.parse(regions.post(region, "regions/verify", request));
-      for (String field : List.of("Items", "Lagging", "Diverged")) {
+      for (String field : List.of("Items", "Tombstones", "Lagging", "Diverged")) {
         totals.merge(field, slice.path(field).asLong(), Long::sum);
       }
     } while (slice.has("Next"));

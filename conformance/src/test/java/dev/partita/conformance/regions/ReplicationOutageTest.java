@@ -116,6 +116,33 @@ class ReplicationOutageTest {
   }
 
   @Test
+  void tombstonesGoOnlyAfterEveryRegionHasDeliveredItsOlderWrites() {
+    regions.cut(EU, US);
+    table.put(EU, "deleted", "1");
+    table.put(EU, "late", "1");
+    ReplicatedTable.awaitNextMillisecond();
+    table.delete(US, "deleted");
+    table.awaitItems(Map.of("late", "1"), EU);
+    // Each step makes a collection due, and verify waits for seconds while a link is cut.
+    advanceClocks();
+    assertEquals(
+        Map.of("Items", 1L, "Tombstones", 1L, "Lagging", 1L, "Diverged", 0L), table.verify(US));
+    regions.heal();
+    table.assertConverges(Map.of("late", "1"), US, EU);
+    Patience.await(
+        "both regions drop the tombstone",
+        () -> {
+          advanceClocks();
+          return table.verify(US).get("Tombstones") == 0;
+        });
+    table.assertConverges(Map.of("late", "1"), US, EU);
+  }
+
+  private void advanceClocks() {
+    clocks.values().forEach(clock -> clock.aheadMillis.addAndGet(120_000));
+  }
+
+  @Test
   void verifyFindsAReplicaThatWasResetToOlderDataAndALostRegionCanBeRemoved() throws Exception {
     regions.stop(EU);
     copy(directory.resolve(EU), directory.resolve("older"));

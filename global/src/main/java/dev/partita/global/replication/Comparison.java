@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  * The differences between pages that all replicas read from the same key.
  *
  * @param items keys that have an item in any replica
+ * @param tombstones keys that have only tombstones
  * @param lagging keys that differ by a write that may be on its way
  * @param diverged keys that differ although every write of them was delivered
  * @param next where the shortest page ends; null at the end of the table
  */
-record Comparison(long items, long lagging, List<Divergence> diverged, byte @Nullable [] next) {
+record Comparison(long items, long tombstones, long lagging, List<Divergence> diverged, byte @Nullable [] next) {
   /**
    * A key that replication will not repair.
    *
@@ -44,6 +45,7 @@ record Comparison(long items, long lagging, List<Divergence> diverged, byte @Nul
       }
     }
     long items = 0;
+    long tombstones = 0;
     long lagging = 0;
     List<Divergence> diverged = new ArrayList<>();
     for (var row : (end == null ? rows : rows.headMap(end, false)).entrySet()) {
@@ -51,6 +53,7 @@ record Comparison(long items, long lagging, List<Divergence> diverged, byte @Nul
       List<Digest> live = found.stream().filter(each -> !each.isDeleted()).toList();
       // Regions drop tombstones at different times, so a key without items is equal everywhere.
       if (live.isEmpty()) {
+        tombstones++;
         continue;
       }
       items++;
@@ -68,6 +71,6 @@ record Comparison(long items, long lagging, List<Divergence> diverged, byte @Nul
         diverged.add(new Divergence(row.getKey(), row.getValue()));
       }
     }
-    return new Comparison(items, lagging, diverged, end);
+    return new Comparison(items, tombstones, lagging, diverged, end);
   }
 }

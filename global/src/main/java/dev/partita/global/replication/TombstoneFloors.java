@@ -45,12 +45,14 @@ final class TombstoneFloors implements Runnable {
   @Override
   public void run() {
     try {
-      long passedAt = host.millis();
+      long passedAt = host.clock().wallMillis();
       while (true) {
         Blocking.pause(TICK_MILLIS);
-        if (host.millis() - passedAt >= INTERVAL_MILLIS && host.catalog().isLed()) {
+        // The floor follows wall time, so a step of the clock makes a pass due.
+        long now = host.clock().wallMillis();
+        if (Math.abs(now - passedAt) >= INTERVAL_MILLIS && host.catalog().isLed()) {
           pass();
-          passedAt = host.millis();
+          passedAt = now;
         }
       }
     } catch (IOException interrupted) {

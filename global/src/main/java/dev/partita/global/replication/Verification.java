@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param regions that were compared, sorted
  * @param items keys that have an item in any replica
+ * @param tombstones deleted items that some replica still remembers
  * @param lagging items that differ by a write that may be on its way
  * @param diverged items that differ although all their writes were delivered
  * @param examples the first few diverged items
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Verification(
     List<String> regions,
     long items,
+    long tombstones,
     long lagging,
     long diverged,
     List<Example> examples,

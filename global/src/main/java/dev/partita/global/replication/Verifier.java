@@ -40,6 +40,7 @@ final class Verifier {
   Verification slice(byte[] from) throws IOException {
     long horizon = from.length == 0 ? awaitHorizon() : horizon();
     long items = 0;
+    long tombstones = 0;
     long lagging = 0;
     long diverged = 0;
     List<Verification.Example> examples = new ArrayList<>();
@@ -48,6 +49,7 @@ final class Verifier {
     do {
       Comparison page = Comparison.of(read(next), horizon);
       items += page.items();
+      tombstones += page.tombstones();
       lagging += page.lagging();
       diverged += page.diverged().size();
       page.diverged().stream()
@@ -56,7 +58,7 @@ final class Verifier {
       next = page.next();
     } while (next != null && host.millis() < end);
     List<String> regions = roster.members().stream().map(Roster.Member::region).sorted().toList();
-    return new Verification(regions, items, lagging, diverged, examples, next);
+    return new Verification(regions, items, tombstones, lagging, diverged, examples, next);
   }
 
   /** Gives the writes made before now a moment to arrive, so an idle table shows no lag. */

@@ -141,6 +141,7 @@ public final class ReplicationRoutes implements AutoCloseable {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("Regions", result.regions());
     fields.put("Items", result.items());
+    fields.put("Tombstones", result.tombstones());
     fields.put("Lagging", result.lagging());
     fields.put("Diverged", result.diverged());
     fields.put("Examples", result.examples().stream().map(ReplicationRoutes::example).toList());
