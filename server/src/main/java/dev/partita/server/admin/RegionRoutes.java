@@ -29,12 +29,8 @@ public record RegionRoutes(
   }
 
   void writeMetrics(MetricsText text) {
-    certificateDaysLeft
-        .get()
-        .ifPresent(days ->
-            text.gauge(
-                "partita_link_certificate_days_left",
-                "Days until the certificate of the links to other regions expires.",
-                days));
+    String name = "partita_link_certificate_days_left";
+    text.gauge(name, "Days until the certificate of the links to other regions expires.");
+    certificateDaysLeft.get().ifPresent(days -> text.sample(name, days));
   }
 }
