@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.engine.Engine;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.operation.table.Replicas;
 import dev.partita.model.api.Operation;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.alarm.MinuteWatch;
@@ -17,6 +18,7 @@ import dev.partita.monitoring.insights.InsightReports;
 import dev.partita.monitoring.notification.Notifications;
 import dev.partita.monitoring.requests.TableRequestPoints;
 import dev.partita.monitoring.scaling.RecentScaling;
+import dev.partita.monitoring.scaling.ReplicaScaling;
 import dev.partita.monitoring.scaling.Scaler;
 import dev.partita.monitoring.scaling.ScalingService;
 import dev.partita.monitoring.scaling.TableReplicaAutoScaling;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class Monitoring implements AutoCloseable {
   private final NodeBasics basics;
   private final TableCatalog catalog;
+  private final Replicas replicas;
   private final InternalTable records;
   private final Supplier<SeriesReader> readers;
   private final InsightRecorder insights;
@@ -59,7 +62,9 @@ final class Monitoring implements AutoCloseable {
       TableCatalog catalog,
       InternalTable records,
       Supplier<SeriesReader> readers,
-      InsightRecorder insights) {
+      InsightRecorder insights,
+      Replicas replicas) {
+    this.replicas = replicas;
     this.basics = basics;
     this.catalog = catalog;
     this.records = records;
@@ -103,7 +108,8 @@ final class Monitoring implements AutoCloseable {
     InsightRecorder insights =
         new InsightRecorder(catalog, basics.capacities(), records, node, basics.scheduler());
     insights.start();
-    Monitoring monitoring = new Monitoring(basics, catalog, records, readers, insights);
+    Monitoring monitoring = new Monitoring(basics, catalog, records, readers, insights, engine.replicas());
+    engine.replicas().connectScaling(() -> monitoring.replicaScaling());
     basics
         .serviceClock()
         .onShift(() -> {
@@ -154,8 +160,13 @@ final class Monitoring implements AutoCloseable {
 
   /** DynamoDB's own operations about auto scaling. */
   List<Operation<?>> operations() {
-    return new TableReplicaAutoScaling(catalog, basics.identity(), () -> services().scaling)
+    return new TableReplicaAutoScaling(
+            catalog, basics.identity(), () -> services().scaling, this::replicaScaling)
         .operations();
+  }
+
+  private ReplicaScaling replicaScaling() {
+    return new ReplicaScaling(replicas, () -> services().scaling);
   }
 
   /** Stops the delivery of alarm notifications. */

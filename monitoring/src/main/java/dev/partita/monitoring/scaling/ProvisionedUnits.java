@@ -50,6 +50,25 @@ public record ProvisionedUnits(long read, long write) {
     return access == Access.READ ? read : write;
   }
 
+  /** Changes the read units of one replica alone. Returns null, or why that is refused. Waits. */
+  static @Nullable String override(
+      ScalableResource resource, String region, long units, TableUpdater updater) {
+    Map<String, Object> throughput = Map.of("ReadCapacityUnits", units);
+    String index = resource.index();
+    Map<String, Object> update =
+        index == null
+            ? Map.of("RegionName", region, "ProvisionedThroughputOverride", throughput)
+            : Map.of(
+                "RegionName",
+                region,
+                "GlobalSecondaryIndexes",
+                List.of(Map.of("IndexName", index, "ProvisionedThroughputOverride", throughput)));
+    return updater.update(
+        TreeCodec.JSON.write(
+            Map.of(
+                "TableName", resource.table(), "ReplicaUpdates", List.of(Map.of("Update", update)))));
+  }
+
   /** Changes the units of a resource. Returns null, or why that is refused. Waits. */
   @Nullable String change(ScalableResource resource, long units, TableUpdater updater) {
     Map<String, Object> throughput = new LinkedHashMap<>();

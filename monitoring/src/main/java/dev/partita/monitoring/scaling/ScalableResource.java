@@ -1,10 +1,14 @@
 package dev.partita.monitoring.scaling;
 
 import dev.partita.engine.capacity.Throttle.Access;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.Throughput;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceException.Kind;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +41,25 @@ record ScalableResource(String id, String dimension) {
           Kind.VALIDATION, "Unsupported service namespace, resource type or scalable dimension");
     }
     return resource;
+  }
+
+  /** The read or write units of a table, or of its global index. */
+  static ScalableResource of(String table, @Nullable String index, Access access) {
+    String units = (access == Access.READ ? "Read" : "Write") + "CapacityUnits";
+    return index == null
+        ? new ScalableResource("table/" + table, "dynamodb:table:" + units)
+        : new ScalableResource("table/" + table + "/index/" + index, "dynamodb:index:" + units);
+  }
+
+  /** All resources of a table and its global indexes. */
+  static List<ScalableResource> allOf(TableDescriptor table) {
+    List<ScalableResource> all = new ArrayList<>();
+    for (Throughput each : Throughput.allOf(table)) {
+      String index = each.index() == null ? null : each.index().name();
+      all.add(of(table.name(), index, Access.READ));
+      all.add(of(table.name(), index, Access.WRITE));
+    }
+    return all;
   }
 
   private Matcher matched() {

@@ -1,7 +1,10 @@
 package dev.partita.monitoring.scaling;
 
 import dev.partita.base.Clock;
+import dev.partita.engine.capacity.Throttle.Access;
+import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.monitoring.alarm.Alarm.State;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.documents.Documents;
@@ -75,7 +78,12 @@ public final class Scaler {
 
   private void change(
       ScalableResource resource, ProvisionedUnits units, long wanted, String cause) {
-    String failure = units.change(resource, wanted, updater);
+    TableDescriptor table = catalog.find(resource.table());
+    ReplicationRecord record = table == null ? null : table.replication();
+    String failure =
+        record != null && resource.access() == Access.READ
+            ? ProvisionedUnits.override(resource, record.self().region(), wanted, updater)
+            : units.change(resource, wanted, updater);
     activities.add(resource, wanted, cause, failure, Instant.ofEpochMilli(clock.wallMillis()));
   }
 

@@ -72,6 +72,14 @@ final class ScalingSettings {
       @Nullable Integer outCooldown,
       @Nullable Integer inCooldown,
       @Nullable Boolean disablesIn) {
+
+    static Tracking of(Parameters members) {
+      return new Tracking(
+          members.number("TargetValue"),
+          members.has("ScaleOutCooldown") ? (int) members.integer("ScaleOutCooldown") : null,
+          members.has("ScaleInCooldown") ? (int) members.integer("ScaleInCooldown") : null,
+          members.has("DisableScaleIn") ? members.flag("DisableScaleIn", false) : null);
+    }
     static StructureBinding<Tracking> bind(Slots slots) {
       Slot<Double> target = slots.decimal("TargetValue");
       Slot<Integer> outCooldown = slots.integer("ScaleOutCooldown");
@@ -154,35 +162,48 @@ final class ScalingSettings {
     service.execute("PutScalingPolicy", new Parameters(put));
   }
 
-  /** The settings of a resource as answers have them. Waits. */
-  AnswerMembers describe(ScalableResource resource) {
+  /** The target and the tracking policy of a resource; null if it has no target. Waits. */
+  @Nullable Change present(ScalableResource resource) {
     Parameters target = documents.find(ScalingService.TARGET, resource.key());
     if (target == null) {
+      return null;
+    }
+    return new Change(
+        target.integer("MinCapacity"),
+        target.integer("MaxCapacity"),
+        false,
+        target.text("RoleARN"),
+        documents.list(ScalingService.POLICY, resource.key() + "|").stream()
+            .map(each -> new Policy(each.text("PolicyName"), Tracking.of(each.structure(CONFIGURATION))))
+            .findFirst()
+            .orElse(null));
+  }
+
+  /** The result of {@link #present} as responses have it. */
+  static AnswerMembers describe(@Nullable Change present) {
+    if (present == null) {
       return new AnswerMembers()
           .add("AutoScalingDisabled", true)
           .addStructures("ScalingPolicies", List.of());
     }
     return new AnswerMembers()
-        .add("MinimumUnits", target.integer("MinCapacity"))
-        .add("MaximumUnits", target.integer("MaxCapacity"))
-        .add("AutoScalingRoleArn", target.text("RoleARN"))
+        .add("MinimumUnits", present.least)
+        .add("MaximumUnits", present.most)
+        .add("AutoScalingRoleArn", present.role)
         .addStructures(
-            "ScalingPolicies",
-            documents.list(ScalingService.POLICY, resource.key() + "|").stream()
-                .map(ScalingSettings::policy)
-                .toList());
+            "ScalingPolicies", present.policy == null ? List.of() : List.of(policy(present.policy)));
   }
 
-  private static AnswerMembers policy(Parameters policy) {
-    Parameters tracking = policy.structure(CONFIGURATION);
+  private static AnswerMembers policy(Policy policy) {
+    Tracking tracking = policy.tracking;
     return new AnswerMembers()
-        .add("PolicyName", policy.text("PolicyName"))
+        .add("PolicyName", policy.name)
         .add(
             CONFIGURATION,
             new AnswerMembers()
-                .add("DisableScaleIn", tracking.flag("DisableScaleIn", false))
-                .add("ScaleInCooldown", tracking.integer("ScaleInCooldown", 0))
-                .add("ScaleOutCooldown", tracking.integer("ScaleOutCooldown", 0))
-                .add("TargetValue", tracking.number("TargetValue")));
+                .add("DisableScaleIn", Objects.requireNonNullElse(tracking.disablesIn, false))
+                .add("ScaleInCooldown", (long) Objects.requireNonNullElse(tracking.inCooldown, 0))
+                .add("ScaleOutCooldown", (long) Objects.requireNonNullElse(tracking.outCooldown, 0))
+                .add("TargetValue", tracking.target));
   }
 }

@@ -1,10 +1,15 @@
 package dev.partita.monitoring.scaling;
 
+import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.metadata.GlobalIndex;
 import dev.partita.engine.metadata.Index;
+import dev.partita.engine.metadata.Member;
+import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.OperationErrors;
+import dev.partita.engine.operation.table.ReplicaDescriptions;
+import dev.partita.engine.operation.table.schema.ReplicaRules;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
@@ -18,9 +23,11 @@ import dev.partita.model.member.StructureBinding;
 import dev.partita.monitoring.scaling.ScalingSettings.Change;
 import dev.partita.monitoring.wire.ServiceException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * DescribeTableReplicaAutoScaling and UpdateTableReplicaAutoScaling, for the one replica that a
- * table has.
+ * DescribeTableReplicaAutoScaling and UpdateTableReplicaAutoScaling. Unlike on AWS, a table without
+ * replicas counts as a global table with one.
  */
 public final class TableReplicaAutoScaling {
   private static final Logger LOGGER = LoggerFactory.getLogger(TableReplicaAutoScaling.class);
@@ -37,6 +44,7 @@ public final class TableReplicaAutoScaling {
   private final TableCatalog catalog;
   private final ServerIdentity identity;
   private final Supplier<ScalingSettings> settings;
+  private final @Nullable Supplier<ReplicaScaling> replicas;
 
   /**
    * The operations.
@@ -45,6 +53,16 @@ public final class TableReplicaAutoScaling {
    */
   public TableReplicaAutoScaling(
       TableCatalog catalog, ServerIdentity identity, Supplier<ScalingService> service) {
+    this(catalog, identity, service, null);
+  }
+
+  /** The operations, for global tables too. */
+  public TableReplicaAutoScaling(
+      TableCatalog catalog,
+      ServerIdentity identity,
+      Supplier<ScalingService> service,
+      @Nullable Supplier<ReplicaScaling> replicas) {
+    this.replicas = replicas;
     this.catalog = catalog;
     this.identity = identity;
     this.settings = () -> service.get().settings();
@@ -156,28 +174,57 @@ public final class TableReplicaAutoScaling {
 
   private AnswerMembers update(Request request) {
     TableDescriptor table = find(request.table);
-    Map<ScalableResource, Change> changes = new LinkedHashMap<>();
-    add(changes, table, null, "Write", request.writes);
-    request.indexWrites.forEach(index -> add(changes, table, index.name, "Write", index.change));
+    Map<ScalableResource, Change> writes = new LinkedHashMap<>();
+    add(writes, table, null, Access.WRITE, request.writes);
+    request.indexWrites.forEach(index -> add(writes, table, index.name, Access.WRITE, index.change));
+    Map<String, Map<ScalableResource, Change>> byRegion = new LinkedHashMap<>();
+    statuses(table).keySet().forEach(region -> byRegion.put(region, new LinkedHashMap<>(writes)));
     for (OfReplica replica : request.replicas) {
-      if (!replica.region.equals(identity.region())) {
+      Map<ScalableResource, Change> changes = byRegion.get(replica.region);
+      if (changes == null) {
         throw ApiException.validation(
             "Table " + table.name() + " has no replica in region " + replica.region);
       }
-      add(changes, table, null, "Read", replica.reads);
-      replica.indexReads.forEach(index -> add(changes, table, index.name, "Read", index.change));
+      add(changes, table, null, Access.READ, replica.reads);
+      replica.indexReads.forEach(index -> add(changes, table, index.name, Access.READ, index.change));
     }
-    ScalingSettings present = settings.get();
-    changes.forEach(present::check);
-    changes.forEach(present::change);
-    return describe(table);
+    ReplicationRecord record = table.replication();
+    if (record == null || replicas == null) {
+      Map<ScalableResource, Change> changes = Objects.requireNonNull(byRegion.get(identity.region()));
+      ScalingSettings present = settings.get();
+      changes.forEach(present::check);
+      changes.forEach(present::change);
+      return describe(table);
+    }
+    if (!record.global().isAtRest()) {
+      throw ReplicaRules.inUse();
+    }
+    ReplicaScaling scaling = replicas.get();
+    Map<String, Map<ScalableResource, Change>> before = new HashMap<>();
+    byRegion.forEach((region, changes) ->
+        before.put(region, scaling.ask(table, region, ReplicaScaling.Action.CHECK, changes)));
+    byRegion.forEach(
+        (region, changes) -> scaling.ask(table, region, ReplicaScaling.Action.CHANGE, changes));
+    // As on AWS, the response shows the settings before the change.
+    return describe(table, region -> Objects.requireNonNull(before.get(region))::get);
+  }
+
+  /** The ReplicaStatus of each region. */
+  private Map<String, String> statuses(TableDescriptor table) {
+    ReplicationRecord record = table.replication();
+    if (record == null || replicas == null) {
+      return Map.of(identity.region(), "ACTIVE");
+    }
+    Map<String, String> statuses = new LinkedHashMap<>();
+    record.global().members().forEach(each -> statuses.put(each.region(), ReplicaDescriptions.status(each)));
+    return statuses;
   }
 
   private static void add(
       Map<ScalableResource, Change> changes,
       TableDescriptor table,
       @Nullable String index,
-      String kind,
+      Access access,
       @Nullable Change change) {
     if (index != null && !(table.index(index) instanceof GlobalIndex)) {
       throw ApiException.validation(
@@ -186,20 +233,48 @@ public final class TableReplicaAutoScaling {
               .formatted(table.name(), index));
     }
     if (change != null) {
-      changes.put(resource(table, index, kind), change);
+      changes.put(ScalableResource.of(table.name(), index, access), change);
     }
   }
 
-  private static ScalableResource resource(
-      TableDescriptor table, @Nullable String index, String kind) {
-    return index == null
-        ? new ScalableResource("table/" + table.name(), "dynamodb:table:" + kind + "CapacityUnits")
-        : new ScalableResource(
-            "table/" + table.name() + "/index/" + index,
-            "dynamodb:index:" + kind + "CapacityUnits");
+  /** The settings in one region. */
+  @FunctionalInterface
+  private interface OfRegion {
+    @Nullable Change find(ScalableResource resource);
   }
 
   private AnswerMembers describe(TableDescriptor table) {
+    ReplicationRecord record = table.replication();
+    if (record == null || replicas == null) {
+      return describe(table, _ -> settings.get()::present);
+    }
+    ReplicaScaling scaling = replicas.get();
+    return describe(
+        table,
+        region -> {
+          Member member = record.global().member(region);
+          if (member == null || member.isJoining() || member.status() == Member.Status.DELETING) {
+            return _ -> null;
+          }
+          return scaling.ask(table, region, ReplicaScaling.Action.DESCRIBE, Map.of())::get;
+        });
+  }
+
+  private AnswerMembers describe(TableDescriptor table, Function<String, OfRegion> regions) {
+    List<AnswerMembers> all = new ArrayList<>();
+    statuses(table)
+        .forEach((region, status) ->
+            all.add(replica(table, region, regions.apply(region)).add("ReplicaStatus", status)));
+    return new AnswerMembers()
+        .add(
+            "TableAutoScalingDescription",
+            new AnswerMembers()
+                .add("TableName", table.name())
+                .add("TableStatus", ReplicaDescriptions.status(table))
+                .addStructures("Replicas", all));
+  }
+
+  private static AnswerMembers replica(TableDescriptor table, String region, OfRegion present) {
     List<AnswerMembers> indexes = new ArrayList<>();
     for (Index any : table.indexes()) {
       if (any instanceof GlobalIndex index) {
@@ -209,29 +284,25 @@ public final class TableReplicaAutoScaling {
                 .add("IndexStatus", index.status())
                 .add(
                     "ProvisionedReadCapacityAutoScalingSettings",
-                    settings.get().describe(resource(table, index.name(), "Read")))
+                    setting(present, table, index.name(), Access.READ))
                 .add(
                     "ProvisionedWriteCapacityAutoScalingSettings",
-                    settings.get().describe(resource(table, index.name(), "Write"))));
+                    setting(present, table, index.name(), Access.WRITE)));
       }
     }
-    AnswerMembers replica =
-        new AnswerMembers()
-            .add("RegionName", identity.region())
-            .addStructures("GlobalSecondaryIndexes", indexes)
-            .add(
-                "ReplicaProvisionedReadCapacityAutoScalingSettings",
-                settings.get().describe(resource(table, null, "Read")))
-            .add(
-                "ReplicaProvisionedWriteCapacityAutoScalingSettings",
-                settings.get().describe(resource(table, null, "Write")))
-            .add("ReplicaStatus", "ACTIVE");
     return new AnswerMembers()
+        .add("RegionName", region)
+        .addStructures("GlobalSecondaryIndexes", indexes)
         .add(
-            "TableAutoScalingDescription",
-            new AnswerMembers()
-                .add("TableName", table.name())
-                .add("TableStatus", table.status())
-                .addStructures("Replicas", List.of(replica)));
+            "ReplicaProvisionedReadCapacityAutoScalingSettings",
+            setting(present, table, null, Access.READ))
+        .add(
+            "ReplicaProvisionedWriteCapacityAutoScalingSettings",
+            setting(present, table, null, Access.WRITE));
+  }
+
+  private static AnswerMembers setting(
+      OfRegion present, TableDescriptor table, @Nullable String index, Access access) {
+    return ScalingSettings.describe(present.find(ScalableResource.of(table.name(), index, access)));
   }
 }

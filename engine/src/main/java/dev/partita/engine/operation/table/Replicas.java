@@ -10,6 +10,7 @@ import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiResponse;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ public final class Replicas {
   private final RequestRouter router;
   private final ControlPlane controlPlane;
   private volatile @Nullable Control control;
-  private volatile @Nullable Scaling scaling;
+  private volatile @Nullable Supplier<Scaling> scaling;
 
   /** Changes global tables. Except for {@link #askScaling}, the methods do not block. */
   public interface Control {
@@ -74,13 +75,14 @@ public final class Replicas {
   }
 
   /** Enables auto scaling of global tables. Call before requests are served. */
-  public void connectScaling(Scaling started) {
+  public void connectScaling(Supplier<Scaling> started) {
     scaling = started;
   }
 
   /** The auto scaling of this region; null if there is none. */
   public @Nullable Scaling scaling() {
-    return scaling;
+    Supplier<Scaling> present = scaling;
+    return present == null ? null : present.get();
   }
 
   /** The control plane of global tables; throws {@link ApiException} if there is none. */

@@ -1,0 +1,173 @@
+package dev.partita.monitoring.scaling;
+
+import dev.partita.engine.capacity.Throttle.Access;
+import dev.partita.engine.metadata.ReplicationRecord;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.operation.table.Replicas;
+import dev.partita.model.api.ApiException;
+import dev.partita.monitoring.scaling.ScalingSettings.Change;
+import dev.partita.monitoring.scaling.ScalingSettings.Policy;
+import dev.partita.monitoring.scaling.ScalingSettings.Tracking;
+import dev.partita.monitoring.wire.Parameters;
+import dev.partita.monitoring.wire.ServiceException;
+import dev.partita.monitoring.wire.TreeCodec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Reads and changes the auto scaling of a global table's replicas. Each region keeps its own
+ * targets and policies; requests and responses between regions are JSON. Blocks.
+ */
+public final class ReplicaScaling implements Replicas.Scaling {
+
+  private static final int VERSION = 1;
+
+  private final Replicas replicas;
+  private final Supplier<ScalingService> service;
+
+  /** What a request asks for. The names are sent. */
+  enum Action {
+    DESCRIBE,
+    CHECK,
+    CHANGE
+  }
+
+  /** The auto scaling of one region; {@code service} is created on first use. */
+  public ReplicaScaling(Replicas replicas, Supplier<ScalingService> service) {
+    this.replicas = replicas;
+    this.service = service;
+  }
+
+  @Override
+  public boolean scalesWrites(TableDescriptor table) {
+    Map<ScalableResource, Change> present = present(table);
+    return ScalableResource.allOf(table).stream()
+        .filter(resource -> resource.access() == Access.WRITE)
+        .map(present::get)
+        .allMatch(setting -> setting != null && setting.policy() != null);
+  }
+
+  @Override
+  public void copy(TableDescriptor table, String sourceRegion) {
+    Map<ScalableResource, Change> source = ask(table, sourceRegion, Action.DESCRIBE, Map.of());
+    source.keySet().retainAll(ScalableResource.allOf(table));
+    source.forEach(service.get().settings()::change);
+  }
+
+  /** Has one region carry out an action, and returns its settings as they were before. */
+  Map<ScalableResource, Change> ask(
+      TableDescriptor table, String region, Action action, Map<ScalableResource, Change> changes) {
+    ReplicationRecord record = table.replication();
+    if (record == null || record.self().region().equals(region)) {
+      return carryOut(table, action, changes);
+    }
+    byte[] request =
+        TreeCodec.JSON.write(
+            Map.of("Version", VERSION, "Action", action.name(), "Settings", encode(changes)));
+    Parameters response =
+        read(replicas.control(table.name()).askScaling(region, table.name(), request));
+    if (response.has("Error")) {
+      throw ApiException.validation(response.text("Error"));
+    }
+    return decode(response);
+  }
+
+  @Override
+  public byte[] answer(TableDescriptor table, byte[] request) {
+    Parameters asked = read(request);
+    try {
+      if (asked.integer("Version") != VERSION) {
+        throw ApiException.validation("The regions run incompatible versions of Partita");
+      }
+      Action action = Action.valueOf(asked.text("Action"));
+      return TreeCodec.JSON.write(
+          Map.of("Settings", encode(carryOut(table, action, decode(asked)))));
+    } catch (ApiException | ServiceException refused) {
+      return TreeCodec.JSON.write(Map.of("Error", String.valueOf(refused.getMessage())));
+    }
+  }
+
+  private Map<ScalableResource, Change> carryOut(
+      TableDescriptor table, Action action, Map<ScalableResource, Change> changes) {
+    ScalingSettings settings = service.get().settings();
+    Map<ScalableResource, Change> before = present(table);
+    changes.forEach((resource, change) -> {
+      if (!change.isDisabled()
+          && !before.containsKey(resource)
+          && (change.least() == null || change.most() == null || change.policy() == null)) {
+        throw ApiException.validation(
+            "Failed to update settings for global table with name: ‘"
+                + table.name()
+                + "’: Parameters 'MaximumUnits', 'ScalingPolicyUpdate', 'MinimumUnits' are"
+                + " required unless auto scaling is being disabled.");
+      }
+      settings.check(resource, change);
+    });
+    if (action == Action.CHANGE) {
+      changes.forEach(settings::change);
+    }
+    return before;
+  }
+
+  private Map<ScalableResource, Change> present(TableDescriptor table) {
+    Map<ScalableResource, Change> present = new LinkedHashMap<>();
+    for (ScalableResource resource : ScalableResource.allOf(table)) {
+      Change setting = service.get().settings().present(resource);
+      if (setting != null) {
+        present.put(resource, setting);
+      }
+    }
+    return present;
+  }
+
+  private static Parameters read(byte[] json) {
+    try {
+      return new Parameters(TreeCodec.JSON.read(json));
+    } catch (IOException malformed) {
+      throw new UncheckedIOException(malformed);
+    }
+  }
+
+  private static List<Map<String, Object>> encode(Map<ScalableResource, Change> settings) {
+    List<Map<String, Object>> all = new ArrayList<>();
+    settings.forEach((resource, change) -> {
+      Map<String, Object> members = resource.members();
+      members.put("Disabled", change.isDisabled());
+      members.put("Minimum", change.least());
+      members.put("Maximum", change.most());
+      members.put("Role", change.role());
+      Policy policy = change.policy();
+      if (policy != null) {
+        members.put("PolicyName", policy.name());
+        members.put("TargetValue", policy.tracking().target());
+        members.put("ScaleOutCooldown", policy.tracking().outCooldown());
+        members.put("ScaleInCooldown", policy.tracking().inCooldown());
+        members.put("DisableScaleIn", policy.tracking().disablesIn());
+      }
+      all.add(members);
+    });
+    return all;
+  }
+
+  private static Map<ScalableResource, Change> decode(Parameters message) {
+    Map<ScalableResource, Change> settings = new LinkedHashMap<>();
+    for (Parameters each : message.structures("Settings")) {
+      settings.put(
+          ScalableResource.of(each),
+          new Change(
+              each.has("Minimum") ? each.integer("Minimum") : null,
+              each.has("Maximum") ? each.integer("Maximum") : null,
+              each.flag("Disabled", false),
+              each.optionalText("Role"),
+              each.has("TargetValue")
+                  ? new Policy(each.optionalText("PolicyName"), Tracking.of(each))
+                  : null));
+    }
+    return settings;
+  }
+}

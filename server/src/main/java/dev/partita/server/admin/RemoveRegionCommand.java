@@ -1,0 +1,43 @@
+package dev.partita.server.admin;
+
+import dev.partita.global.control.GlobalTableControl;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code POST regions/remove}: removes a lost region from global tables. */
+public final class RemoveRegionCommand {
+
+  private static final int UNAVAILABLE = 503;
+
+  private final GlobalTableControl control;
+
+  /** The command of the region that {@code control} belongs to. */
+  public RemoveRegionCommand(GlobalTableControl control) {
+    this.control = control;
+  }
+
+  void addTo(Map<String, AdminCommand> byName) {
+    byName.put("regions/remove", AdminCommand.post(this::remove, "Region", "TableName"));
+  }
+
+  private void remove(AdminParameters parameters, AdminReply reply) throws AdminException {
+    String region = parameters.text("Region");
+    String table = parameters.optionalText("TableName") == null ? null : parameters.text("TableName");
+    CompletableFuture<List<String>> removed;
+    try {
+      removed = control.removeRegion(region, table);
+    } catch (IllegalArgumentException ownRegion) {
+      throw AdminException.badRequest(String.valueOf(ownRegion.getMessage()));
+    }
+    var _ =
+        removed.whenComplete((tables, failure) -> {
+          if (failure == null) {
+            reply.done(new TreeMap<>(Map.of("Region", region, "Tables", tables)));
+          } else {
+            reply.failed(UNAVAILABLE, "failed to remove the region: " + failure.getMessage());
+          }
+        });
+  }
+}
