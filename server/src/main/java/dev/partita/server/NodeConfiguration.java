@@ -15,7 +15,6 @@ import dev.partita.server.region.RegionSettings;
 import dev.partita.storage.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -101,9 +100,6 @@ public record NodeConfiguration(
   /** The most data groups that a node can have. */
   public static final int REPLICATION_GROUPS_MAX = 8;
 
-  private static final Pattern REGION = Pattern.compile("[a-z0-9-]{1,64}");
-  private static final Pattern ACCOUNT_ID = Pattern.compile("[0-9]{12}");
-
   private static final Pattern ORIGIN = Pattern.compile("\\*|(?i)[a-z][a-z0-9+.-]*://[^/,\\s]+");
 
   /** A configuration with the default backup settings, without DAX and alarm notifications. */
@@ -155,7 +151,62 @@ public record NodeConfiguration(
         cluster,
         BackupSettings.DEFAULT,
         null,
-        NotificationSettings.NONE,
+        NotificationSettings.NONE);
+  }
+
+  /** A configuration with default access control, without TLS, an audit log and regions. */
+  public NodeConfiguration(
+      String host,
+      int port,
+      @Nullable Path dataDirectory,
+      Durability durability,
+      String region,
+      String accountId,
+      int replicationGroups,
+      Duration transitionDelay,
+      Duration timeToLiveInterval,
+      Duration expiryPollInterval,
+      Duration shardLifetime,
+      boolean testControls,
+      @Nullable AwsHabits likeAws,
+      Capacities.Settings capacity,
+      boolean logRequests,
+      long memoryBytes,
+      int readThreads,
+      int eventLoops,
+      List<String> allowedOrigins,
+      long openFilesMax,
+      Formats formats,
+      @Nullable ClusterConfiguration cluster,
+      BackupSettings backup,
+      @Nullable DaxSettings dax,
+      NotificationSettings notifications) {
+    this(
+        host,
+        port,
+        dataDirectory,
+        durability,
+        region,
+        accountId,
+        replicationGroups,
+        transitionDelay,
+        timeToLiveInterval,
+        expiryPollInterval,
+        shardLifetime,
+        testControls,
+        likeAws,
+        capacity,
+        logRequests,
+        memoryBytes,
+        readThreads,
+        eventLoops,
+        allowedOrigins,
+        openFilesMax,
+        formats,
+        cluster,
+        backup,
+        dax,
+        notifications,
         AccessSettings.DEFAULT,
         null,
         null,
@@ -189,47 +240,7 @@ public record NodeConfiguration(
 
   /** All errors in the settings, one per line; may be empty. */
   public List<String> errors() {
-    List<String> errors = new ArrayList<>();
-    require(errors, port >= 0 && port <= 65_535, "port must be 0 to 65535, is " + port);
-    require(
-        errors,
-        replicationGroups >= 1 && replicationGroups <= REPLICATION_GROUPS_MAX,
-        "replicationGroups must be 1 to 8, is " + replicationGroups);
-    require(
-        errors,
-        REGION.matcher(region).matches(),
-        "region must be lower-case letters, digits and hyphens, is " + region);
-    require(
-        errors,
-        ACCOUNT_ID.matcher(accountId).matches(),
-        "accountId must be twelve digits, is " + accountId);
-    require(errors, !transitionDelay.isNegative(), "transitionDelay must not be negative");
-    require(errors, !timeToLiveInterval.isNegative(), "timeToLiveInterval must not be negative");
-    require(errors, isPositive(expiryPollInterval), "expiryPollInterval must be positive");
-    require(errors, isPositive(shardLifetime), "shardLifetime must be positive");
-    require(
-        errors,
-        memoryBytes >= MEMORY_BYTES_MIN,
-        "memoryBytes must be at least " + MEMORY_BYTES_MIN + ", is " + memoryBytes);
-    require(errors, readThreads >= 1, "readThreads must be at least 1, is " + readThreads);
-    for (String origin : allowedOrigins) {
-      require(errors, isOrigin(origin), "allowedOrigins has no origin: " + origin);
-    }
-    require(
-        errors,
-        cluster == null || dataDirectory != null,
-        "a node of a cluster needs a data directory");
-    errors.addAll(notifications.errors());
-    require(errors, eventLoops >= 1, "eventLoops must be at least 1, is " + eventLoops);
-    errors.addAll(backup.errors(dataDirectory));
-    errors.addAll(audit == null ? List.of() : audit.errors());
-    if (dax != null) {
-      errors.addAll(dax.errors());
-    }
-    if (regions != null) {
-      errors.addAll(regions.errors(region, cluster != null, dax != null, memoryBytes));
-    }
-    return errors;
+    return ConfigurationErrors.of(this);
   }
 
   /** {@code http} or {@code https}. */
@@ -240,16 +251,6 @@ public record NodeConfiguration(
   /** The division of the memory. */
   NodeMemory memory() {
     return new NodeMemory(memoryBytes, Runtime.getRuntime().maxMemory());
-  }
-
-  private static boolean isPositive(Duration duration) {
-    return duration.compareTo(Duration.ZERO) > 0;
-  }
-
-  private static void require(List<String> errors, boolean holds, String error) {
-    if (!holds) {
-      errors.add(error);
-    }
   }
 
   /** Collects the settings that differ from the defaults. */
