@@ -127,8 +127,10 @@ class ConfigurationReaderTest {
         List.of(
             file
                 + ": unknown key colour; known are host, port, data, in-memory, init,"
-                + " durability, region,"
-                + " replication-groups, memory, time-to-live-interval, cors, like-aws,"
+                + " durability, region, regions, links, link-listen, link-certificates,"
+                + " replication-groups, memory, time-to-live-interval,"
+                + " auth, auth-key-file, tls-cert, tls-key, audit-log, audit-log-size,"
+                + " cors, like-aws,"
                 + " capacity, partition-limit, alarm-webhook, alarm-command,"
                 + " log-requests, test-controls,"
                 + " object-store, archive-bucket, kinesis-endpoint, change-backlog-max,"
