@@ -2,6 +2,7 @@ package dev.partita.server;
 
 import dev.partita.engine.cluster.PeerRequests;
 import dev.partita.engine.cluster.SharedUse;
+import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.placement.PlacementKeeper;
@@ -132,6 +133,16 @@ final class ClusterLink {
   /** The newest format that all nodes read. The catalog of a node that has just joined may lag. */
   int format(TableCatalog catalog) {
     return Math.max(directory.format(), catalog.format());
+  }
+
+  /** Whether the metadata replica is not fenced, and reaches at least to this node's joining. */
+  boolean hasIntactMetadata(TableCatalog catalog) {
+    RatisLog log = logs.get(0);
+    ClusterNode self = catalog.membership().nodes().get(cluster.node());
+    return log != null
+        && self != null
+        && self.incarnation() == access.seat().incarnation()
+        && log.health().fault() == null;
   }
 
   ClusterAccess access() {

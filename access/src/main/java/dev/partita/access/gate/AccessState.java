@@ -13,10 +13,10 @@ public interface AccessState {
   /** The last known identities. */
   Identities identities();
 
-  /** Whether this node has been in contact with the metadata leader since it started. */
+  /** Whether the mode is known: the metadata replica was intact at the start or has caught up. */
   boolean isKnown();
 
-  /** Whether that contact is recent enough to trust the identities. */
+  /** Whether the last contact with the metadata leader is recent enough to trust identities. */
   boolean isCurrent();
 
   /** The administrator's key of an offline reset that is not stored yet; null if there is none. */

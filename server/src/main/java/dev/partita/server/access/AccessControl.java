@@ -79,7 +79,7 @@ public final class AccessControl implements AutoCloseable {
   }
 
   private void receive(Transport.Request request, Transport.Responder responder) {
-    Thread.startVirtualThread(() -> responder.answer(service().commands.answer(request.body())));
+    Thread.startVirtualThread(() -> responder.answer(service().commands.answer(request.body(), service().upkeep)));
   }
 
   /** Notices what other nodes change. */
@@ -119,7 +119,7 @@ public final class AccessControl implements AutoCloseable {
   }
 
   boolean isKnown() {
-    if (!known && (host.catalog().isLed() || isCurrent())) {
+    if (!known && (isCurrent() || host.isReplicaIntact().getAsBoolean())) {
       known = true;
     }
     return known;

@@ -45,7 +45,7 @@ final class AccessUpkeep {
 
   private volatile @Nullable KeyPair resetKey;
   private volatile long settledGeneration;
-  private Marker marker;
+  private volatile Marker marker;
   private String reported = "";
   private boolean closed;
 
@@ -69,7 +69,15 @@ final class AccessUpkeep {
     AuthMode least = floor;
     AuthMode otherwise = fallback;
     Setup setup = state.identities().setup();
-    return (setup == null ? otherwise : setup.mode()).atLeast(least);
+    AuthMode stored = setup == null ? otherwise : setup.mode();
+    // A replica that is being rebuilt may be older than the marker.
+    boolean isOutdated = otherwise.compareTo(stored) > 0 && !state.isCurrent();
+    return (isOutdated ? otherwise : stored).atLeast(least);
+  }
+
+  /** The mode that survives a restart of this node, whatever its replica has flushed. */
+  AuthMode storedMode() {
+    return marker.mode();
   }
 
   @Nullable KeyPair resetKey() {
@@ -115,7 +123,7 @@ final class AccessUpkeep {
 
   private void startInCluster() throws IOException {
     long begin = host.clock().monotonicNanos();
-    while (state.isKnown() && host.clock().monotonicNanos() - begin < START_NANOS_MAX) {
+    while ((state.isCurrent() || host.catalog().isLed()) && host.clock().monotonicNanos() - begin < START_NANOS_MAX) {
       if (mode() != AuthMode.OPEN
           && state.isCurrent()
           && host.catalog().format() < AccessRecords.FORMAT) {
@@ -128,7 +136,8 @@ final class AccessUpkeep {
     }
   }
 
-  private static boolean pause() {
+  /** Waits before a retry; returns false if the thread is interrupted. */
+  static boolean pause() {
     try {
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
       return true;

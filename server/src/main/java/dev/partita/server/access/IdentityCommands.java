@@ -1,6 +1,7 @@
 package dev.partita.server.access;
 
 import dev.partita.access.gate.AccessState;
+import dev.partita.access.identity.AuthMode;
 import dev.partita.access.identity.Command;
 import dev.partita.access.identity.CommandException;
 import dev.partita.access.identity.Edit;
@@ -10,12 +11,14 @@ import dev.partita.access.identity.SetupCommands;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.AccessRecords;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +45,8 @@ final class IdentityCommands {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(IdentityCommands.class);
   private static final String KEYS = " keys";
+  private static final String MODE = " mode";
+  private static final long CONFIRM_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
@@ -194,8 +200,12 @@ final class IdentityCommands {
   }
 
   /** Answers another node, and never passes its request on. */
-  byte[] answer(byte[] message) {
+  byte[] answer(byte[] message, AccessUpkeep upkeep) {
     FieldReader request = FieldReader.ofRecord(message);
+    if (request.text(1).equals(MODE)) {
+      AuthMode applied = upkeep.run(/* reports= */ true) ? upkeep.storedMode() : AuthMode.OPEN;
+      return new FieldWriter().text(2, applied.text()).toRecord();
+    }
     if (request.text(1).equals(KEYS)) {
       return new FieldWriter().text(2, ring.export()).toRecord();
     }
@@ -207,11 +217,46 @@ final class IdentityCommands {
         .toRecord();
   }
 
+  /** Waits until the other nodes have stored {@code mode}, and returns those that have not. */
+  List<NodeId> unconfirmed(AuthMode mode) {
+    Transport transport = host.transport();
+    if (transport == null || mode == AuthMode.OPEN) {
+      return List.of();
+    }
+    List<NodeId> waiting = others();
+    long begin = host.clock().monotonicNanos();
+    do {
+      Map<NodeId, CompletableFuture<Transport.Reply>> replies = new HashMap<>();
+      for (NodeId node : waiting) {
+        replies.put(
+            node,
+            send(transport, node, MODE, new byte[0], KeyRing.TEXT_BYTES_MAX, KEYS_TIMEOUT_MILLIS));
+      }
+      replies.forEach((node, reply) -> {
+        if (reply.join() instanceof Transport.Reply.Answer(byte[] answer)
+            && AuthMode.stored(FieldReader.ofRecord(answer).text(2)).compareTo(mode) >= 0) {
+          waiting.remove(node);
+        }
+      });
+    } while (!waiting.isEmpty()
+        && host.clock().monotonicNanos() - begin < CONFIRM_NANOS_MAX
+        && AccessUpkeep.pause());
+    return waiting;
+  }
+
+  private List<NodeId> others() {
+    return host.catalog().membership().nodes().values().stream()
+        .filter(node -> node.state() != ClusterNode.State.REMOVED)
+        .map(ClusterNode::id)
+        .filter(id -> !id.equals(host.self()))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
   /** Asks the other nodes for their keys, until this node can read all secrets. */
   void fetchKeys() throws IOException {
     Transport transport = Objects.requireNonNull(host.transport());
     List<CompletableFuture<Transport.Reply>> replies = new ArrayList<>();
-    for (NodeId node : host.catalog().membership().nodes().keySet()) {
+    for (NodeId node : others()) {
       replies.add(
           send(transport, node, KEYS, new byte[0], KeyRing.TEXT_BYTES_MAX, KEYS_TIMEOUT_MILLIS));
     }

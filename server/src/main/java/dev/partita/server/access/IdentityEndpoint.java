@@ -1,6 +1,8 @@
 package dev.partita.server.access;
 
+import dev.partita.access.identity.AuthMode;
 import dev.partita.access.identity.Members;
+import dev.partita.base.NodeId;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
@@ -10,6 +12,7 @@ import dev.partita.server.admin.AdminAccess;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +81,16 @@ final class IdentityEndpoint implements RequestHandler {
       return result;
     }
     upkeep.run(/* reports= */ true);
-    Map<String, Object> members = Members.object("Mode", upkeep.mode().text());
+    AuthMode mode = upkeep.mode();
+    List<NodeId> unconfirmed = commands.unconfirmed(mode);
+    if (!unconfirmed.isEmpty()) {
+      return Result.error(
+          503,
+          "the mode is now %s, but these nodes have not confirmed it: %s. They keep the previous"
+                  .formatted(mode.text(), unconfirmed)
+              + " mode until they reach the metadata leader. Repeat the command to check again");
+    }
+    Map<String, Object> members = Members.object("Mode", mode.text());
     if (Files.exists(credentials)) {
       members.put("CredentialsFile", credentials.toString());
     }
