@@ -149,7 +149,9 @@ public final class Node implements AutoCloseable {
             clock,
             home.basics().scheduler(),
             cluster == null ? null : cluster.network(),
-            audit));
+            audit,
+            cluster == null ? null : cluster.access().seat().node(),
+            () -> cluster == null || cluster.hasIntactMetadata(home.catalog())));
   }
 
   private NodeLinks newLinks(RegionSettings others) {
