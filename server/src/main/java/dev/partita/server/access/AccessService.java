@@ -140,6 +140,9 @@ final class AccessService implements AccessState {
       throws AuthenticationException {
     checkCurrent();
     try {
+      if (accessKeyId.isEmpty()) {
+        throw new AuthenticationException(Kind.MISSING, "Request is missing Authentication Token");
+      }
       Credential credential =
           Credential.ofStringToSign(accessKeyId, stringToSign, daxScope, clock.wallMillis());
       return authenticator.verify(
