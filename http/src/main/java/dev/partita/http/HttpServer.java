@@ -97,16 +97,6 @@ public final class HttpServer implements AutoCloseable {
       ErrorPages errorPages,
       Clock clock,
       RandomGenerator random,
-      SocketTransport transport) {
-    this(configuration, handler, errorPages, clock, random, null, transport);
-  }
-
-  HttpServer(
-      HttpServerConfiguration configuration,
-      RequestHandler handler,
-      ErrorPages errorPages,
-      Clock clock,
-      RandomGenerator random,
       @Nullable ServerTls tls,
       SocketTransport transport) {
     this.tls = tls;

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.http.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** A running server for tests. */
 final class TestServer implements AutoCloseable {
@@ -38,6 +40,15 @@ final class TestServer implements AutoCloseable {
       RequestHandler handler,
       SocketTransport transport)
       throws IOException {
+    this(configuration, handler, transport, null);
+  }
+
+  TestServer(
+      HttpServerConfiguration.Builder configuration,
+      RequestHandler handler,
+      SocketTransport transport,
+      @Nullable ServerTls tls)
+      throws IOException {
     server =
         new HttpServer(
             configuration.port(0).build(),
@@ -45,6 +56,7 @@ final class TestServer implements AutoCloseable {
             new TextErrorPages(),
             Clock.SYSTEM,
             new SplittableRandom(1),
+            tls,
             transport);
     address = server.start();
   }

@@ -21,7 +21,7 @@ final class WireClient implements AutoCloseable {
   /** Only ends a test that hangs; even a busy machine is much faster. */
   private static final int TIMEOUT_MILLIS = 120_000;
 
-  private final Socket socket = new Socket();
+  private final Socket socket;
   private final InputStream input;
 
   WireClient(InetSocketAddress address) throws IOException {
@@ -30,6 +30,12 @@ final class WireClient implements AutoCloseable {
 
   /** A client with a receive buffer of this size; 0 lets the system choose. */
   WireClient(InetSocketAddress address, int receiveBufferBytes) throws IOException {
+    this(new Socket(), address, receiveBufferBytes);
+  }
+
+  /** A client on a socket that is not connected yet. */
+  WireClient(Socket socket, InetSocketAddress address, int receiveBufferBytes) throws IOException {
+    this.socket = socket;
     if (receiveBufferBytes > 0) {
       socket.setReceiveBufferSize(receiveBufferBytes);
     }

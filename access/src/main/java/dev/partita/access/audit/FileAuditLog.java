@@ -44,8 +44,8 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     try {
       this.file = new RotatedFile(settings);
     } catch (IOException failed) {
-      throw new IOException(
-          "failed to open the audit log " + settings.file() + ": " + failed, failed);
+      // Without a cause, because the start reports only the innermost message.
+      throw new IOException("failed to open the audit log " + settings.file() + ": " + failed);
     }
     this.clock = clock;
     this.queueBytesMax = queueBytesMax;

@@ -1,0 +1,68 @@
+package dev.partita.http;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.ByteArrayOutputStream;
+import java.security.MessageDigest;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What the server gives a handler that verifies signatures. */
+class SignedBodiesTest {
+  @Test
+  void aCompressedBodyIsHashedAsItWasSent() throws Exception {
+    RequestHandler handler =
+        (request, responder) -> {
+          byte[] hash = Objects.requireNonNullElse(request.sentBodyHash(), new byte[0]);
+          responder.respond(() -> new HttpResponse(200, "text/plain", hash));
+        };
+    try (TestServer server = new TestServer(handler);
+        WireClient client = server.connect()) {
+      for (int length : new int[] {10, 300_000}) {
+        byte[] body = new byte[length];
+        new SplittableRandom(length).nextBytes(body);
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(sent)) {
+          gzip.write(body);
+        }
+        client.post("/", "Content-Encoding: gzip\r\n", sent.toByteArray());
+        assertArrayEquals(
+            MessageDigest.getInstance("SHA-256").digest(sent.toByteArray()), client.read().body());
+        client.post("/", "", body);
+        assertEquals("", client.read().text());
+      }
+    }
+  }
+
+  @Test
+  void aLargeBodyWhoseHeadIsRefusedTakesNoMemory() throws Exception {
+    RequestHandler handler =
+        new RequestHandler() {
+          @Override
+          public void handle(HttpRequest request, Responder responder) {
+            TestServer.echo(request, responder);
+          }
+
+          @Override
+          public @Nullable HttpResponse refuseHead(HttpRequest head) {
+            return head.header("Authorization") == null ? HttpResponse.empty(403) : null;
+          }
+        };
+    try (TestServer server = new TestServer(handler);
+        WireClient client = server.connect()) {
+      client.send("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: " + (16 << 20) + "\r\n\r\n");
+      client.send(new byte[(16 << 20) - 1]);
+      assertEquals(0, server.server.bufferedBytes());
+      client.send("x");
+      assertEquals(403, client.read().status());
+      client.post("/", "Authorization: a\r\n", new byte[100_000]);
+      assertEquals(200, client.read().status());
+      client.post("/", "", new byte[10]);
+      assertEquals(200, client.read().status());
+    }
+  }
+}

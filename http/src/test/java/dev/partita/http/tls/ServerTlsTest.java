@@ -1,0 +1,129 @@
+package dev.partita.http.tls;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.base.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerTlsTest {
+  @TempDir private Path directory;
+  private TlsFiles files;
+  private volatile Instant now = Instant.parse("2119-12-22T00:00:00Z");
+
+  private final Clock clock =
+      new Clock() {
+        @Override
+        public long wallMillis() {
+          return now.toEpochMilli();
+        }
+
+        @Override
+        public long monotonicNanos() {
+          return 0;
+        }
+      };
+
+  @BeforeEach
+  void write() throws IOException {
+    files = TestCertificates.write(directory, "pkcs8");
+  }
+
+  private void assertRefused(Path file, String reason) {
+    assertEquals(
+        file + ": " + reason,
+        assertThrows(TlsException.class, () -> ServerTls.start(files, clock)).getMessage());
+  }
+
+  @Test
+  void aBadKeyStopsTheStart() throws IOException {
+    Files.writeString(files.key(), TestCertificates.text("sec1.key"));
+    assertRefused(files.key(), "the key does not match the certificate");
+    Files.writeString(files.key(), TestCertificates.text("pkcs1.key"));
+    assertRefused(files.key(), "the key does not match the certificate");
+    Files.writeString(files.key(), TestCertificates.text("encrypted.key"));
+    assertRefused(files.key(), "the key has a password; remove it with openssl pkey");
+    Files.writeString(files.key(), TestCertificates.text("pkcs8.pem"));
+    assertRefused(files.key(), "no private key in PEM format");
+    Files.write(files.key(), new byte[2 << 20]);
+    assertRefused(files.key(), "larger than 1 MiB");
+    Files.delete(files.key());
+    assertRefused(files.key(), "no such file");
+  }
+
+  @Test
+  void aBadCertificateStopsTheStart() throws IOException {
+    now = Instant.parse("2120-01-02T00:00:00Z");
+    assertRefused(files.certificate(), "the certificate expired at 2120-01-01T00:00:00Z");
+    now = Instant.parse("2019-01-01T00:00:00Z");
+    assertRefused(files.certificate(), "the certificate is not valid before 2020-01-01T00:00:00Z");
+    String chain = Files.readString(files.certificate());
+    Files.writeString(files.certificate(), chain.substring(0, chain.length() - 100));
+    assertRefused(files.certificate(), "the file is incomplete");
+    Files.writeString(files.certificate(), "");
+    assertRefused(files.certificate(), "no certificate in PEM format");
+  }
+
+  @Test
+  void aBadRenewalIsReportedUntilItIsRepaired() throws IOException {
+    try (ServerTls tls = ServerTls.start(files, clock)) {
+      assertEquals(10, tls.daysLeft(), 0.001);
+      Files.writeString(files.certificate(), TestCertificates.text("sec1.pem"));
+      tls.reload();
+      assertTrue(tls.problem().startsWith(files.key().toString()), tls.problem());
+      Files.writeString(files.key(), TestCertificates.text("sec1.key"));
+      tls.reload();
+      assertNull(tls.problem());
+      now = Instant.parse("2120-01-03T00:00:00Z");
+      assertEquals(-2, tls.daysLeft(), 0.001);
+    }
+  }
+
+  @Test
+  void oneFileMayHoldBothAndMayBeReadableByAll() throws IOException {
+    assertFalse(ServerTls.isReadableByAll(files.key()));
+    Files.writeString(files.key(), Files.readString(files.key()) + TestCertificates.text("pkcs8.pem"));
+    Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r--r--"));
+    assertTrue(ServerTls.isReadableByAll(files.key()));
+    try (ServerTls tls = ServerTls.start(new TlsFiles(files.key(), files.key()), clock)) {
+      assertNull(tls.problem());
+    }
+  }
+
+  @Test
+  void damagedFilesNeverCauseAnotherException() throws IOException {
+    SplittableRandom random = new SplittableRandom(Long.getLong("partita.seed", 1));
+    String certificate = TestCertificates.text("pkcs8.pem");
+    String key = TestCertificates.text("pkcs8.key");
+    int refused = 0;
+    for (int round = 0; round < 200; round++) {
+      boolean ofKey = round % 2 == 0;
+      StringBuilder text = new StringBuilder(ofKey ? key : certificate);
+      int place = random.nextInt(text.length());
+      if (random.nextBoolean()) {
+        text.setLength(place);
+      } else {
+        text.setCharAt(place, (char) random.nextInt(' ', '~'));
+      }
+      try {
+        CertifiedKey.parse(
+            files, ofKey ? certificate : text.toString(), ofKey ? text.toString() : key, now);
+      } catch (IOException expected) {
+        assertTrue(expected.getMessage().startsWith(directory.toString()), expected::getMessage);
+        refused++;
+      }
+    }
+    assertTrue(refused > 100, "refused=" + refused);
+  }
+}
