@@ -1,0 +1,260 @@
+package dev.partita.conformance.regions;
+
+import static dev.partita.conformance.regions.SdkGlobalTable.AP;
+import static dev.partita.conformance.regions.SdkGlobalTable.EU;
+import static dev.partita.conformance.regions.SdkGlobalTable.US;
+import static dev.partita.conformance.regions.SdkGlobalTable.creation;
+import static dev.partita.conformance.regions.SdkGlobalTable.deletion;
+import static dev.partita.conformance.regions.SdkGlobalTable.disassociation;
+import static dev.partita.conformance.regions.SdkGlobalTable.hash;
+import static dev.partita.conformance.regions.SdkGlobalTable.inUse;
+import static dev.partita.conformance.regions.SdkGlobalTable.invalid;
+import static dev.partita.conformance.regions.SdkGlobalTable.refused;
+import static dev.partita.conformance.regions.SdkGlobalTable.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.conformance.Patience;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
+import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexUpdate;
+import software.amazon.awssdk.services.dynamodb.model.IndexStatus;
+import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
+import software.amazon.awssdk.services.dynamodb.model.ReplicaStatus;
+import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
+import software.amazon.awssdk.services.dynamodb.model.TableClass;
+import software.amazon.awssdk.services.dynamodb.model.TableDescription;
+import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+
+/** Replicas join and leave while links are cut and the server restarts. */
+@Tag("slow")
+class ReplicaMembershipTest {
+
+  private static final long DELAY_MILLIS = 300;
+
+  @TempDir private static Path directory;
+  private static TestRegions regions;
+
+  @BeforeAll
+  static void start() {
+    regions = TestRegions.start(builder -> builder.dataDirectory(directory), US, EU, AP);
+  }
+
+  @AfterEach
+  void heal() {
+    regions.heal();
+  }
+
+  @AfterAll
+  static void stop() {
+    regions.close();
+  }
+
+  private static String remove(String at, String region, SdkGlobalTable table) {
+    String request = "{\"Region\": \"%s\", \"TableName\": \"%s\"}".formatted(region, table.name());
+    return TestRegions.parse(regions.post(at, "regions/remove", request)).path("Tables").toString();
+  }
+
+  @Test
+  void aJoinAndADeletionContinueAfterARestart() {
+    SdkGlobalTable table = SdkGlobalTable.of(regions, "resumed", US, EU);
+    regions.cut(EU, US);
+    table.put(EU, "delayed");
+    table.send(US, creation(AP));
+    table.await(AP, t -> t.tableStatus() == TableStatus.CREATING);
+    assertEquals(ReplicaStatus.CREATING, table.replica(US, AP).replicaStatus());
+    assertThrows(ResourceNotFoundException.class, () -> table.put(AP, "early"));
+    inUse(() -> table.update(US, r -> r.tableClass(TableClass.STANDARD)));
+    inUse(() -> table.send(US, deletion(EU)));
+    invalid(
+        "Create/Update/Delete of replica is not allowed while the replica is being added to table"
+            + " with name: resumed in region ap-south-1",
+        () -> table.send(AP, deletion(EU)));
+    regions.restart(US);
+    table.awaitMembers(US, EU, AP);
+    assertEquals(Set.of("delayed"), table.ids(AP));
+
+    regions.cut(AP, EU);
+    table.put(AP, "last");
+    table.send(US, deletion(AP));
+    table.await(AP, t -> t.tableStatus() == TableStatus.DELETING);
+    assertEquals(ReplicaStatus.DELETING, table.replica(US, AP).replicaStatus());
+    regions.restart(US);
+    table.awaitMembers(US, EU);
+    assertEquals(Set.of("delayed", "last"), table.ids(EU));
+    table.awaitGone(AP);
+  }
+
+  @Test
+  void theFoundingReplicaCanGoAfterADayAndTheNextOneOrdersChanges() {
+    SdkGlobalTable table = SdkGlobalTable.of(regions, "founder", US, EU, AP);
+    table.shiftClock("25h");
+    table.in(US).deleteTable(r -> r.tableName("founder"));
+    table.awaitMembers(EU, AP);
+    table.awaitGone(US);
+    table.update(AP, r -> r.tableClass(TableClass.STANDARD_INFREQUENT_ACCESS));
+    table.await(EU, t -> t.tableClassSummary() != null);
+  }
+
+  @Test
+  void aLostCoordinatorIsRemovedAndReturnsAsARegionalTable() {
+    SdkGlobalTable table = SdkGlobalTable.of(regions, "lost", US, EU, AP);
+    regions.isolate(US);
+    DynamoDbException refused =
+        assertThrows(
+            DynamoDbException.class, () -> table.update(EU, r -> r.tableClass(TableClass.STANDARD)));
+    assertEquals(503, refused.statusCode());
+    assertTrue(refused.getMessage().contains("partita regions remove"), refused.getMessage());
+    // The coordinator goes on alone, so its epoch ends up greater than that of the survivors.
+    for (long units = 1; units <= 4; units++) {
+      long maximum = units * 100;
+      table.update(US, r -> r.onDemandThroughput(o -> o.maxWriteRequestUnits(maximum)));
+    }
+    table.put(US, "unreplicated");
+    assertThrows(IllegalStateException.class, () -> remove(AP, AP, table));
+    assertEquals("[\"lost\"]", remove(AP, US, table));
+    assertEquals("[]", remove(AP, US, table));
+    table.awaitMembers(EU, AP);
+    table.update(AP, r -> r.tableClass(TableClass.STANDARD));
+    regions.heal();
+    table.awaitMembers(US);
+    table.put(EU, "later");
+    table.awaitIds(AP, Set.of("later"));
+    assertEquals(Set.of("unreplicated"), table.ids(US));
+    assertNull(table.describe(EU).onDemandThroughput());
+    table.awaitMembers(EU, AP);
+  }
+
+  @Test
+  void twoLostRegionsAreRemovedOneAfterTheOther() {
+    SdkGlobalTable table = SdkGlobalTable.of(regions, "survivor", US, EU, AP);
+    regions.isolate(AP);
+    remove(AP, EU, table);
+    remove(AP, US, table);
+    table.awaitMembers(AP);
+    table.in(AP).deleteTable(r -> r.tableName("survivor"));
+    table.awaitGone(AP);
+  }
+
+  @Test
+  void aMemberThatWasCutOffCatchesUpWithSeveralChanges() {
+    SdkGlobalTable table = SdkGlobalTable.of(regions, "behind", US, EU);
+    table.put(US, "a");
+    createIndex(table, "color");
+    table.await(EU, TableDescription::hasGlobalSecondaryIndexes);
+    regions.isolate(EU);
+    GlobalSecondaryIndexUpdate removal =
+        GlobalSecondaryIndexUpdate.builder().delete(d -> d.indexName("index")).build();
+    table.update(US, r -> r.globalSecondaryIndexUpdates(removal));
+    createIndex(table, "size");
+    regions.heal();
+    table.await(EU, t -> hasActiveIndex(t, "size"));
+  }
+
+  private static void createIndex(SdkGlobalTable table, String key) {
+    GlobalSecondaryIndexUpdate index =
+        GlobalSecondaryIndexUpdate.builder()
+            .create(c ->
+                c.indexName("index")
+                    .keySchema(hash(key))
+                    .projection(p -> p.projectionType(ProjectionType.KEYS_ONLY)))
+            .build();
+    table.update(US, r -> r.attributeDefinitions(text(key)).globalSecondaryIndexUpdates(index));
+    table.await(US, t -> hasActiveIndex(t, key));
+  }
+
+  private static boolean hasActiveIndex(TableDescription table, String key) {
+    return table.globalSecondaryIndexes().stream()
+        .anyMatch(index ->
+            index.indexStatus() == IndexStatus.ACTIVE && index.keySchema().equals(List.of(hash(key))));
+  }
+
+  @Test
+  void disassociationUnderLoadDeliversEveryEarlierWrite() {
+    SdkGlobalTable table = SdkGlobalTable.of(regions, "leaving", US, EU, AP);
+    invalid(
+        "Replica cannot be disassociated because it has disassociation protection enabled. Set"
+            + " DisassociationProtectionEnabled to false first.",
+        () -> table.send(AP, disassociation(AP)));
+    invalid(
+        "Disassociate must be sent to the region of the replica: ap-south-1",
+        () -> table.send(US, disassociation(AP)));
+    table.update(AP, r -> r.disassociationProtectionEnabled(false));
+    assertFalse(table.describe(AP).disassociationProtectionEnabled());
+    assertTrue(table.describe(US).disassociationProtectionEnabled());
+    regions.cut(AP, EU);
+    IntStream.range(0, 20).forEach(number -> table.put(AP, "before-" + number));
+    invalid(
+        "Replica cannot be disassociated while it is cut off from region eu-west-1",
+        () -> table.send(AP, disassociation(AP)));
+    Set<String> before = table.ids(AP);
+    regions.heal();
+    table.send(AP, disassociation(AP));
+    AtomicInteger number = new AtomicInteger();
+    Patience.await(
+        "the replica has left",
+        () -> {
+          table.put(AP, "during-" + number.incrementAndGet());
+          return !table.describe(AP).hasReplicas();
+        });
+    assertTrue(table.ids(US).containsAll(before) && table.ids(EU).containsAll(before));
+    table.put(AP, "after");
+    table.awaitMembers(US, EU);
+    table.put(US, "others");
+    Patience.await("the survivors agree", () -> table.ids(US).equals(table.ids(EU)));
+    assertFalse(table.ids(US).contains("after") || table.ids(AP).contains("others"));
+    assertTrue(table.describe(AP).streamSpecification().streamEnabled());
+  }
+
+  @Test
+  void aDisassociationThatCannotDeliverIsRolledBack() {
+    AtomicInteger attempts = new AtomicInteger();
+    SdkGlobalTable table =
+        Patience.inTime(
+            Duration.ofMillis(DELAY_MILLIS),
+            () -> {
+              regions.heal();
+              return SdkGlobalTable.of(regions, "staying" + attempts.incrementAndGet(), US, EU, AP);
+            },
+            ReplicaMembershipTest::cutWhileDisassociating);
+    Patience.await(
+        "the disassociation ends",
+        () -> {
+          table.shiftClock("6m");
+          return table.describe(AP).tableStatus() == TableStatus.ACTIVE;
+        });
+    table.put(AP, "kept");
+    regions.heal();
+    table.awaitMembers(US, EU, AP);
+    table.awaitIds(EU, Set.of("kept"));
+  }
+
+  /** The link is cut after the request has checked it, while the acceptance is on its way. */
+  private static void cutWhileDisassociating(SdkGlobalTable table) {
+    table.update(AP, r -> r.disassociationProtectionEnabled(false));
+    regions.delay(US, AP, DELAY_MILLIS);
+    CompletableFuture<?> request =
+        CompletableFuture.runAsync(() -> table.send(AP, disassociation(AP)));
+    table.await(US, t -> t.tableStatus() == TableStatus.UPDATING || request.isDone());
+    regions.cut(AP, EU);
+    assertEquals(TableStatus.ACTIVE, table.describe(AP).tableStatus(), "the cut came too late");
+    regions.restore(US, AP);
+    request.join();
+    assertEquals(ReplicaStatus.UPDATING, table.replica(US, AP).replicaStatus());
+  }
+}
