@@ -113,7 +113,7 @@ groups:
         annotations:
           summary: "The clocks of {{ $labels.instance }} and {{ $labels.peer }} differ by {{ $value }} s"
       - alert: PartitaCertificateEnds
-        expr: partita_certificate_days < 14
+        expr: partita_certificate_days < 14 or partita_link_certificate_days_left < 14
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value }} days"

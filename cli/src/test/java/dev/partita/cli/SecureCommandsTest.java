@@ -115,7 +115,7 @@ class SecureCommandsTest {
     assertHas("\"Consistent\" : true", succeeds("admin check-index drinks" + ADMIN));
     assertHas("no damage", succeeds("cluster scrub --endpoint=" + url + ADMIN));
     succeeds("backup list" + ADMIN);
-    succeeds("export drinks --output=@/drinks.json" + ADMIN);
+    succeeds("export drinks @/drinks.json" + ADMIN);
     assertHas("coffee", Files.readString(file("drinks.json")));
     succeeds("import drinks @/drinks.json" + ADMIN);
     Map<String, String> variables =
@@ -228,7 +228,7 @@ class SecureCommandsTest {
     succeeds("bench --operation=get --endpoint=" + server.await("dax") + LOAD + ADMIN);
     try (BackgroundCommand triggers =
         new BackgroundCommand(
-            words("triggers --table=drinks --start=TRIM_HORIZON" + access + " tee -a @/events"))) {
+            words("triggers --table=drinks --start=TRIM_HORIZON --checkpoint=@/position" + access + " tee -a @/events"))) {
       while (!Files.exists(file("events")) || !Files.readString(file("events")).contains("coffee")) {
         assertFalse(triggers.hasEnded(), triggers::output);
         Thread.sleep(5);

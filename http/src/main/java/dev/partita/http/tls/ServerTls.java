@@ -129,7 +129,7 @@ public final class ServerTls implements AutoCloseable {
         loaded = load(files, certificates, key, clock);
       }
       problem = null;
-    } catch (IOException unusable) {
+    } catch (IOException | RuntimeException unusable) {
       String reason = String.valueOf(unusable.getMessage());
       if (!Objects.equals(reason, problem)) {
         LOGGER.warn("Failed to reload the TLS certificate, keeping the previous one: {}", reason);
