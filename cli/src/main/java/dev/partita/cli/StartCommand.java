@@ -222,7 +222,7 @@ final class StartCommand {
     if (node.daxUrl() != null) {
       out.println("dax   " + node.daxUrl());
     }
-    out.println("try   open " + url + " in a browser, or");
+    out.println("try   the console at " + url + "/console/, or");
     out.println("      " + AccessOptions.exampleCredentials(node) + " \\");
     out.println(
         "      aws dynamodb list-tables --endpoint-url "

@@ -1,6 +1,7 @@
 // Starts the console: the sign-in if the server requires one, then the screens.
 
 import { h, render } from 'preact';
+import { useState } from 'preact/hooks';
 import { resume, signOut } from './api/session.js';
 import { Shell, applyStoredTheme } from './screens/shell.js';
 import { SignIn } from './screens/sign-in.js';
@@ -8,15 +9,21 @@ import { div } from './ui/dom.js';
 import { useLoad } from './ui/hooks.js';
 import { loaded } from './ui/layout.js';
 
-function App() {
-  const session = useLoad(resume, []);
-  if (session.data === undefined) return div('centered', loaded(session, () => null));
-  if (session.data === null) return h(SignIn, { done: session.reload });
+/** @param {{resumed: import('./api/session.js').Session | null}} properties */
+function Console({ resumed }) {
+  const [session, setSession] = useState(resumed);
+  if (session === null) return h(SignIn, { done: setSession });
   const leave = () => {
     signOut();
-    session.reload();
+    setSession(null);
   };
-  return h(Shell, { session: session.data, signOut: leave });
+  return h(Shell, { session, signOut: leave });
+}
+
+function App() {
+  const start = useLoad(resume, []);
+  if (start.data === undefined) return div('centered', loaded(start, () => null));
+  return h(Console, { resumed: start.data });
 }
 
 applyStoredTheme();

@@ -12,15 +12,14 @@ const INSECURE =
   'Browsers can sign requests only over HTTPS or on localhost. Enable TLS on the server, or ' +
   'open the console through an SSH tunnel to localhost.';
 
-/** @param {{done: () => void}} properties */
+/** @param {{done: (session: import('../api/session.js').Session) => void}} properties */
 export function SignIn({ done }) {
   const region = useRoute().parameters.get('region') ?? DEFAULT_REGION;
   const { values, bind } = useForm({ id: '', secret: '', token: '', region });
   const { busy, error, run } = useAction();
   async function submit() {
     const [id, secret, token] = [values.id, values.secret, values.token].map((text) => text.trim());
-    await signIn({ id, secret, token }, values.region);
-    done();
+    done(await signIn({ id, secret, token }, values.region));
   }
   const fields = [
     textField('Access key ID', bind('id'), { required: true, autofocus: true, pattern: '\\s*\\w+\\s*' }),
