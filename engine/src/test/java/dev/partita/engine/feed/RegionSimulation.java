@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Bytes;
-import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.change.VersionedWrite;
 import dev.partita.engine.group.GroupCommand.MergeItems;
@@ -308,7 +307,7 @@ final class RegionSimulation {
       Item expected = winner == null ? null : winner.item();
       assertEquals(expected, region.get(key), "item " + key);
       if (expected != null) {
-        assertEquals(winner.version(), Objects.requireNonNull(region.stored(key)).version());
+        assertEquals(winner.version(), Objects.requireNonNull(region.stored(key)).version(), "item " + key);
         items.add(expected);
       }
     }
@@ -326,9 +325,6 @@ final class RegionSimulation {
       marks += group.readExpiring(placement.partition(), 0, 1, KEYS).resultNow().items().size();
     }
     assertEquals(items.stream().filter(item -> item.contains("e")).count(), marks);
-    assertTrue(
-        HybridLogicalClock.wallMillis(region.feed().close(0).now())
-            <= region.node.clock.wallMillis() + 501);
   }
 
   /** Each visible record changes its item, from the state that the previous record left. */

@@ -1,6 +1,10 @@
 package dev.partita.engine.feed;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.change.VersionedWrite;
+import dev.partita.engine.group.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,7 +79,9 @@ final class SimulatedLink {
 
   /** Sends one round of changes. */
   void send() throws IOException {
-    long closed = source.feed().close(0).closed();
+    Outcome.TimeClosed time = source.feed().close(0);
+    long aheadMillis = HybridLogicalClock.wallMillis(time.now()) - source.node.clock.wallMillis();
+    assertTrue(aheadMillis <= 500, "another region has dragged the clock along");
     if (reader == null) {
       reader = source.replica().changes(subscription());
     } else {
@@ -84,7 +90,7 @@ final class SimulatedLink {
     for (OutgoingWrites.Page page = reader.next(); page != null; page = reader.next()) {
       add(page.writes()).position = page.position();
     }
-    add(List.of()).closed = closed;
+    add(List.of()).closed = time.closed();
   }
 
   /** Lets some packets arrive, in any order. */
