@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /** Waits for asynchronous work of a server, such as updating an index. */
 public final class Patience {
   /** Only ends a test that hangs; even on a busy machine a working server needs far less. */
-  public static final Duration MAX = Duration.ofMinutes(5);
+  public static final Duration MAX = Duration.ofSeconds(Long.getLong("partita.patience", 300));
 
   private static final long PAUSE_MILLIS = 10;
 

@@ -2,6 +2,7 @@ package dev.partita.conformance.regions;
 
 import static dev.partita.conformance.regions.ReplicatedTable.awaitNextMillisecond;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,7 +51,7 @@ class ReplicationTest {
   }
 
   @Test
-  void everyKeyEndsWithItsLastWriteDespiteCutsPausesAndDelays() {
+  void everyKeyEndsWithItsLastWriteDespiteLinkFaultsAndSplits() {
     ReplicatedTable table = ReplicatedTable.create(regions, "random", ALL);
     Random random = new Random(Seeds.next("ReplicationTest"));
     Map<String, String> expected = new TreeMap<>();
@@ -64,6 +65,9 @@ class ReplicationTest {
         case 2 -> regions.delay(region, other, 1 + random.nextInt(50));
         case 3, 4, 5 -> regions.restore(region, other);
         default -> {}
+      }
+      if (step == 100 || step == 200) {
+        regions.post(region, "test-controls/split-partitions", "{\"TableName\":\"random\"}");
       }
       String key = "k" + random.nextInt(50);
       // Few values, so that many writes change nothing in their own region.
@@ -132,13 +136,42 @@ class ReplicationTest {
     String large = "x".repeat(409_600 - "pkv".length() - 2);
     Map<String, String> expected =
         IntStream.range(0, 9).boxed().collect(Collectors.toMap(key -> "k" + key, _ -> large));
-    assertEquals("{}", transact(expected, "attribute_not_exists(pk)").toString());
-    JsonNode cancelled = transact(Map.of("new", "never", "k0", "no"), "attribute_not_exists(pk)");
+    assertEquals("{}", transact(US, expected).toString());
+    JsonNode cancelled = transact(US, Map.of("new", "never", "k0", "no"));
     assertTrue(cancelled.path("__type").asText().endsWith("TransactionCanceledException"));
     table.assertConverges(expected, US, EU);
+    assertALockDelaysNoOtherTable(table);
   }
 
-  private JsonNode transact(Map<String, String> items, String condition) {
+  private void assertALockDelaysNoOtherTable(ReplicatedTable table) {
+    ReplicatedTable other = ReplicatedTable.create(regions, "unlocked", US, EU);
+    String name = "{\"TableName\":\"transacted\"}";
+    regions.post(EU, "test-controls/hold-transactions", name);
+    CompletableFuture<JsonNode> held =
+        CompletableFuture.supplyAsync(
+            () -> transact(EU, Map.of("locked", "eu", "pending", "eu")),
+            Thread.ofPlatform()::start);
+    try {
+      Patience.await(
+          "the items are locked",
+          () ->
+              TestRegions.parse(regions.get(EU, "test-controls")).path("HeldTransactions").asInt()
+                  == 1);
+      table.put(US, "locked", "us");
+      other.put(US, "free", "1");
+      other.awaitItems(Map.of("free", "1"), EU);
+      assertFalse(table.items(EU).containsKey("locked"));
+      assertFalse(table.items(US).containsKey("pending"));
+    } finally {
+      regions.post(EU, "test-controls/release-transactions", name);
+    }
+    assertEquals("{}", held.join().toString());
+    Patience.await("the replicas are equal", () -> table.items(US).equals(table.items(EU)));
+    assertEquals("eu", table.items(US).get("pending"));
+  }
+
+  private JsonNode transact(String region, Map<String, String> items) {
+    String condition = "attribute_not_exists(pk)";
     String puts =
         items.entrySet().stream()
             .map(item ->
@@ -146,7 +179,7 @@ class ReplicationTest {
                     + "'Item':{'pk':{'S':'%s'},'v':{'S':'%s'}}}}"
                         .formatted(item.getKey(), item.getValue()))
             .collect(Collectors.joining(",", "{'TransactItems':[", "]}"));
-    return regions.call(US, "TransactWriteItems", puts.replace('\'', '"'));
+    return regions.call(region, "TransactWriteItems", puts.replace('\'', '"'));
   }
 
   @Test
