@@ -1,12 +1,15 @@
 package dev.partita.cli;
 
 import dev.partita.access.audit.AuditSettings;
+import dev.partita.access.identity.AuthMode;
 import dev.partita.http.tls.TlsFiles;
+import dev.partita.server.NodeConfiguration;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the settings of TLS and of the audit log that depend on each other. */
+/** The settings of TLS and of the audit log, and what a starting server says about them. */
 final class TlsOptions {
   private TlsOptions() {}
 
@@ -26,5 +29,25 @@ final class TlsOptions {
       errors.add("audit-log-size needs audit-log");
     }
     return file == null ? null : new AuditSettings(file, bytesMax);
+  }
+
+  /** Says what is audited, and what TLS does not cover. */
+  static void greet(PrintWriter out, NodeStarter.RunningNode node, NodeConfiguration settings) {
+    AuditSettings audit = settings.audit();
+    if (audit != null) {
+      out.println(
+          "audit "
+              + audit.file()
+              + (node.authMode() == AuthMode.OPEN
+                  ? " stays empty while the server is open; see --auth"
+                  : ""));
+    }
+    TlsFiles tls = settings.tls();
+    if (tls != null) {
+      out.println("tls   " + tls.certificate() + "; for a private authority, set AWS_CA_BUNDLE");
+      if (String.valueOf(node.daxUrl()).startsWith("dax://")) {
+        out.println("      DAX is not encrypted without --dax-certificate and --dax-key");
+      }
+    }
   }
 }
