@@ -201,6 +201,7 @@ final class StartCommand {
     out.println(
         "takes up to " + size(configuration.memoryBytes()) + " of memory; --memory sets that");
     AccessOptions.greet(out, node);
+    TlsOptions.greet(out, node, configuration);
     if (configuration.allowedOrigins().contains("*")) {
       out.println("cors  every web page that a browser here visits can read and change all data");
     }
