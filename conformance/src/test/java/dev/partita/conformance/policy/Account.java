@@ -21,9 +21,19 @@ final class Account implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final ClosedServer server = ClosedServer.start();
+  private final ClosedServer server;
   private final AtomicInteger names = new AtomicInteger();
-  final User administrator = new User("administrator", server.administrator());
+  final User administrator;
+
+  Account(ClosedServer server) {
+    this.server = server;
+    this.administrator = new User("administrator", server.administrator());
+  }
+
+  /** A user of another node of the cluster, calling this node. */
+  User as(User user) {
+    return new User(user.name, user.credentials);
+  }
 
   /** A caller. */
   final class User {

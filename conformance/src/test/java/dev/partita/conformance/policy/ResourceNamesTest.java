@@ -110,7 +110,7 @@ class ResourceNamesTest {
     assertEquals(
         nobody.denied("GetItem", "{" + key(table, "a") + "}").replace(table, "missing"),
         nobody.denied("GetItem", "{" + key("missing", "a") + "}"));
-    nobody.denied("ExecuteStatement", "{'Statement':'SELECT 1 FROM missing'}");
+    nobody.denied("ExecuteStatement", "{'Statement':'SELECT 1 FROM absent'}");
   }
 
   @Test

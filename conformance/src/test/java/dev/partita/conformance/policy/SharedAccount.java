@@ -1,5 +1,6 @@
 package dev.partita.conformance.policy;
 
+import dev.partita.conformance.access.ClosedServer;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -16,6 +17,6 @@ final class SharedAccount implements ParameterResolver {
     return context
         .getRoot()
         .getStore(ExtensionContext.Namespace.create(SharedAccount.class))
-        .computeIfAbsent(Account.class, _ -> new Account(), Account.class);
+        .computeIfAbsent(Account.class, _ -> new Account(ClosedServer.start()), Account.class);
   }
 }
