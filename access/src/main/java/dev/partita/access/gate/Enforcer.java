@@ -28,7 +28,7 @@ public final class Enforcer implements Enforcement {
   private static final Pattern LOGGED_KEY_ID = Pattern.compile("[\\w-]{1,32}");
 
   private static final Pattern ARN =
-      Pattern.compile("arn:aws:(?:iam|sts)::(\\d{12}):(root|user/|role/|assumed-role/)([^/]*).*");
+      Pattern.compile("arn:aws:iam::(\\d{12}):(root|user/|role/)([^/]*)");
 
   private final AccessState state;
   private final Authenticator authenticator;
