@@ -134,8 +134,9 @@ class RegionsTest {
         EU,
         METRICS + "PutMetricAlarm",
         """
-        {'AlarmName': 'busy', 'Namespace': 'AWS/DynamoDB', 'MetricName': 'ConsumedReadCapacityUnits',
-         'Dimensions': [{'Name': 'TableName', 'Value': 'Scaled'}], 'Statistic': 'Sum', 'Period': 60,
+        {'AlarmName': 'busy', 'Namespace': 'AWS/DynamoDB', 'Statistic': 'Sum',
+         'MetricName': 'ConsumedReadCapacityUnits', 'Period': 60,
+         'Dimensions': [{'Name': 'TableName', 'Value': 'Scaled'}],
          'EvaluationPeriods': 1, 'Threshold': 1, 'ComparisonOperator': 'GreaterThanThreshold'}""");
     call(
         regions,
