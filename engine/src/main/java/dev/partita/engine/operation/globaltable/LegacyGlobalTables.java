@@ -11,6 +11,7 @@ import dev.partita.model.api.TableClass;
 import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,11 @@ public final class LegacyGlobalTables {
   private record Update(String name, List<ReplicaUpdate> replicas) {}
 
   private record ReplicaUpdate(@Nullable Region create, @Nullable Region delete) {}
+
+  private record Settings(String name, Values values) {}
+
+  /** The members of a structure that no operation looks at. */
+  private record Values(List<@Nullable Object> members) {}
 
   private record Page(@Nullable String start, @Nullable Integer limit, @Nullable String region) {}
 
@@ -124,60 +130,74 @@ public final class LegacyGlobalTables {
     return new Legacy<>(
         "UpdateGlobalTableSettings",
         slots -> {
-          var _ = slots.enumeration("GlobalTableBillingMode", BillingMode.values());
-          capacity(slots, "GlobalTableProvisionedWriteCapacity");
-          var _ =
-              slots.list(
-                  "GlobalTableGlobalSecondaryIndexSettingsUpdate",
-                  index -> indexSettings(index, "ProvisionedWriteCapacity"));
-          var _ = slots.list("ReplicaSettingsUpdate", LegacyGlobalTables::replicaSettings);
-          return name(slots);
+          Slot<String> name = slots.string("GlobalTableName");
+          StructureBinding<Values> settings =
+              values(
+                  slots.enumeration("GlobalTableBillingMode", BillingMode.values()),
+                  slots.longInteger("GlobalTableProvisionedWriteCapacityUnits"),
+                  scaling(slots, "GlobalTableProvisionedWrite"),
+                  slots.list(
+                      "GlobalTableGlobalSecondaryIndexSettingsUpdate",
+                      index -> indexSettings(index, "ProvisionedWrite")),
+                  slots.list("ReplicaSettingsUpdate", LegacyGlobalTables::replicaSettings));
+          return input -> new Settings(name.require(input), settings.bind(input));
         },
-        name -> {
-          throw notFound("", name);
+        settings -> {
+          throw notFound("", settings.name);
         });
   }
 
-  private static StructureBinding<Region> replicaSettings(Slots slots) {
-    capacity(slots, "ReplicaProvisionedReadCapacity");
-    var _ =
+  private static StructureBinding<Values> values(Slot<?>... members) {
+    return input -> {
+      List<@Nullable Object> values = new ArrayList<>();
+      for (Slot<?> member : members) {
+        values.add(member.get(input));
+      }
+      return new Values(values);
+    };
+  }
+
+  private static StructureBinding<Values> replicaSettings(Slots slots) {
+    return values(
+        slots.string("RegionName"),
+        slots.longInteger("ReplicaProvisionedReadCapacityUnits"),
+        scaling(slots, "ReplicaProvisionedRead"),
         slots.list(
             "ReplicaGlobalSecondaryIndexSettingsUpdate",
-            index -> indexSettings(index, "ProvisionedReadCapacity"));
-    var _ = slots.enumeration("ReplicaTableClass", TableClass.values());
-    return region(slots);
+            index -> indexSettings(index, "ProvisionedRead")),
+        slots.enumeration("ReplicaTableClass", TableClass.values()));
   }
 
-  private static StructureBinding<String> indexSettings(Slots slots, String prefix) {
-    capacity(slots, prefix);
-    return slots.string("IndexName")::require;
+  private static StructureBinding<Values> indexSettings(Slots slots, String prefix) {
+    return values(
+        slots.string("IndexName"),
+        slots.longInteger(prefix + "CapacityUnits"),
+        scaling(slots, prefix));
   }
 
-  private static void capacity(Slots slots, String prefix) {
-    var _ = slots.longInteger(prefix + "Units");
-    var _ = slots.structure(prefix + "AutoScalingSettingsUpdate", LegacyGlobalTables::scaling);
+  private static Slot<Values> scaling(Slots outer, String prefix) {
+    return outer.structure(
+        prefix + "CapacityAutoScalingSettingsUpdate",
+        slots ->
+            values(
+                slots.longInteger("MinimumUnits"),
+                slots.longInteger("MaximumUnits"),
+                slots.bool("AutoScalingDisabled"),
+                slots.string("AutoScalingRoleArn"),
+                slots.structure("ScalingPolicyUpdate", LegacyGlobalTables::policy)));
   }
 
-  private static StructureBinding<Boolean> scaling(Slots slots) {
-    var _ = slots.longInteger("MinimumUnits");
-    var _ = slots.longInteger("MaximumUnits");
-    var _ = slots.bool("AutoScalingDisabled");
-    var _ = slots.string("AutoScalingRoleArn");
-    var _ = slots.structure("ScalingPolicyUpdate", LegacyGlobalTables::policy);
-    return _ -> true;
-  }
-
-  private static StructureBinding<Double> policy(Slots slots) {
-    var _ = slots.string("PolicyName");
-    return slots.structure("TargetTrackingScalingPolicyConfiguration", LegacyGlobalTables::target)
-        ::require;
-  }
-
-  private static StructureBinding<Double> target(Slots slots) {
-    var _ = slots.bool("DisableScaleIn");
-    var _ = slots.integer("ScaleInCooldown");
-    var _ = slots.integer("ScaleOutCooldown");
-    return slots.decimal("TargetValue")::require;
+  private static StructureBinding<Values> policy(Slots outer) {
+    return values(
+        outer.string("PolicyName"),
+        outer.structure(
+            "TargetTrackingScalingPolicyConfiguration",
+            slots ->
+                values(
+                    slots.bool("DisableScaleIn"),
+                    slots.integer("ScaleInCooldown"),
+                    slots.integer("ScaleOutCooldown"),
+                    slots.decimal("TargetValue"))));
   }
 
   private static StructureBinding<String> name(Slots slots) {

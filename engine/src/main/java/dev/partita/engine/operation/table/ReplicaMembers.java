@@ -20,19 +20,17 @@ final class ReplicaMembers {
     Slot<ReplicaUpdate.Settings> create = slots.structure("Create", ReplicaMembers::settings);
     Slot<ReplicaUpdate.Settings> update = slots.structure("Update", ReplicaMembers::settings);
     Slot<String> delete = slots.structure("Delete", inner -> inner.string("RegionName")::require);
-    Slot<String> disassociate = slots.structure("Disassociate", ReplicaMembers::disassociation);
+    Slot<ReplicaUpdate.Disassociation> disassociate = slots.structure("Disassociate", ReplicaMembers::disassociation);
     return input ->
         new ReplicaUpdate(
             create.get(input), update.get(input), delete.get(input), disassociate.get(input));
   }
 
-  private enum DisassociationMode {
-    WAIT_FOR_REPLICATION
-  }
-
-  private static StructureBinding<String> disassociation(Slots slots) {
-    var _ = slots.enumeration("DisassociationMode", DisassociationMode.values());
-    return slots.string("RegionName")::require;
+  private static StructureBinding<ReplicaUpdate.Disassociation> disassociation(Slots slots) {
+    Slot<String> region = slots.string("RegionName");
+    Slot<ReplicaUpdate.DisassociationMode> mode =
+        slots.enumeration("DisassociationMode", ReplicaUpdate.DisassociationMode.values());
+    return input -> new ReplicaUpdate.Disassociation(region.require(input), mode.require(input));
   }
 
   private static StructureBinding<ReplicaUpdate.Settings> settings(Slots slots) {

@@ -11,13 +11,20 @@ import org.jspecify.annotations.Nullable;
  * One element of UpdateTable's ReplicaUpdates. After {@link ReplicaRules} it has exactly one action.
  *
  * @param delete a region
- * @param disassociate a region
  */
 public record ReplicaUpdate(
     @Nullable Settings create,
     @Nullable Settings update,
     @Nullable String delete,
-    @Nullable String disassociate) {
+    @Nullable Disassociation disassociation) {
+
+  /** The Disassociate action. */
+  public record Disassociation(String region, DisassociationMode mode) {}
+
+  /** The ways to disassociate a replica. */
+  public enum DisassociationMode {
+    WAIT_FOR_REPLICATION
+  }
 
   /**
    * What a request wants for the replica in a region.
@@ -35,13 +42,18 @@ public record ReplicaUpdate(
    */
   public record Reads(String name, @Nullable Long units, @Nullable Long maximum) {}
 
+  /** The region that it disassociates; null if it has another action. */
+  public @Nullable String disassociate() {
+    return disassociation == null ? null : disassociation.region;
+  }
+
   /** The regions of its actions. */
   public List<String> regions() {
     return Stream.of(
             create == null ? null : create.region(),
             update == null ? null : update.region(),
             delete,
-            disassociate)
+            disassociate())
         .filter(Objects::nonNull)
         .toList();
   }
