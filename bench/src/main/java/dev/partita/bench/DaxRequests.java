@@ -132,7 +132,10 @@ final class DaxRequests implements RequestEncoder {
     SignatureV4 signer = new SignatureV4(keys, time, target.region(), "dax");
     String head =
         SignatureV4.canonicalHead(
-            "POST", "/", "", new TreeMap<>(Map.of("host", "dax.amazonaws.com", "x-amz-date", time)));
+            "POST",
+            "/",
+            "",
+            new TreeMap<>(Map.of("host", "dax.amazonaws.com", "x-amz-date", time)));
     String text = signer.stringToSign(time, head, new byte[0]);
     return Method.AUTHORIZE_CONNECTION
         .request()
@@ -160,7 +163,9 @@ final class DaxRequests implements RequestEncoder {
     byte[] bytes = out.toBytes();
     boolean isFirst = !started;
     started = true;
-    return isFirst ? Unpooled.wrappedBuffer(PREAMBLE, authorization(target, clock), bytes) : Unpooled.wrappedBuffer(bytes);
+    return isFirst
+        ? Unpooled.wrappedBuffer(PREAMBLE, authorization(target, clock), bytes)
+        : Unpooled.wrappedBuffer(bytes);
   }
 
   private CborWriter get(PlannedRequest request) {

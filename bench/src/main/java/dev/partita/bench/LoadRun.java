@@ -58,7 +58,8 @@ final class LoadRun implements AutoCloseable {
     this.tls =
         settings.target().encrypted()
             ? SslContextBuilder.forClient()
-                .trustManager(settings.target().trust().map(ServerTrust::trustManagers).orElse(null))
+                .trustManager(
+                    settings.target().trust().map(ServerTrust::trustManagers).orElse(null))
                 .build()
             : null;
     IoHandlerFactory io =

@@ -336,7 +336,9 @@ final class BenchCommand implements Callable<Integer> {
     }
     Map<String, BenchmarkSettings.Workload> workloads = new LinkedHashMap<>();
     for (String name :
-        given.hasMatchedOption("--operation") ? List.of(workload.operation) : List.of("put", "get")) {
+        given.hasMatchedOption("--operation")
+            ? List.of(workload.operation)
+            : List.of("put", "get")) {
       workloads.put(name, workload.read(name));
     }
     AccessBenchmark benchmark =
@@ -462,7 +464,12 @@ final class BenchCommand implements Callable<Integer> {
     Endpoint endpoint = server.read(dax.filter(url -> "daxs".equals(url.getScheme())).isPresent());
     BenchmarkSettings.Target target =
         new BenchmarkSettings.Target(
-            endpoint.address(), endpoint.region(), endpoint.credentials(), table.read(), dax, endpoint.trust());
+            endpoint.address(),
+            endpoint.region(),
+            endpoint.credentials(),
+            table.read(),
+            dax,
+            endpoint.trust());
     return new BenchmarkSettings(
         target, workload.read(), pace.read(), indexLag, filling, maxErrorRatio);
   }

@@ -120,7 +120,9 @@ public final class HealthCommand {
    */
   int check(String endpoint, @Nullable String authority, boolean isDefault) {
     URL address = parse(endpoint);
-    if (address == null || !address.getProtocol().matches("https?") || address.getHost().isEmpty()) {
+    if (address == null
+        || !address.getProtocol().matches("https?")
+        || address.getHost().isEmpty()) {
       err.println("partita health: " + endpoint + " is not an http:// or https:// address");
       return 2;
     }

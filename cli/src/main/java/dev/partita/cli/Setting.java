@@ -64,7 +64,18 @@ enum Setting {
   /** Whether the value may name a file or directory. */
   boolean isPath() {
     return EnumSet.of(
-            DATA, LINK_CERTIFICATES, INIT, ALARM_COMMAND, AUTH_KEY_FILE, TLS_CERT, TLS_KEY, AUDIT_LOG, OBJECT_STORE, CERTIFICATES, DAX_CERTIFICATE, DAX_KEY)
+            DATA,
+            LINK_CERTIFICATES,
+            INIT,
+            ALARM_COMMAND,
+            AUTH_KEY_FILE,
+            TLS_CERT,
+            TLS_KEY,
+            AUDIT_LOG,
+            OBJECT_STORE,
+            CERTIFICATES,
+            DAX_CERTIFICATE,
+            DAX_KEY)
         .contains(this);
   }
 

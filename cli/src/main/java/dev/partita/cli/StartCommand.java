@@ -153,7 +153,10 @@ final class StartCommand {
           + " continue, and what"
           + " partita admin salvage can recover";
     }
-    if (failure instanceof StorageException || failure instanceof LinkStartException || failure instanceof TlsException || failure instanceof DaxStartException) {
+    if (failure instanceof StorageException
+        || failure instanceof LinkStartException
+        || failure instanceof TlsException
+        || failure instanceof DaxStartException) {
       return String.valueOf(failure.getMessage());
     }
     String address = configuration.host() + ":" + configuration.port();
@@ -185,7 +188,11 @@ final class StartCommand {
         address.getAddress().isAnyLocalAddress()
             ? "127.0.0.1"
             : address.getAddress().getHostAddress();
-    return configuration.scheme() + "://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
+    return configuration.scheme()
+        + "://"
+        + (host.indexOf(':') >= 0 ? "[" + host + "]" : host)
+        + ":"
+        + address.getPort();
   }
 
   private static void greet(

@@ -24,7 +24,9 @@ enum StartOption {
       "Serve separate regions on one port, for global tables; see docs/operate/regions.md."),
   LINKS(Setting.LINKS, "REGION=HOST[:PORT],...", "The servers of other regions."),
   LINK_LISTEN(
-      Setting.LINK_LISTEN, "HOST[:PORT]", "Where other regions connect. Default: port 8200 of --host."),
+      Setting.LINK_LISTEN,
+      "HOST[:PORT]",
+      "Where other regions connect. Default: port 8200 of --host."),
   LINK_CERTIFICATES(Setting.LINK_CERTIFICATES, "DIR", "The files of partita cert region."),
   REPLICATION_GROUPS(
       Setting.REPLICATION_GROUPS, "N", "Data groups of a new directory. Default: by processors."),
@@ -38,8 +40,10 @@ enum StartOption {
       "SECONDS",
       "Minimum time between two changes of a table's time to live. Default: 3600, as on AWS."),
   AUTH(Setting.AUTH, "MODE", "open, warn or required. Default: the stored mode, at first open."),
-  AUTH_KEY_FILE(Setting.AUTH_KEY_FILE, "FILE", "Encrypts stored secrets. Default: DATA/access.key."),
-  TLS_CERT(Setting.TLS_CERT, "FILE", "A PEM certificate chain: serve https://. Reloaded on change."),
+  AUTH_KEY_FILE(
+      Setting.AUTH_KEY_FILE, "FILE", "Encrypts stored secrets. Default: DATA/access.key."),
+  TLS_CERT(
+      Setting.TLS_CERT, "FILE", "A PEM certificate chain: serve https://. Reloaded on change."),
   TLS_KEY(Setting.TLS_KEY, "FILE", "Its private key in PEM."),
   AUDIT_LOG(Setting.AUDIT_LOG, "FILE", "Log who did what; needs --auth warn or required."),
   AUDIT_LOG_SIZE(Setting.AUDIT_LOG_SIZE, "SIZE", "All files of the audit log. Default: 1G."),

@@ -96,7 +96,9 @@ class RegionOptionsTest {
     String alphabet = "ab=:[]09.- /";
     for (int round = 0; round < 5_000; round++) {
       StringBuilder text = new StringBuilder();
-      random.ints(random.nextInt(9), 0, alphabet.length()).forEach(at -> text.append(alphabet.charAt(at)));
+      random
+          .ints(random.nextInt(9), 0, alphabet.length())
+          .forEach(at -> text.append(alphabet.charAt(at)));
       try {
         InetSocketAddress address = LinkSettings.parseAddress(text.toString());
         assertTrue(text.toString().contains(address.getHostString()) && address.getPort() > 0);

@@ -132,7 +132,8 @@ class SecureCommandsTest {
     for (String command : new String[] {"admin status", "sql -c SELECT~*~FROM~drinks", "health"}) {
       assertHas("is not trusted", run(1, Map.of(), command + " --endpoint=" + url));
       assertHas("use https://", run(1, command + " --endpoint=" + plain));
-      assertHas("is refused", run(1, command + " --endpoint=" + url.replace("127.0.0.1", "localhost")));
+      assertHas(
+          "is refused", run(1, command + " --endpoint=" + url.replace("127.0.0.1", "localhost")));
     }
     assertHas("use --credentials", run(1, "admin status"));
     assertHas("use --credentials", run(1, "sql -c SELECT~*~FROM~drinks"));
@@ -170,7 +171,8 @@ class SecureCommandsTest {
     run(3, explain + "PutItem --context dynamodb:LeadingKeys=a");
     String select = "sql -c SELECT~*~FROM~drinks~WHERE~id='green-tea' --credentials=@/";
     String firstId = value("first", "aws_access_key_id");
-    assertHas("keys disable " + firstId, succeeds("iam keys rotate shop --output @/second" + ADMIN));
+    assertHas(
+        "keys disable " + firstId, succeeds("iam keys rotate shop --output @/second" + ADMIN));
     succeeds(select + "first");
     succeeds(select + "second");
     assertHas("not authorized", run(1, "iam users list --credentials=@/second"));
@@ -185,7 +187,8 @@ class SecureCommandsTest {
       Thread.sleep(5);
     }
     String audit = Files.readString(file("audit"));
-    assertTrue(hasLine(audit, "\"allowed\"", "user/shop", "PartiQLSelect", TABLE, "127.0.0.1"), audit);
+    assertTrue(
+        hasLine(audit, "\"allowed\"", "user/shop", "PartiQLSelect", TABLE, "127.0.0.1"), audit);
     assertTrue(hasLine(audit, "\"denied\"", "user/shop", "PartiQLDelete", TABLE), audit);
     assertFalse(audit.contains("green-tea"), audit);
     assertFalse(audit.contains(value("first", "aws_secret_access_key")), audit);
@@ -228,15 +231,20 @@ class SecureCommandsTest {
     succeeds("bench --operation=get --endpoint=" + server.await("dax") + LOAD + ADMIN);
     try (BackgroundCommand triggers =
         new BackgroundCommand(
-            words("triggers --table=drinks --start=TRIM_HORIZON --checkpoint=@/position" + access + " tee -a @/events"))) {
-      while (!Files.exists(file("events")) || !Files.readString(file("events")).contains("coffee")) {
+            words(
+                "triggers --table=drinks --start=TRIM_HORIZON --checkpoint=@/position"
+                    + access
+                    + " tee -a @/events"))) {
+      while (!Files.exists(file("events"))
+          || !Files.readString(file("events")).contains("coffee")) {
         assertFalse(triggers.hasEnded(), triggers::output);
         Thread.sleep(5);
       }
     }
     succeeds("iam users create other" + ADMIN);
     Files.writeString(
-        file("all.json"), "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"*\"}}");
+        file("all.json"),
+        "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"*\"}}");
     succeeds("iam policies put all @/all.json" + ADMIN);
     succeeds("iam policies attach all --user other" + ADMIN);
     succeeds("iam keys create other --output @/other" + ADMIN);

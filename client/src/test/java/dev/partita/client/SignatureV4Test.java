@@ -36,7 +36,8 @@ class SignatureV4Test {
         AwsV4HttpSigner.create()
             .sign(sign ->
                 sign.identity(AwsCredentialsIdentity.create("key", "secret"))
-                    .request(SdkHttpRequest.builder().method(SdkHttpMethod.POST).uri(address).build())
+                    .request(
+                        SdkHttpRequest.builder().method(SdkHttpMethod.POST).uri(address).build())
                     .payload(ContentStreamProvider.fromByteArray(body))
                     .putProperty(HttpSigner.SIGNING_CLOCK, Clock.fixed(now, ZoneOffset.UTC))
                     .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "partita")
@@ -44,8 +45,8 @@ class SignatureV4Test {
             .request();
     // The SDK also signs the hash of the body as a header, so the parts are compared.
     TreeMap<String, String> headers = new TreeMap<>();
-    expected.forEachHeader((name, values) ->
-        headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
+    expected.forEachHeader(
+        (name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
     String authorization = headers.remove("authorization");
     String time = SignatureV4.TIME.format(now);
     SignatureV4 signer =
@@ -55,6 +56,7 @@ class SignatureV4Test {
         SignatureV4.canonicalHead(
             "POST", address.getPath(), SignatureV4.canonicalQuery(address.getRawQuery()), headers);
     String signature = signer.sign(signer.stringToSign(time, head, body));
-    assertEquals(authorization, signer.authorization(String.join(";", headers.keySet()), signature));
+    assertEquals(
+        authorization, signer.authorization(String.join(";", headers.keySet()), signature));
   }
 }

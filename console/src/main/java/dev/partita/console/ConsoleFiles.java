@@ -46,23 +46,22 @@ public final class ConsoleFiles {
 
   /** Responds to a request whose path starts with {@link #PATH}. Does not block. */
   public static void serve(HttpRequest request, Responder responder) {
-    Thread.startVirtualThread(
-        () -> {
-          HttpResponse response;
-          try {
-            response = response(request);
-          } catch (IOException failed) {
-            response = HttpResponse.text(500, "text/plain", "Failed to read the file");
-          }
-          HttpResponse complete =
-              response
-                  .withHeader("Content-Security-Policy", POLICY)
-                  .withHeader("X-Content-Type-Options", "nosniff")
-                  .withHeader("Referrer-Policy", "no-referrer")
-                  .withHeader("Cross-Origin-Opener-Policy", "same-origin")
-                  .withHeader("Cache-Control", "no-cache");
-          responder.respond(() -> complete);
-        });
+    Thread.startVirtualThread(() -> {
+      HttpResponse response;
+      try {
+        response = response(request);
+      } catch (IOException failed) {
+        response = HttpResponse.text(500, "text/plain", "Failed to read the file");
+      }
+      HttpResponse complete =
+          response
+              .withHeader("Content-Security-Policy", POLICY)
+              .withHeader("X-Content-Type-Options", "nosniff")
+              .withHeader("Referrer-Policy", "no-referrer")
+              .withHeader("Cross-Origin-Opener-Policy", "same-origin")
+              .withHeader("Cache-Control", "no-cache");
+      responder.respond(() -> complete);
+    });
   }
 
   private static HttpResponse response(HttpRequest request) throws IOException {

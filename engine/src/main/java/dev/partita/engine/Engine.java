@@ -160,7 +160,8 @@ public final class Engine implements Database {
         new ExecuteTransaction(statements, router, transactWriteItems, transactGetItems);
     descriptions = new TableDescriptions(router, reads, identity, capacities.clock());
     replicas = new Replicas(router, controlPlane);
-    operations = tableOperations(catalog, router, controlPlane, identity, endpoint, clock, capacities);
+    operations =
+        tableOperations(catalog, router, controlPlane, identity, endpoint, clock, capacities);
     this.streams = streams;
   }
 
@@ -176,29 +177,29 @@ public final class Engine implements Database {
     TableSettingsRules settings = new TableSettingsRules(identity);
     TaggedTables tagged = new TaggedTables(router, identity);
     return List.of(
-            new CreateTable(catalog, controlPlane, descriptions, settings, quotas, clock),
-            new DeleteTable(router, descriptions, replicas),
-            new DescribeContinuousBackups(router, clock),
-            new DescribeContributorInsights(router),
-            new DescribeEndpoints(endpoint),
-            new DescribeKinesisStreamingDestination(router),
-            new DescribeLimits(),
-            new DescribeTable(router, descriptions),
-            new DescribeTimeToLive(router),
-            new ListContributorInsights(catalog, router),
-            new ListTables(catalog),
-            new ListTagsOfResource(tagged),
-            new TagResource(tagged, controlPlane),
-            new UntagResource(tagged, controlPlane),
-            new UpdateContributorInsights(router, controlPlane, clock),
-            new UpdateTable(router, controlPlane, descriptions, settings, quotas, clock, replicas),
-            new UpdateTimeToLive(router, controlPlane, clock, replicas),
-            LegacyGlobalTables.create(),
-            LegacyGlobalTables.describe(),
-            LegacyGlobalTables.describeSettings(),
-            LegacyGlobalTables.list(),
-            LegacyGlobalTables.update(),
-            LegacyGlobalTables.updateSettings());
+        new CreateTable(catalog, controlPlane, descriptions, settings, quotas, clock),
+        new DeleteTable(router, descriptions, replicas),
+        new DescribeContinuousBackups(router, clock),
+        new DescribeContributorInsights(router),
+        new DescribeEndpoints(endpoint),
+        new DescribeKinesisStreamingDestination(router),
+        new DescribeLimits(),
+        new DescribeTable(router, descriptions),
+        new DescribeTimeToLive(router),
+        new ListContributorInsights(catalog, router),
+        new ListTables(catalog),
+        new ListTagsOfResource(tagged),
+        new TagResource(tagged, controlPlane),
+        new UntagResource(tagged, controlPlane),
+        new UpdateContributorInsights(router, controlPlane, clock),
+        new UpdateTable(router, controlPlane, descriptions, settings, quotas, clock, replicas),
+        new UpdateTimeToLive(router, controlPlane, clock, replicas),
+        LegacyGlobalTables.create(),
+        LegacyGlobalTables.describe(),
+        LegacyGlobalTables.describeSettings(),
+        LegacyGlobalTables.list(),
+        LegacyGlobalTables.update(),
+        LegacyGlobalTables.updateSettings());
   }
 
   /** Where the control plane of global tables is connected. */

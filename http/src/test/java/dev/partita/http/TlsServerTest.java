@@ -111,7 +111,8 @@ class TlsServerTest {
     try (WireClient open = connect()) {
       open.send(GET);
       assertEquals(200, open.read().status());
-      Files.writeString(files.certificate(), Files.readString(files.certificate()).substring(0, 300));
+      Files.writeString(
+          files.certificate(), Files.readString(files.certificate()).substring(0, 300));
       tls.reload();
       assertNotNull(tls.problem());
       assertEquals("CN=pkcs8", subject());
@@ -138,7 +139,8 @@ class TlsServerTest {
 
   @Test
   void unfinishedAndFailedHandshakesAreClosed() throws Exception {
-    start(HttpServerConfiguration.builder().uploadTimeout(Duration.ofMillis(200)), TestServer::echo);
+    start(
+        HttpServerConfiguration.builder().uploadTimeout(Duration.ofMillis(200)), TestServer::echo);
     try (WireClient silent = server.connect();
         WireClient stuck = server.connect()) {
       stuck.send(new byte[] {0x16, 3, 1, 1, 0});

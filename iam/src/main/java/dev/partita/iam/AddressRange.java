@@ -22,7 +22,8 @@ record AddressRange(byte[] address, int prefixBits) {
       byte[] address = InetAddress.ofLiteral(host).getAddress();
       int bitsMax = address.length * Byte.SIZE;
       int skipped = version6 && address.length == 4 ? MAPPED_PREFIX_BITS : 0;
-      int bits = slash < 0 ? bitsMax : Integer.parseUnsignedInt(text.substring(slash + 1)) - skipped;
+      int bits =
+          slash < 0 ? bitsMax : Integer.parseUnsignedInt(text.substring(slash + 1)) - skipped;
       return bits < 0 || bits > bitsMax ? null : new AddressRange(address, bits);
     } catch (IllegalArgumentException malformed) {
       return null;

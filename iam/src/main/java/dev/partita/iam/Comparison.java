@@ -155,7 +155,10 @@ interface Comparison {
       T one = parser.parse(value);
       if (one == null) {
         throw new PolicyException(
-            "Invalid value for condition operator " + operator + ": " + PolicyException.quote(value));
+            "Invalid value for condition operator "
+                + operator
+                + ": "
+                + PolicyException.quote(value));
       }
       parsed.add(one);
     }

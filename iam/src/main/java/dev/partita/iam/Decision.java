@@ -62,7 +62,10 @@ public record Decision(
     return switch (outcome) {
       case ALLOWED -> throw new IllegalStateException("The request is allowed");
       case EXPLICIT_DENY ->
-          start + " with an explicit deny in " + (kind == PolicyKind.IDENTITY ? "an " : "a ") + noun();
+          start
+              + " with an explicit deny in "
+              + (kind == PolicyKind.IDENTITY ? "an " : "a ")
+              + noun();
       case IMPLICIT_DENY -> start + " because no " + noun() + " allows the " + action + " action";
       case TOO_COMPLEX -> start + " because the policies are too complex to evaluate";
     };
@@ -75,6 +78,12 @@ public record Decision(
   private String source() {
     return statement == 0
         ? noun() + " " + policy + ", which cannot be read"
-        : "statement " + statement + (sid == null ? "" : " (" + sid + ")") + " of " + noun() + " " + policy;
+        : "statement "
+            + statement
+            + (sid == null ? "" : " (" + sid + ")")
+            + " of "
+            + noun()
+            + " "
+            + policy;
   }
 }

@@ -190,7 +190,8 @@ final class PolicyParser {
         }
         List<?> values =
             PolicyJson.elements(key.getValue()).stream()
-                .<Object>map(value -> value instanceof PolicyJson.Scalar(String text) ? text : value)
+                .<Object>map(
+                    value -> value instanceof PolicyJson.Scalar(String text) ? text : value)
                 .toList();
         conditions.add(
             new Condition(

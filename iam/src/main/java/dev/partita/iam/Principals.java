@@ -54,13 +54,18 @@ record Principals(boolean negated, boolean everyone, Set<String> arns) {
       return Principal.rootArn(name);
     }
     String[] parts = name.split(":", Glob.ARN_COLONS + 1);
-    if (parts.length <= Glob.ARN_COLONS || !isAccount(parts[4]) || name.contains("*") || name.contains("?")) {
+    if (parts.length <= Glob.ARN_COLONS
+        || !isAccount(parts[4])
+        || name.contains("*")
+        || name.contains("?")) {
       throw PolicyException.invalidPrincipal();
     }
     String resource = parts[5];
     boolean valid =
         name.startsWith("arn:aws:iam::")
-            ? resource.equals("root") || resource.startsWith("user/") || resource.startsWith("role/")
+            ? resource.equals("root")
+                || resource.startsWith("user/")
+                || resource.startsWith("role/")
             : name.startsWith("arn:aws:sts::")
                 && resource.startsWith("assumed-role/")
                 && resource.indexOf('/') != resource.lastIndexOf('/');

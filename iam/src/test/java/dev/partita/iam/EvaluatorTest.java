@@ -130,10 +130,15 @@ class EvaluatorTest {
         PolicySet.of(
             List.of(
                 policy(PolicyKind.IDENTITY, "first", allow(TABLES + "?")),
-                policy(PolicyKind.IDENTITY, "second", allow(TABLES + "c"), deny.replace("%s", TABLES))));
+                policy(
+                    PolicyKind.IDENTITY,
+                    "second",
+                    allow(TABLES + "c"),
+                    deny.replace("%s", TABLES))));
     Principal user = Principal.user(ACCOUNT, "u", "id", Map.of(), policies);
     assertEquals(
-        "allowed by statement 1 of identity-based policy first", get(user, "a", null).explanation());
+        "allowed by statement 1 of identity-based policy first",
+        get(user, "a", null).explanation());
     assertEquals(
         "denied by statement 2 (No) of identity-based policy second",
         get(user, "b", null).explanation());
@@ -170,7 +175,8 @@ class EvaluatorTest {
 
   @Test
   void anUnreadablePolicyDenies() {
-    Decision decision = get(user("a", ALLOW_ALL), "a", Policy.stored(PolicyKind.RESOURCE, "t", "{"));
+    Decision decision =
+        get(user("a", ALLOW_ALL), "a", Policy.stored(PolicyKind.RESOURCE, "t", "{"));
     assertEquals("denied by resource-based policy t, which cannot be read", decision.explanation());
   }
 
@@ -179,7 +185,8 @@ class EvaluatorTest {
     Principal wild = user("a", allow(TABLES + "*?".repeat(5_000) + "b"));
     assertEquals(Decision.Outcome.IMPLICIT_DENY, get(wild, "a".repeat(100_000), null).outcome());
     assertTrue(get(wild, "a".repeat(100_000) + "b", null).allowed());
-    String quadratic = "{'Effect':'Deny','Action':'*','Resource':'%s*%sb'}".formatted(TABLES, "a".repeat(9_000));
+    String quadratic =
+        "{'Effect':'Deny','Action':'*','Resource':'%s*%sb'}".formatted(TABLES, "a".repeat(9_000));
     assertEquals(
         Decision.Outcome.TOO_COMPLEX,
         get(user("a", ALLOW_ALL, quadratic), "a".repeat(400_000), null).outcome());

@@ -18,7 +18,8 @@ final class PlainEvaluator {
   private static final Pattern LITERAL_PIECE = Pattern.compile(".");
   private static final List<String> SETS = List.of("dynamodb:leadingkeys", "dynamodb:attributes");
 
-  record Clause(String prefix, String operator, boolean ifExists, String key, List<String> values) {}
+  record Clause(
+      String prefix, String operator, boolean ifExists, String key, List<String> values) {}
 
   /** {@code principals} is empty outside resource and trust policies. */
   record Rule(
@@ -99,7 +100,8 @@ final class PlainEvaluator {
     for (Rule rule : rules == null ? List.<Rule>of() : rules) {
       String action = asked.action.toLowerCase(Locale.ROOT);
       boolean hasAction =
-          rule.actions.stream().anyMatch(each -> like(each.toLowerCase(Locale.ROOT), action, false));
+          rule.actions.stream()
+              .anyMatch(each -> like(each.toLowerCase(Locale.ROOT), action, false));
       boolean hasResource =
           rule.resources.stream()
               .anyMatch(each -> each.equals("*") || arnLike(each, asked.resource, rule.variables));
@@ -161,7 +163,8 @@ final class PlainEvaluator {
     }
     return switch (operator) {
       case "StringEquals" -> value.matches(expression(listed, false, variables));
-      case "StringEqualsIgnoreCase" -> value.matches("(?iu)" + expression(listed, false, variables));
+      case "StringEqualsIgnoreCase" ->
+          value.matches("(?iu)" + expression(listed, false, variables));
       case "StringLike" -> like(listed, value, variables);
       case "ArnEquals", "ArnLike" -> arnLike(listed, value, variables);
       case "Bool" -> listed.equals(value);
@@ -170,7 +173,8 @@ final class PlainEvaluator {
         String bits = bits(range[0]);
         yield bits.length() == bits(value).length()
             && bits(value)
-                .startsWith(range.length == 1 ? bits : bits.substring(0, Integer.parseInt(range[1])));
+                .startsWith(
+                    range.length == 1 ? bits : bits.substring(0, Integer.parseInt(range[1])));
       }
       default -> throw new AssertionError(operator);
     };

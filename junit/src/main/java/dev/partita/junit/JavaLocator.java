@@ -60,12 +60,11 @@ final class JavaLocator {
   private List<Path> candidates() {
     List<Path> homes = new ArrayList<>(List.of(Path.of(properties.getProperty("java.home"))));
     // GitHub's runners have JAVA_HOME_25_X64 and similar.
-    environment.forEach(
-        (name, value) -> {
-          if (name.startsWith("JAVA_HOME")) {
-            homes.add(Path.of(value));
-          }
-        });
+    environment.forEach((name, value) -> {
+      if (name.startsWith("JAVA_HOME")) {
+        homes.add(Path.of(value));
+      }
+    });
     Path user = Path.of(properties.getProperty("user.home"));
     Stream.concat(
             USER_INSTALLATIONS.stream().map(user::resolve), INSTALLATIONS.stream().map(Path::of))

@@ -101,14 +101,16 @@ class PartitaExtensionTest {
         throws Exception {
       client.updateTimeToLive(t ->
           t.tableName(ORDERS).timeToLiveSpecification(s -> s.enabled(true).attributeName("x")));
-      while (client.describeTimeToLive(t -> t.tableName(ORDERS)).timeToLiveDescription()
+      while (client
+              .describeTimeToLive(t -> t.tableName(ORDERS))
+              .timeToLiveDescription()
               .timeToLiveStatus()
           != TimeToLiveStatus.ENABLED) {
         Thread.sleep(10);
       }
       AttributeValue expiry = AttributeValue.fromN("" + (Instant.now().getEpochSecond() + 3600));
-      client.putItem(p ->
-          p.tableName(ORDERS).item(Map.of("id", AttributeValue.fromS("o-2"), "x", expiry)));
+      client.putItem(
+          p -> p.tableName(ORDERS).item(Map.of("id", AttributeValue.fromS("o-2"), "x", expiry)));
       assertEquals(0, controls.expireNow(ORDERS));
       controls.shiftClock(Duration.ofHours(2));
       controls.expireNow(ORDERS);

@@ -62,39 +62,38 @@ record AdminMaker(
     SideFlows flows = region.flows();
     ClusterLink link = region.link();
     PeerNetwork network = link == null ? null : link.network();
-    return
-        new NodeParts(
-            basics.identity(),
+    return new NodeParts(
+        basics.identity(),
+        groups.catalog(),
+        region.controlPlane(),
+        groups.groups(),
+        flows.changeLogUpkeep(),
+        flows.expirySweeper(),
+        flows.transactions(),
+        basics.capacities(),
+        flows.splitter(),
+        new TableHeat(
             groups.catalog(),
-            region.controlPlane(),
             groups.groups(),
-            flows.changeLogUpkeep(),
-            flows.expirySweeper(),
-            flows.transactions(),
             basics.capacities(),
-            flows.splitter(),
-            new TableHeat(
-                groups.catalog(),
-                groups.groups(),
-                basics.capacities(),
-                basics.splits(),
-                scaling,
-                basics.scheduler(),
-                basics.configuration().cluster() == null
-                    ? null
-                    : basics.configuration().cluster().self().id(),
-                network),
+            basics.splits(),
+            scaling,
             basics.scheduler(),
-            basics.clock(),
-            basics.serviceClock(),
-            requests,
-            started,
-            groups.diskSpace(),
-            place(),
-            groups.replicas(),
-            link == null ? null : link.control(),
-            network,
-            basics.configuration().testControls() ? basics.controls() : null);
+            basics.configuration().cluster() == null
+                ? null
+                : basics.configuration().cluster().self().id(),
+            network),
+        basics.scheduler(),
+        basics.clock(),
+        basics.serviceClock(),
+        requests,
+        started,
+        groups.diskSpace(),
+        place(),
+        groups.replicas(),
+        link == null ? null : link.control(),
+        network,
+        basics.configuration().testControls() ? basics.controls() : null);
   }
 
   AdminEndpoint make() {

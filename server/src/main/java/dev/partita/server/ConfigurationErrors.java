@@ -14,10 +14,14 @@ final class ConfigurationErrors {
 
   static List<String> of(NodeConfiguration node) {
     List<String> errors = new ArrayList<>();
-    require(errors, node.port() >= 0 && node.port() <= 65_535, "port must be 0 to 65535, is " + node.port());
     require(
         errors,
-        node.replicationGroups() >= 1 && node.replicationGroups() <= NodeConfiguration.REPLICATION_GROUPS_MAX,
+        node.port() >= 0 && node.port() <= 65_535,
+        "port must be 0 to 65535, is " + node.port());
+    require(
+        errors,
+        node.replicationGroups() >= 1
+            && node.replicationGroups() <= NodeConfiguration.REPLICATION_GROUPS_MAX,
         "replicationGroups must be 1 to 8, is " + node.replicationGroups());
     require(
         errors,
@@ -28,30 +32,42 @@ final class ConfigurationErrors {
         ACCOUNT_ID.matcher(node.accountId()).matches(),
         "accountId must be twelve digits, is " + node.accountId());
     require(errors, !node.transitionDelay().isNegative(), "transitionDelay must not be negative");
-    require(errors, !node.timeToLiveInterval().isNegative(), "timeToLiveInterval must not be negative");
+    require(
+        errors, !node.timeToLiveInterval().isNegative(), "timeToLiveInterval must not be negative");
     require(errors, isPositive(node.expiryPollInterval()), "expiryPollInterval must be positive");
     require(errors, isPositive(node.shardLifetime()), "shardLifetime must be positive");
     require(
         errors,
         node.memoryBytes() >= NodeConfiguration.MEMORY_BYTES_MIN,
-        "memoryBytes must be at least " + NodeConfiguration.MEMORY_BYTES_MIN + ", is " + node.memoryBytes());
-    require(errors, node.readThreads() >= 1, "readThreads must be at least 1, is " + node.readThreads());
+        "memoryBytes must be at least "
+            + NodeConfiguration.MEMORY_BYTES_MIN
+            + ", is "
+            + node.memoryBytes());
+    require(
+        errors,
+        node.readThreads() >= 1,
+        "readThreads must be at least 1, is " + node.readThreads());
     for (String origin : node.allowedOrigins()) {
-      require(errors, NodeConfiguration.isOrigin(origin), "allowedOrigins has no origin: " + origin);
+      require(
+          errors, NodeConfiguration.isOrigin(origin), "allowedOrigins has no origin: " + origin);
     }
     require(
         errors,
         node.cluster() == null || node.dataDirectory() != null,
         "a node of a cluster needs a data directory");
     errors.addAll(node.notifications().errors());
-    require(errors, node.eventLoops() >= 1, "eventLoops must be at least 1, is " + node.eventLoops());
+    require(
+        errors, node.eventLoops() >= 1, "eventLoops must be at least 1, is " + node.eventLoops());
     errors.addAll(node.backup().errors(node.dataDirectory()));
     errors.addAll(node.audit() == null ? List.of() : node.audit().errors());
     if (node.dax() != null) {
       errors.addAll(node.dax().errors());
     }
     if (node.regions() != null) {
-      errors.addAll(node.regions().errors(node.region(), node.cluster() != null, node.dax() != null, node.memoryBytes()));
+      errors.addAll(
+          node.regions()
+              .errors(
+                  node.region(), node.cluster() != null, node.dax() != null, node.memoryBytes()));
     }
     return errors;
   }

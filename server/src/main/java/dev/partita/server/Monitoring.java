@@ -108,7 +108,8 @@ final class Monitoring implements AutoCloseable {
     InsightRecorder insights =
         new InsightRecorder(catalog, basics.capacities(), records, node, basics.scheduler());
     insights.start();
-    Monitoring monitoring = new Monitoring(basics, catalog, records, readers, insights, engine.replicas());
+    Monitoring monitoring =
+        new Monitoring(basics, catalog, records, readers, insights, engine.replicas());
     engine.replicas().connectScaling(() -> monitoring.replicaScaling());
     basics
         .serviceClock()

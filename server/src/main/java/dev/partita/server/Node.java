@@ -126,7 +126,8 @@ public final class Node implements AutoCloseable {
       DataDirectory directory = homeDirectory;
       if (home != null) {
         RegionDirectories.record(homeDirectory, home.name());
-        directory = parts.open(RegionDirectories.open(homeDirectory, name, configuration.formats()));
+        directory =
+            parts.open(RegionDirectories.open(homeDirectory, name, configuration.formats()));
         RegionDirectories.check(directory, name);
       }
       NodeBasics basics = NodeBasics.of(configuration, name, names.size(), clock, random);
@@ -172,7 +173,8 @@ public final class Node implements AutoCloseable {
   /** Whether clients should use this node now. Only the home region can be in a cluster. */
   private BooleanSupplier readiness(Region home, AccessControl gatekeeper) {
     BooleanSupplier cluster = home.readiness();
-    return () -> !closing && isInitialized.getAsBoolean() && cluster.getAsBoolean() && gatekeeper.isReady();
+    return () ->
+        !closing && isInitialized.getAsBoolean() && cluster.getAsBoolean() && gatekeeper.isReady();
   }
 
   private void startHttp(RequestHandler handler, @Nullable ServerTls tls) throws IOException {

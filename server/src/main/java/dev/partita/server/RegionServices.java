@@ -44,7 +44,8 @@ final class RegionServices {
     ClusterLink link = region.link();
     SideFlows flows = region.flows();
     this.region = region;
-    TableRequestPoints points = new TableRequestPoints(new RequestTables(catalog, engine, flows.streams()));
+    TableRequestPoints points =
+        new TableRequestPoints(new RequestTables(catalog, engine, flows.streams()));
     Monitoring monitoring =
         parts.open(Monitoring.start(basics, catalog, engine, region.controlPlane(), flows, points));
     BackupWiring backups =

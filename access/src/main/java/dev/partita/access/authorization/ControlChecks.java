@@ -136,7 +136,8 @@ final class ControlChecks {
   }
 
   /** Actions on the table's ARN in another region, whose resource policy is not known here. */
-  private void replica(String name, Resource table, @Nullable SentMembers change, String... actions) {
+  private void replica(
+      String name, Resource table, @Nullable SentMembers change, String... actions) {
     String region = change == null ? null : change.text("RegionName");
     if (region == null) {
       return;

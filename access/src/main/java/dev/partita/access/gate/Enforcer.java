@@ -210,16 +210,16 @@ public final class Enforcer implements Enforcement {
   /** The mode and the counters in the text format of Prometheus. */
   String metrics() {
     return """
-        # HELP partita_auth_mode The mode of access control.
-        # TYPE partita_auth_mode gauge
-        partita_auth_mode{mode="%s"} 1
-        # HELP partita_auth_refused_total Requests refused by access control.
-        # TYPE partita_auth_refused_total counter
-        partita_auth_refused_total %s
-        # HELP partita_auth_would_refuse_total Requests served only because the mode is warn.
-        # TYPE partita_auth_would_refuse_total counter
-        partita_auth_would_refuse_total %s
-        """
+    # HELP partita_auth_mode The mode of access control.
+    # TYPE partita_auth_mode gauge
+    partita_auth_mode{mode="%s"} 1
+    # HELP partita_auth_refused_total Requests refused by access control.
+    # TYPE partita_auth_refused_total counter
+    partita_auth_refused_total %s
+    # HELP partita_auth_would_refuse_total Requests served only because the mode is warn.
+    # TYPE partita_auth_would_refuse_total counter
+    partita_auth_would_refuse_total %s
+    """
         .formatted(state.mode().text(), refused(), wouldRefuse());
   }
 }

@@ -198,7 +198,8 @@ public final class Gate {
 
   private boolean failed(Entrance entrance, HttpRequest request, AuthenticationException failure) {
     String header = String.valueOf(request.header("authorization"));
-    Matcher keyId = KEY_ID.matcher(header).region(Math.max(0, header.indexOf("Credential=")), header.length());
+    Matcher keyId =
+        KEY_ID.matcher(header).region(Math.max(0, header.indexOf("Credential=")), header.length());
     return enforcer.failed(
         failure,
         keyId.lookingAt() ? keyId.group(1) : null,

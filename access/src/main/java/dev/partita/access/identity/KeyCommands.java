@@ -21,7 +21,8 @@ final class KeyCommands {
 
   void addTo(Map<String, Command> commands) {
     commands.put(
-        "create-key", Command.changing((edit, members) -> add(edit, edit.user(members)), "UserName"));
+        "create-key",
+        Command.changing((edit, members) -> add(edit, edit.user(members)), "UserName"));
     commands.put("rotate-key", Command.changing(KeyCommands::rotate, "UserName"));
     commands.put("list-keys", Command.reading(this::list, "UserName"));
     commands.put(

@@ -21,7 +21,8 @@ final class PolicyCommands {
   static void addTo(Map<String, Command> commands) {
     commands.put("put-policy", Command.changing(PolicyCommands::put, NAME, "Document"));
     commands.put(
-        "get-policy", Command.reading((edit, members) -> describe(edit, find(edit, members)), NAME));
+        "get-policy",
+        Command.reading((edit, members) -> describe(edit, find(edit, members)), NAME));
     commands.put("delete-policy", Command.changing(PolicyCommands::delete, NAME));
     commands.put("list-policies", Command.reading((edit, _) -> list(edit)));
     for (boolean attach : List.of(true, false)) {
@@ -67,7 +68,11 @@ final class PolicyCommands {
     List<String> holders = attachments(edit).get(policy.name());
     if (holders != null) {
       throw CommandException.conflict(
-          "policy " + policy.name() + " is attached to " + holders.getFirst() + "; detach it first");
+          "policy "
+              + policy.name()
+              + " is attached to "
+              + holders.getFirst()
+              + "; detach it first");
     }
     edit.delete(policy);
     return Members.object();

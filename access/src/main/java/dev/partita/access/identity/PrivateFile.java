@@ -18,7 +18,8 @@ public final class PrivateFile {
     Files.deleteIfExists(fresh);
     if (isPosix(file)) {
       Files.createFile(
-          fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+          fresh,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
     // It writes into the file above, which keeps its permissions, and renames it.
     ChecksummedFile.replace(file, text.getBytes(StandardCharsets.UTF_8));

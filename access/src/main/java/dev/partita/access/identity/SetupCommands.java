@@ -111,7 +111,8 @@ public final class SetupCommands {
         "Tokens",
         edit.before().all(MetricsToken.class).stream()
             .map(token ->
-                Members.object("TokenName", token.name(), "Created", Edit.time(token.createdMillis())))
+                Members.object(
+                    "TokenName", token.name(), "Created", Edit.time(token.createdMillis())))
             .toList());
   }
 }

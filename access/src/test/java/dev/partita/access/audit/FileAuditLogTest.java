@@ -34,7 +34,15 @@ class FileAuditLogTest {
 
   private static AuditRecord record(String action) {
     return new AuditRecord(
-        "arn:user", "KEY", action, List.of("t"), "::1", true, AuditRecord.Decision.DENIED, "no", null);
+        "arn:user",
+        "KEY",
+        action,
+        List.of("t"),
+        "::1",
+        true,
+        AuditRecord.Decision.DENIED,
+        "no",
+        null);
   }
 
   private static List<JsonNode> lines(Path file) throws IOException {

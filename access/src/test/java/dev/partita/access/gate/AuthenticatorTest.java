@@ -107,7 +107,9 @@ class AuthenticatorTest {
     Command command = Command.all(_ -> 0).get(name);
     Edit edit = new Edit(identities, ring, "000000000000", now);
     Map<String, Object> result =
-        command.action().run(edit, new Members(Members.json(Map.of(member, value)), List.of(member)));
+        command
+            .action()
+            .run(edit, new Members(Members.json(Map.of(member, value)), List.of(member)));
     Map<String, byte[]> records = new HashMap<>(identities.source());
     records.putAll(edit.changes());
     identities = new Identities(records, identities);
@@ -139,11 +141,16 @@ class AuthenticatorTest {
       canonical.append("\n" + names + "\n" + hash(body));
       String text =
           String.join(
-              "\n", "AWS4-HMAC-SHA256", headers.get("x-amz-date"), scope, hash(canonical.toString()));
+              "\n",
+              "AWS4-HMAC-SHA256",
+              headers.get("x-amz-date"),
+              scope,
+              hash(canonical.toString()));
       return with(
           "authorization",
           "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
-              .formatted(key.id(), scope, names, new SigningSecret(key.secret()).sign(scope, text)));
+              .formatted(
+                  key.id(), scope, names, new SigningSecret(key.secret()).sign(scope, text)));
     }
 
     Draft replacing(String part, String by) {
@@ -257,7 +264,8 @@ class AuthenticatorTest {
     mismatch(signed().with("x-amz-target", "DynamoDB_20120810.DeleteTable"));
     for (String part : List.of("us-east-1", "dynamodb", "20260301")) {
       String scope = SCOPE.replace(part, "20260228");
-      assertTrue(refused(new Draft().signed(key, scope, NAMES), Kind.INVALID, "").contains("scope"));
+      assertTrue(
+          refused(new Draft().signed(key, scope, NAMES), Kind.INVALID, "").contains("scope"));
     }
   }
 
@@ -318,7 +326,8 @@ class AuthenticatorTest {
     for (String value : List.of("", "é", "a".repeat(1 << 20), "a;".repeat(10_000))) {
       for (String part : List.of("HMAC-SHA256", key.id(), "us-east-1", "aws4_request", NAMES)) {
         Draft draft = signed().replacing(part, value);
-        String message = assertThrows(AuthenticationException.class, () -> verify(draft)).getMessage();
+        String message =
+            assertThrows(AuthenticationException.class, () -> verify(draft)).getMessage();
         assertTrue(message.length() < 1000, part);
       }
     }
@@ -344,7 +353,8 @@ class AuthenticatorTest {
       try {
         verify(new Draft().with("authorization", header.toString()));
         assertTrue(
-            List.of(header.toString().split("[ ,]", -1)).containsAll(List.of(valid.split("[ ,]+", -1))),
+            List.of(header.toString().split("[ ,]", -1))
+                .containsAll(List.of(valid.split("[ ,]+", -1))),
             "seed " + seed + ": " + header);
       } catch (AuthenticationException refused) {
         assertNotEquals(Kind.UNAVAILABLE, refused.kind());

@@ -56,10 +56,7 @@ public final class BackupBenchmark {
     this.rounds = rounds;
     this.clock = clock;
     this.progress = progress;
-    this.calls =
-        new BackupCalls(
-            new ApiClient(target.api()),
-            clock);
+    this.calls = new BackupCalls(new ApiClient(target.api()), clock);
     this.prefix = target.table().name() + "-" + clock.wallMillis() + "-";
   }
 
@@ -78,7 +75,12 @@ public final class BackupBenchmark {
     BenchmarkSettings own =
         new BenchmarkSettings(
             new BenchmarkSettings.Target(
-                target.endpoint(), target.region(), target.credentials(), table, Optional.empty(), target.trust()),
+                target.endpoint(),
+                target.region(),
+                target.credentials(),
+                table,
+                Optional.empty(),
+                target.trust()),
             settings.workload(),
             settings.pace(),
             false,

@@ -121,7 +121,8 @@ public final class ReplicaBenchmark {
       long start = clock.monotonicNanos();
       setLink(source, replica, delayed);
       await("the backlog to drain", this::isDrained);
-      rates[2][round] = (double) paused.succeeded() * 1e9 / (double) (clock.monotonicNanos() - start);
+      rates[2][round] =
+          (double) paused.succeeded() * 1e9 / (double) (clock.monotonicNanos() - start);
     }
     double lagRate = Math.max(1, median(rates[0]) / 4);
     try (LagProbes probes = new LagProbes(client, new ApiClient(replica), globalTable, clock)) {

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 /** Creates the users of the benchmark. */
 record BenchmarkUsers(AdminClient admin, String table) {
   /**
-   * Creates a user and returns its key. Only the last statement allows the table. Every fifth policy
-   * has a denial for it with a condition on the key; all other statements name other tables.
+   * Creates a user and returns its key. Only the last statement allows the table. Every fifth
+   * policy has a denial for it with a condition on the key; all other statements name other tables.
    */
   Credentials create(String user, int policies, int statements) throws IOException {
     admin.post("iam/create-user", Map.of("UserName", user));

@@ -114,8 +114,7 @@ record LocalCluster(Path directory, int size, int port) {
     files.issue("local", names, Instant.ofEpochMilli(Clock.SYSTEM.wallMillis()));
     return mode
         + "certificates: %s\ntls-cert: %s\ntls-key: %s\n"
-            .formatted(
-                escape(files.directory()), escape(files.certificate()), escape(files.key()));
+            .formatted(escape(files.directory()), escape(files.certificate()), escape(files.key()));
   }
 
   private String dax(int daxPort) {
@@ -161,7 +160,8 @@ record LocalCluster(Path directory, int size, int port) {
 
   /** Node {@code number}, from 1 on. */
   LocalNode node(int number) {
-    return new LocalNode(number, port + number - 1, directory.resolve("node" + number), certificates().exist());
+    return new LocalNode(
+        number, port + number - 1, directory.resolve("node" + number), certificates().exist());
   }
 
   /** The process of {@code partita cluster start}, which waits for Ctrl-C. */

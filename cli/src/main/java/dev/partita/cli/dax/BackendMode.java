@@ -22,7 +22,11 @@ record BackendMode(Endpoint endpoint) implements OwnKeyGate.Requirement {
     try {
       HttpURLConnection request =
           (HttpURLConnection)
-              endpoint.address().resolve(AdminEndpoint.PATH + "iam/status").toURL().openConnection();
+              endpoint
+                  .address()
+                  .resolve(AdminEndpoint.PATH + "iam/status")
+                  .toURL()
+                  .openConnection();
       endpoint.trust().ifPresent(trust -> trust.configure(request));
       request.setConnectTimeout(TIMEOUT_MILLIS);
       request.setReadTimeout(TIMEOUT_MILLIS);

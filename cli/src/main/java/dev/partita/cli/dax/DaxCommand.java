@@ -144,7 +144,13 @@ public final class DaxCommand implements Callable<Integer> {
     try (AttributeListFile file = data == null ? null : AttributeListFile.open(data)) {
       AttributeListStore lists = file == null ? AttributeListStore.NONE : file;
       DaxPorts ports =
-          new DaxPorts(new RemoteBackend(endpoint), null, lists, DaxCluster.ALONE, Clock.SYSTEM, gate(endpoint, command));
+          new DaxPorts(
+              new RemoteBackend(endpoint),
+              null,
+              lists,
+              DaxCluster.ALONE,
+              Clock.SYSTEM,
+              gate(endpoint, command));
       try (DaxServer dax = DaxServer.start(configuration, ports)) {
         CountDownLatch stopped = new CountDownLatch(1);
         onStop.accept(stopped::countDown);

@@ -44,7 +44,8 @@ final class KeysCommand extends IamGroup {
           session.secret(name, Map.of("UserName", user), output, KeysCommand::credentialsFile);
       JsonTree previous = key.get("PreviousAccessKeyId");
       if (previous.isThere()) {
-        session.note("when all clients use the new key: partita iam keys disable " + previous.text());
+        session.note(
+            "when all clients use the new key: partita iam keys disable " + previous.text());
       }
       return 0;
     });

@@ -67,6 +67,10 @@ public final class AccessOptions {
             /* unsigned= */ false);
     ServerChoice.Signing signing = choice.signing(server);
     return new AdminClient(
-        server, signing.region(), region == null ? AdminClient.RegionUse.SIGNATURE : AdminClient.RegionUse.PARAMETER, signing.keys(), choice.trust("https".equals(server.getScheme())));
+        server,
+        signing.region(),
+        region == null ? AdminClient.RegionUse.SIGNATURE : AdminClient.RegionUse.PARAMETER,
+        signing.keys(),
+        choice.trust("https".equals(server.getScheme())));
   }
 }

@@ -63,12 +63,21 @@ public final class AdminClient {
 
   /** Creates a client that signs its requests if the endpoint has credentials. */
   public AdminClient(Endpoint endpoint) {
-    this(endpoint.address(), endpoint.region(), RegionUse.LIKE_API, endpoint.credentials(), endpoint.trust());
+    this(
+        endpoint.address(),
+        endpoint.region(),
+        RegionUse.LIKE_API,
+        endpoint.credentials(),
+        endpoint.trust());
   }
 
   /** Unlike an {@link Endpoint}, the address may have a path, or an underscore in its host. */
   AdminClient(
-      URI endpoint, String region, RegionUse regionUse, Optional<Credentials> credentials, Optional<ServerTrust> trust) {
+      URI endpoint,
+      String region,
+      RegionUse regionUse,
+      Optional<Credentials> credentials,
+      Optional<ServerTrust> trust) {
     this.regionUse = regionUse;
     this.endpoint = endpoint;
     this.region = region;

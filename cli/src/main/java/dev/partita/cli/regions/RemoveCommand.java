@@ -48,7 +48,8 @@ final class RemoveCommand extends RegionsSubcommand {
     List<JsonTree> tables = post("regions/remove", request).get("Tables").elements();
     if (tables.isEmpty()) {
       throw new IOException(
-          Printable.line((table == null ? "no table has a" : table + " has no") + " replica in " + lost));
+          Printable.line(
+              (table == null ? "no table has a" : table + " has no") + " replica in " + lost));
     }
     tables.forEach(name -> out.println(Printable.line("Removed " + lost + " from " + name.text())));
     return 0;

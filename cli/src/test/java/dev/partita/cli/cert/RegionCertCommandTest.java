@@ -36,7 +36,8 @@ class RegionCertCommandTest {
 
   private long daysLeft(String region) throws IOException {
     return new MutualTls(
-            new LinkSettings(LinkSettings.parseAddress("unused"), List.of(), directory).files(region),
+            new LinkSettings(LinkSettings.parseAddress("unused"), List.of(), directory)
+                .files(region),
             new CertificateName(CertificateName.REGIONS, new NodeId(region)),
             Clock.SYSTEM,
             Duration.ofSeconds(1))

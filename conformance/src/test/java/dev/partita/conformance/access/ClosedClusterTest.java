@@ -38,7 +38,8 @@ class ClosedClusterTest {
   private ClosedServer start(int node, @Nullable AuthMode mode) {
     List<ClusterMember> members =
         IntStream.range(0, NODES)
-            .mapToObj(i -> new ClusterMember(new NodeId("n" + i), "z" + i, "127.0.0.1", port + 2 * i))
+            .mapToObj(
+                i -> new ClusterMember(new NodeId("n" + i), "z" + i, "127.0.0.1", port + 2 * i))
             .toList();
     ClusterConfiguration cluster =
         new ClusterConfiguration(
@@ -65,7 +66,8 @@ class ClosedClusterTest {
   @Test
   void theModeAndRevocationsHoldOnEveryNode() {
     IntStream.range(0, NODES)
-        .mapToObj(node -> CompletableFuture.supplyAsync(() -> start(node, null), Thread::startVirtualThread))
+        .mapToObj(node ->
+            CompletableFuture.supplyAsync(() -> start(node, null), Thread::startVirtualThread))
         .toList()
         .forEach(starting -> nodes.add(starting.join()));
     ClosedServer first = nodes.getFirst();

@@ -59,8 +59,8 @@ class CredentialsTest {
 
   static String trust(String user) {
     return """
-        {"Statement":{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"AWS":"%suser/%s"}}}
-        """
+    {"Statement":{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"AWS":"%suser/%s"}}}
+    """
         .formatted(IAM, user);
   }
 
@@ -114,7 +114,9 @@ class CredentialsTest {
     server.call(server.administrator(), "CreateTable", EntrancesTest.table("Scanned"));
     for (String id : List.of("a", "b")) {
       String item = "{\"TableName\":\"Scanned\",\"Item\":{\"id\":{\"S\":\"" + id + "\"}}}";
-      Patience.await("the table", () -> server.call(server.administrator(), "PutItem", item).statusCode() == 200);
+      Patience.await(
+          "the table",
+          () -> server.call(server.administrator(), "PutItem", item).statusCode() == 200);
     }
     var pages = client.scanPaginator(scan -> scan.tableName("Scanned").limit(1)).iterator();
     assertEquals(1, pages.next().count());
@@ -174,7 +176,8 @@ class CredentialsTest {
       assertEquals("ValidationError", error(() -> sts.assumeRole(invalid.build())));
     }
     assertEquals(
-        "MalformedPolicyDocument", error(() -> sts.assumeRole(request.toBuilder().policy("{").build())));
+        "MalformedPolicyDocument",
+        error(() -> sts.assumeRole(request.toBuilder().policy("{").build())));
   }
 
   @Test

@@ -49,10 +49,10 @@ class EntrancesTest {
 
   static String table(String name) {
     return """
-        {"TableName":"%s","BillingMode":"PAY_PER_REQUEST",
-         "KeySchema":[{"AttributeName":"id","KeyType":"HASH"}],
-         "AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}]}
-        """
+    {"TableName":"%s","BillingMode":"PAY_PER_REQUEST",
+     "KeySchema":[{"AttributeName":"id","KeyType":"HASH"}],
+     "AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}]}
+    """
         .formatted(name);
   }
 
@@ -102,7 +102,11 @@ class EntrancesTest {
         EntrancesTest.class.getResourceAsStream(
             "/dev/partita/monitoring/validation/" + service + ".json")) {
       List<String> names = new ArrayList<>();
-      new ObjectMapper().readTree(model).get("operations").fieldNames().forEachRemaining(names::add);
+      new ObjectMapper()
+          .readTree(model)
+          .get("operations")
+          .fieldNames()
+          .forEachRemaining(names::add);
       assertFalse(names.isEmpty());
       return names;
     }
@@ -122,7 +126,8 @@ class EntrancesTest {
       refused(Call.admin(endpoint, command, "{}"), "partita", 403, "partita:");
       refused(new Call(endpoint, "GET", "/_partita/" + command), "partita", 403, "partita:");
     }
-    String status = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"partita:H*\",\"Resource\":\"*\"}}";
+    String status =
+        "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"partita:H*\",\"Resource\":\"*\"}}";
     new Call(endpoint, "GET", "/_partita/heat?TableName=" + TABLE)
         .signed(server.user("observer", status), "partita")
         .expect(200, TABLE);
@@ -176,13 +181,15 @@ class EntrancesTest {
     new Call(endpoint, "GET", "/_partita/health/ready").expect(200, "ready");
     new Call(endpoint, "GET", "/README.md").header("accept", "text/html").expect(200, "Partita");
     new Call(endpoint, "GET", "/console/").expect(200, "<");
-    HttpResponse<String> start = new Call(endpoint, "GET", "/").header("accept", "text/html").send();
+    HttpResponse<String> start =
+        new Call(endpoint, "GET", "/").header("accept", "text/html").send();
     assertEquals(Optional.of("/console/"), start.headers().firstValue("location"));
   }
 
   @Test
   void aBearerTokenReadsOnlyTheMetrics() {
-    String token = server.iam("create-metrics-token", Map.of("TokenName", "p")).get("Token").asText();
+    String token =
+        server.iam("create-metrics-token", Map.of("TokenName", "p")).get("Token").asText();
     Call scrape = new Call(endpoint, "GET", "/_partita/metrics");
     scrape.header("authorization", "Bearer " + token);
     scrape.expect(200, "partita_auth_mode{mode=\"required\"} 1");
@@ -209,7 +216,9 @@ class EntrancesTest {
       out.write("{}".getBytes(StandardCharsets.UTF_8));
     }
     Call call = server.listTables().header("content-encoding", "gzip");
-    call.signed(administrator, "dynamodb").body(zipped.toByteArray()).expect(400, "InvalidSignature");
+    call.signed(administrator, "dynamodb")
+        .body(zipped.toByteArray())
+        .expect(400, "InvalidSignature");
     call = server.listTables().header("content-encoding", "gzip").body(zipped.toByteArray());
     call.signed(administrator, "dynamodb").expect(200, TABLE);
   }

@@ -93,7 +93,9 @@ class OtherClientsTest {
   @Test
   void wrongExpiredRotatedAndTemporaryCredentials() throws Exception {
     assumeTrue(
-        new ProcessBuilder("sh", "-c", "command -v aws && python3 -c 'import boto3'").start().waitFor()
+        new ProcessBuilder("sh", "-c", "command -v aws && python3 -c 'import boto3'")
+                .start()
+                .waitFor()
             == 0,
         "needs the AWS CLI and boto3");
     Path data = directory.resolve("data");

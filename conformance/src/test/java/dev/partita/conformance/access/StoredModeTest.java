@@ -94,7 +94,8 @@ class StoredModeTest {
       try (Socket socket = new Socket("127.0.0.1", server.endpoint().getPort())) {
         socket.getOutputStream().write((rebound + "\r\n{}").getBytes(StandardCharsets.UTF_8));
         assertEquals(
-            "HTTP/1.1 403", new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+            "HTTP/1.1 403",
+            new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
       }
       assertEquals("open", server.iam("status", Map.of()).get("Mode").asText());
     }
@@ -110,7 +111,8 @@ class StoredModeTest {
       assertThrows(StorageException.class, () -> AdministratorReset.run(data()));
     }
     Path moved = Files.move(data().resolve("access.key"), directory.resolve("moved.key"));
-    String error = assertThrows(UncheckedIOException.class, () -> start(data(), null, null)).getMessage();
+    String error =
+        assertThrows(UncheckedIOException.class, () -> start(data(), null, null)).getMessage();
     assertTrue(error.contains("--auth-key-file"), error);
     AwsCredentials reset = ClosedServer.read(AdministratorReset.run(data()));
     try (ClosedServer server = start(data(), null, moved)) {
@@ -133,7 +135,8 @@ class StoredModeTest {
     }
     Files.delete(data().resolve("ACCESS"));
     Files.move(
-        data().resolve("administrator.credentials"), data().resolve("administrator.credentials.new"));
+        data().resolve("administrator.credentials"),
+        data().resolve("administrator.credentials.new"));
     try (ClosedServer server = start(data(), null, null)) {
       assertEquals(first, server.administrator());
     }

@@ -90,11 +90,13 @@ final class Chromium implements AutoCloseable {
   }
 
   private URI tab(Path portFile) throws IOException, InterruptedException {
-    Patience.await("the browser listens", () -> !process.isAlive() || portFile.toFile().length() > 0);
+    Patience.await(
+        "the browser listens", () -> !process.isAlive() || portFile.toFile().length() > 0);
     assertTrue(process.isAlive(), "the browser exited");
     URI list = URI.create("http://127.0.0.1:" + Files.readAllLines(portFile).getFirst() + "/json");
     while (true) {
-      String targets = http.send(HttpRequest.newBuilder(list).build(), BodyHandlers.ofString()).body();
+      String targets =
+          http.send(HttpRequest.newBuilder(list).build(), BodyHandlers.ofString()).body();
       for (JsonNode target : JSON.readTree(targets)) {
         if (target.path("type").asText().equals("page")) {
           return URI.create(target.path("webSocketDebuggerUrl").asText());

@@ -119,7 +119,8 @@ class ConsoleTest {
     String table = "{'TableName':'Parcels'}";
     new ItemScreens(open(), "Parcels")
         .tailStream(() ->
-            assertEquals(200, client.postToAdmin("test-controls/split-partitions", table).status()));
+            assertEquals(
+                200, client.postToAdmin("test-controls/split-partitions", table).status()));
   }
 
   @Test

@@ -136,7 +136,8 @@ final class ItemScreens {
     set(MARKUP, "=1+1", "@name", "{'S':' +x,\\'y\\''}");
     for (String tab : new String[] {"stream?from=start", "collections", "items?read=strong"}) {
       page.go("/tables/" + table + "/" + tab).see(MARKUP).inspect(table + "-hostile");
-      assertEquals(0, page.evaluate("document.querySelectorAll('main img, main script').length").asInt());
+      assertEquals(
+          0, page.evaluate("document.querySelectorAll('main img, main script').length").asInt());
     }
     page.fill("Consistency", "strong").click("Query").fill("Partition key pk", MARKUP).click("Run");
     page.see("1 returned").click("Download").submit("Download");
@@ -149,7 +150,8 @@ final class ItemScreens {
   void queryFilterAndPage() throws IOException {
     page.click("Run").see("10 returned of 10 read").inspect("scan");
     page.click("Query").fill("Partition key pk", "CUSTOMER#ada").fill("Sort key sk", "ORDER#2");
-    Map<String, Integer> counts = Map.of("=", 1, "<", 1, "<=", 2, ">", 3, ">=", 4, "begins with", 1);
+    Map<String, Integer> counts =
+        Map.of("=", 1, "<", 1, "<=", 2, ">", 3, ">=", 4, "begins with", 1);
     counts.forEach((operator, count) ->
         page.fill("Condition", operator).click("Run").see(count + " returned of " + count));
     page.fill("Condition", "between").fill("And", "ORDER#4").click("Add filter");

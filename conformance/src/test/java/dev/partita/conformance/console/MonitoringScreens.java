@@ -87,7 +87,9 @@ final class MonitoringScreens {
   private void awaitSamples(int count) {
     Patience.await(
         "samples arrive",
-        () -> page.evaluate("Number(document.querySelector('[type=range]').max)").asInt() >= count - 1);
+        () ->
+            page.evaluate("Number(document.querySelector('[type=range]').max)").asInt()
+                >= count - 1);
   }
 
   void chartAndPriceTraffic() {
@@ -149,7 +151,8 @@ final class MonitoringScreens {
             .endpointRefreshTimeoutMillis(patience)
             .healthCheckTimeoutMillis(patience)
             .build();
-    try (DynamoDbClient dax = ClusterDaxClient.builder().overrideConfiguration(configuration).build()) {
+    try (DynamoDbClient dax =
+        ClusterDaxClient.builder().overrideConfiguration(configuration).build()) {
       for (int i = 0; i < 4; i++) {
         dax.getItem(get -> get.tableName(table).key(Map.of("id", AttributeValue.fromS("cached"))));
       }

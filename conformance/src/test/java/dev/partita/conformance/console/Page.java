@@ -41,7 +41,10 @@ final class Page {
         Map.of("width", 1280, "height", 860, "deviceScaleFactor", 1, "mobile", false));
     try (InputStream driver = Page.class.getResourceAsStream("/console/driver.js")) {
       String source =
-          "window.patienceMillis = " + PATIENCE_MILLIS + ";" + new String(driver.readAllBytes(), UTF_8);
+          "window.patienceMillis = "
+              + PATIENCE_MILLIS
+              + ";"
+              + new String(driver.readAllBytes(), UTF_8);
       browser.send("Page.addScriptToEvaluateOnNewDocument", Map.of("source", source));
     }
   }
@@ -95,7 +98,15 @@ final class Page {
     for (String type : List.of("rawKeyDown", "keyUp")) {
       browser.send(
           "Input.dispatchKeyEvent",
-          Map.of("type", type, "key", key, "windowsVirtualKeyCode", code, "modifiers", control ? 2 : 0));
+          Map.of(
+              "type",
+              type,
+              "key",
+              key,
+              "windowsVirtualKeyCode",
+              code,
+              "modifiers",
+              control ? 2 : 0));
     }
     return this;
   }

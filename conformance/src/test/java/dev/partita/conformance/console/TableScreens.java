@@ -46,7 +46,10 @@ final class TableScreens {
   }
 
   void changeAndDelete() {
-    page.click("Settings").click("Change capacity").fill("byOwner: Write units", "9").submit("Save");
+    page.click("Settings")
+        .click("Change capacity")
+        .fill("byOwner: Write units", "9")
+        .submit("Save");
     page.see("7 read, 9 write units");
     awaitActive();
     page.click("Change capacity").fill("Capacity mode", "PAY_PER_REQUEST");
@@ -64,13 +67,15 @@ final class TableScreens {
     page.fill("Attributes, separated by commas", "a, b").submit("Create").see("a, b");
     awaitActive();
     page.inspect("indexes").click("Delete").see("Delete index").submit("Delete");
-    Patience.await("one index is left", () -> describe().path("GlobalSecondaryIndexes").size() == 1);
+    Patience.await(
+        "one index is left", () -> describe().path("GlobalSecondaryIndexes").size() == 1);
     awaitActive();
 
     page.click("Tables").see(table).inspect("tables").click(table);
     page.click("Settings").click("Protect").click("Remove protection").click("Delete table");
     page.fill("Type " + table + " to confirm", "other").inspect("delete-table");
-    assertFalse(page.evaluate("document.querySelector('dialog .danger').matches(':enabled')").asBoolean());
+    assertFalse(
+        page.evaluate("document.querySelector('dialog .danger').matches(':enabled')").asBoolean());
     page.fill("Type " + table + " to confirm", table).submit("Delete");
     page.go("/tables/" + table).see("There is no table " + table);
   }
@@ -86,16 +91,15 @@ final class TableScreens {
     put("second");
     double chosen = (System.currentTimeMillis() + 1) / 1000.0;
     String local =
-        page.evaluate("import('/console/ui/format.js').then(f => f.localIso(" + chosen + "))").asText();
+        page.evaluate("import('/console/ui/format.js').then(f => f.localIso(" + chosen + "))")
+            .asText();
     page.click("Restore").fill("New table name", table + "-copy").submit("Restore");
     page.see("1 returned of 1 read").see("first");
     put("third");
 
     Patience.await(
         "the chosen time is restorable",
-        () ->
-            page.call("DescribeContinuousBackups", request).at(latest).asDouble()
-                > chosen);
+        () -> page.call("DescribeContinuousBackups", request).at(latest).asDouble() > chosen);
     page.go("/tables/" + table + "/backups").click("Restore to a time");
     page.fill("New table name", table + "-then").fill("Restore to", "chosen");
     // The field drops trailing zeros.

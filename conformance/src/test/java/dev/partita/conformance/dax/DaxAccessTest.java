@@ -105,8 +105,8 @@ class DaxAccessTest {
   private static Map<String, AttributeValue> get(
       DynamoDbClient client, String key, String projection) {
     return client
-        .getItem(r ->
-            r.tableName(TABLE).key(Map.of("pk", text(key))).projectionExpression(projection))
+        .getItem(
+            r -> r.tableName(TABLE).key(Map.of("pk", text(key))).projectionExpression(projection))
         .item();
   }
 
@@ -211,7 +211,8 @@ class DaxAccessTest {
       assertHas("UnrecognizedClient", signed.get());
       server.iam("enable-key", key);
       assertHas("concealed", signed.get());
-      server.iam("put-policy", Map.of("PolicyName", "no", "Document", READS.replace("Allow", "Deny")));
+      server.iam(
+          "put-policy", Map.of("PolicyName", "no", "Document", READS.replace("Allow", "Deny")));
       server.iam("attach-policy", Map.of("PolicyName", "no", "UserName", "reader"));
       assertHas("explicit deny", signed.get());
       for (String mode : List.of("open", "warn")) {
@@ -246,7 +247,8 @@ class DaxAccessTest {
     void authorize(String id, String secret, String service, int minutesAgo) throws IOException {
       String time = SignatureV4.TIME.format(Instant.now().minusSeconds(60L * minutesAgo));
       SignatureV4 signer =
-          new SignatureV4(new Credentials(id, secret, Optional.empty()), time, "us-east-1", service);
+          new SignatureV4(
+              new Credentials(id, secret, Optional.empty()), time, "us-east-1", service);
       String head =
           SignatureV4.canonicalHead(
               "POST",

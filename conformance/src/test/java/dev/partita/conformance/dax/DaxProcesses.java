@@ -1,11 +1,11 @@
 package dev.partita.conformance.dax;
 
-import dev.partita.conformance.ProgramClasses;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.Patience;
+import dev.partita.conformance.ProgramClasses;
 import dev.partita.conformance.ServerProcess;
 import java.io.IOException;
 import java.net.URI;

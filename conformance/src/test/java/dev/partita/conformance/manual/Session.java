@@ -15,8 +15,7 @@ final class Session implements AutoCloseable {
   private static final String DOCUMENTED_URL = "http://127.0.0.1:8000";
   private static final String JAVA =
       "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 '%s' "
-          .formatted(
-              System.getProperty("java.home"), String.join("' '", ProgramClasses.options()));
+          .formatted(System.getProperty("java.home"), String.join("' '", ProgramClasses.options()));
 
   private final Path directory;
   private final ServerProcess server;

@@ -98,7 +98,9 @@ final class Account implements AutoCloseable {
     return "{'Version':'2012-10-17','Statement':[" + String.join(",", statements) + "]}";
   }
 
-  /** {@code actions} are separated by spaces and have no prefix; {@code more} are further fields. */
+  /**
+   * {@code actions} are separated by spaces and have no prefix; {@code more} are further fields.
+   */
   static String allow(String actions, String resource, String... more) {
     return statement("Allow", actions, resource, more);
   }
@@ -155,7 +157,9 @@ final class Account implements AutoCloseable {
   String iterator(String stream) {
     String arn = "{'StreamArn':'" + stream + "'";
     JsonNode shard =
-        administrator.allowed("DescribeStream", arn + "}").at("/StreamDescription/Shards/0/ShardId");
+        administrator
+            .allowed("DescribeStream", arn + "}")
+            .at("/StreamDescription/Shards/0/ShardId");
     return administrator
         .allowed(
             "GetShardIterator",

@@ -36,7 +36,8 @@ class ClusterPolicyTest {
   private Account start(int node) {
     List<ClusterMember> members =
         IntStream.range(0, NODES)
-            .mapToObj(i -> new ClusterMember(new NodeId("n" + i), "z" + i, "127.0.0.1", port + 2 * i))
+            .mapToObj(
+                i -> new ClusterMember(new NodeId("n" + i), "z" + i, "127.0.0.1", port + 2 * i))
             .toList();
     ClusterConfiguration cluster =
         new ClusterConfiguration(
@@ -50,7 +51,8 @@ class ClusterPolicyTest {
     Patience.await("the key", () -> Files.exists(server.node().access().credentialsFile()));
     Account account = new Account(server);
     Patience.await(
-        "the node", () -> Account.errorOf(account.administrator.call("ListTables", "{}")).isEmpty());
+        "the node",
+        () -> Account.errorOf(account.administrator.call("ListTables", "{}")).isEmpty());
     return account;
   }
 
@@ -62,7 +64,8 @@ class ClusterPolicyTest {
   @Test
   void aPolicyHoldsOnEveryNode() {
     IntStream.range(0, NODES)
-        .mapToObj(node -> CompletableFuture.supplyAsync(() -> start(node), Thread::startVirtualThread))
+        .mapToObj(
+            node -> CompletableFuture.supplyAsync(() -> start(node), Thread::startVirtualThread))
         .toList()
         .forEach(starting -> nodes.add(starting.join()));
     String table = nodes.getFirst().table("S");

@@ -7,19 +7,9 @@ import static dev.partita.conformance.policy.Account.item;
 import static dev.partita.conformance.policy.Account.key;
 import static dev.partita.conformance.policy.Account.when;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.conformance.policy.Account.User;
-import dev.partita.protocol.shape.ApiModel;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -144,9 +134,15 @@ class FineGrainedAccessTest {
             new Bulk("BatchGetItem", batch.replace("$L", "{'Keys':$L}"), 100, "{'pk':{'S':'$K'}}"),
             new Bulk("BatchWriteItem", batch, 25, "{'PutRequest':{'Item':{'pk':{'S':'$K'}}}}"),
             new Bulk(
-                "TransactGetItems", "{'TransactItems':$L}", 100, "{'Get':{" + key(table, "$K") + "}}"),
+                "TransactGetItems",
+                "{'TransactItems':$L}",
+                100,
+                "{'Get':{" + key(table, "$K") + "}}"),
             new Bulk(
-                "TransactWriteItems", "{'TransactItems':$L}", 100, "{'Put':{" + item(table, "$K") + "}}"),
+                "TransactWriteItems",
+                "{'TransactItems':$L}",
+                100,
+                "{'Put':{" + item(table, "$K") + "}}"),
             new Bulk("BatchExecuteStatement", "{'Statements':$L}", 25, insert),
             new Bulk("ExecuteTransaction", "{'TransactStatements':$L}", 100, insert));
     for (Bulk bulk : requests) {
@@ -172,7 +168,10 @@ class FineGrainedAccessTest {
             allow(
                 "PutItem",
                 "*",
-                when("ForAnyValue:StringEquals", "dynamodb:EnclosingOperation", "TransactWriteItems")));
+                when(
+                    "ForAnyValue:StringEquals",
+                    "dynamodb:EnclosingOperation",
+                    "TransactWriteItems")));
     user.denied("PutItem", "{" + item(table, "a") + "}");
     user.allowed("TransactWriteItems", "{'TransactItems':[{'Put':{" + item(table, "a") + "}}]}");
   }
@@ -199,7 +198,8 @@ class FineGrainedAccessTest {
     user.denied("GetItem", get + "}");
     user.denied("GetItem", get + ",'AttributesToGet':['secret']}");
     user.denied(
-        "GetItem", get + ",'ProjectionExpression':'#a','ExpressionAttributeNames':{'#a':'secret'}}");
+        "GetItem",
+        get + ",'ProjectionExpression':'#a','ExpressionAttributeNames':{'#a':'secret'}}");
     for (String filter :
         List.of(
             "'FilterExpression':'size(secret) > size(title)'",
@@ -232,7 +232,9 @@ class FineGrainedAccessTest {
       user.denied("UpdateItem", "{" + members + "}");
       user.denied("TransactWriteItems", "{'TransactItems':[{'Update':{" + members + "}}]}");
     }
-    user.denied("UpdateItem", "{" + key(table, "a") + ",'AttributeUpdates':{'secret':{'Action':'DELETE'}}}");
+    user.denied(
+        "UpdateItem",
+        "{" + key(table, "a") + ",'AttributeUpdates':{'secret':{'Action':'DELETE'}}}");
     user.denied("DeleteItem", "{" + key(table, "a") + ",'Expected':{'secret':{'Exists':false}}}");
     user.denied("DeleteItem", "{" + key(table, "a") + ",'ReturnValues':'ALL_OLD'}");
     user.denied("PutItem", "{" + named + ",'Item':{'pk':{'S':'a'},'secret':{'N':'1'}}}");

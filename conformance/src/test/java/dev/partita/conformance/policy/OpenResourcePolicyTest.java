@@ -17,7 +17,9 @@ class OpenResourcePolicyTest {
   void aPolicySurvivesAKill(@TempDir Path directory) {
     String arn = Account.TABLES + "orders";
     String principal = "'Principal':{'AWS':'arn:aws:iam::" + Account.ID + ":role/anything'}";
-    String policy = Account.policy(Account.deny("*", arn, principal), Account.deny("*", arn, "'Principal':'*'"));
+    String policy =
+        Account.policy(
+            Account.deny("*", arn, principal), Account.deny("*", arn, "'Principal':'*'"));
     String member = "'ResourcePolicy':'" + policy.replace("'", "\\'") + "'";
     String target = Account.quoted("{'ResourceArn':'" + arn + "'}");
     String stored;

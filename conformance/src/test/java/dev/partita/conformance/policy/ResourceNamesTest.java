@@ -7,21 +7,11 @@ import static dev.partita.conformance.policy.Account.item;
 import static dev.partita.conformance.policy.Account.key;
 import static dev.partita.conformance.policy.Account.when;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.conformance.policy.Account.User;
-import dev.partita.protocol.shape.ApiModel;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -155,7 +145,8 @@ class ResourceNamesTest {
   @Test
   void restoresAndReplicasNeedPermissionsOnTheirTargets() {
     User user = account.user(allow("*", arn + "*"));
-    String restore = "{'BackupArn':'" + arn + "/backup/01700000000000-0123abcd','TargetTableName':'copy'}";
+    String restore =
+        "{'BackupArn':'" + arn + "/backup/01700000000000-0123abcd','TargetTableName':'copy'}";
     assertTrue(user.denied("RestoreTableFromBackup", restore).contains(TABLES + "copy"));
     String fromOther =
         "{'SourceTableArn':'%sother','TargetTableName':'%s-copy','UseLatestRestorableTime':true}"
@@ -180,7 +171,8 @@ class ResourceNamesTest {
           'DateGreaterThan':{'aws:CurrentTime':'2020-01-01T00:00:00Z'}}
         """;
     account.user(allow("Scan", "*", condition)).allowed("Scan", scan);
-    account.user(allow("Scan", "*", condition.replace("127.", "10.").replace("::1", "::2")))
+    account
+        .user(allow("Scan", "*", condition.replace("127.", "10.").replace("::1", "::2")))
         .denied("Scan", scan);
   }
 }

@@ -5,23 +5,12 @@ import static dev.partita.conformance.policy.Account.allow;
 import static dev.partita.conformance.policy.Account.deny;
 import static dev.partita.conformance.policy.Account.item;
 import static dev.partita.conformance.policy.Account.key;
-import static dev.partita.conformance.policy.Account.when;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.conformance.policy.Account.User;
-import dev.partita.protocol.shape.ApiModel;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -94,7 +83,8 @@ class ResourcePolicyTest {
     root.fails(NOT_FOUND, "GetResourcePolicy", target);
     assertEquals(
         "Requested resource not found: Table: missing not found",
-        root.fails("ResourceNotFoundException", "GetResourcePolicy", target.replace(table, "missing")));
+        root.fails(
+            "ResourceNotFoundException", "GetResourcePolicy", target.replace(table, "missing")));
   }
 
   private String refusal(String statement) {

@@ -53,6 +53,7 @@ class LinkedClusterTest {
 
   /** Four ports for links, two for each node of the cluster, and four for clients. */
   private final int firstPort = FreePorts.first(14);
+
   private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
   private final Map<Integer, DynamoDbClient> clients = new ConcurrentHashMap<>();
 
@@ -100,7 +101,9 @@ class LinkedClusterTest {
   private void startAll() throws Exception {
     TestRegions.certificates(directory.resolve("certificates"), US, EU);
     List<Callable<Node>> starts =
-        IntStream.rangeClosed(0, SINGLE).<Callable<Node>>mapToObj(node -> () -> start(node)).toList();
+        IntStream.rangeClosed(0, SINGLE)
+            .<Callable<Node>>mapToObj(node -> () -> start(node))
+            .toList();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (Future<Node> started : threads.invokeAll(starts)) {
         started.get();

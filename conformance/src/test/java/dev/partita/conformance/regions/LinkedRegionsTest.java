@@ -77,6 +77,9 @@ class LinkedRegionsTest {
   }
 
   private NodeConfiguration.Builder alone(String data, String region) {
-    return NodeConfiguration.builder().port(0).dataDirectory(directory.resolve(data)).region(region);
+    return NodeConfiguration.builder()
+        .port(0)
+        .dataDirectory(directory.resolve(data))
+        .region(region);
   }
 }

@@ -61,7 +61,8 @@ class RegionsTest {
         {'TableName': '%s', 'KeySchema': [{'AttributeName': 'k', 'KeyType': 'HASH'}],
          'AttributeDefinitions': [{'AttributeName': 'k', 'AttributeType': 'S'}],
          'ProvisionedThroughput': {'ReadCapacityUnits': 5, 'WriteCapacityUnits': 5},
-         'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_IMAGE'}}""",
+         'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_IMAGE'}}\
+        """,
         table);
     JsonNode description = awaitActive(in, region, table);
     String item = "{'TableName': '%s', 'Item': {'k': {'S': '1'}, 'v': {'S': '%s'}}}";
@@ -112,10 +113,16 @@ class RegionsTest {
     String arn = create(regions, EU, "Streamed").path("LatestStreamArn").asText();
     var streams = regions.streams(EU);
     String shard =
-        streams.describeStream(s -> s.streamArn(arn)).streamDescription().shards().getFirst().shardId();
+        streams
+            .describeStream(s -> s.streamArn(arn))
+            .streamDescription()
+            .shards()
+            .getFirst()
+            .shardId();
     String iterator =
         streams
-            .getShardIterator(s -> s.streamArn(arn).shardId(shard).shardIteratorType("TRIM_HORIZON"))
+            .getShardIterator(
+                s -> s.streamArn(arn).shardId(shard).shardIteratorType("TRIM_HORIZON"))
             .shardIterator();
     var records = streams.getRecords(s -> s.shardIterator(iterator)).records();
     assertEquals(1, records.size());
@@ -123,7 +130,8 @@ class RegionsTest {
     assertEquals(EU, records.getFirst().dynamodb().newImage().get("v").s());
     var elsewhere = regions.streams(US);
     assertThrows(DynamoDbException.class, () -> elsewhere.describeStream(s -> s.streamArn(arn)));
-    assertThrows(DynamoDbException.class, () -> elsewhere.getRecords(s -> s.shardIterator(iterator)));
+    assertThrows(
+        DynamoDbException.class, () -> elsewhere.getRecords(s -> s.shardIterator(iterator)));
   }
 
   @Test
@@ -137,21 +145,29 @@ class RegionsTest {
         {'AlarmName': 'busy', 'Namespace': 'AWS/DynamoDB', 'Statistic': 'Sum',
          'MetricName': 'ConsumedReadCapacityUnits', 'Period': 60,
          'Dimensions': [{'Name': 'TableName', 'Value': 'Scaled'}],
-         'EvaluationPeriods': 1, 'Threshold': 1, 'ComparisonOperator': 'GreaterThanThreshold'}""");
+         'EvaluationPeriods': 1, 'Threshold': 1, 'ComparisonOperator': 'GreaterThanThreshold'}\
+        """);
     call(
         regions,
         EU,
         SCALING + "RegisterScalableTarget",
         """
         {'ServiceNamespace': 'dynamodb', 'ResourceId': 'table/Scaled', 'MinCapacity': 1,
-         'MaxCapacity': 9, 'ScalableDimension': 'dynamodb:table:ReadCapacityUnits'}""");
+         'MaxCapacity': 9, 'ScalableDimension': 'dynamodb:table:ReadCapacityUnits'}\
+        """);
     for (String region : List.of(US, EU)) {
       assertEquals(
-          region.equals(EU) ? List.of("arn:aws:cloudwatch:eu-west-1:000000000000:alarm:busy") : List.of(),
+          region.equals(EU)
+              ? List.of("arn:aws:cloudwatch:eu-west-1:000000000000:alarm:busy")
+              : List.of(),
           call(regions, region, METRICS + "DescribeAlarms", "{}").findValuesAsText("AlarmArn"));
       assertEquals(
           region.equals(EU) ? List.of("table/Scaled") : List.of(),
-          call(regions, region, SCALING + "DescribeScalableTargets", "{'ServiceNamespace': 'dynamodb'}")
+          call(
+                  regions,
+                  region,
+                  SCALING + "DescribeScalableTargets",
+                  "{'ServiceNamespace': 'dynamodb'}")
               .findValuesAsText("ResourceId"));
     }
   }
@@ -171,13 +187,15 @@ class RegionsTest {
 
     regions.post(EU, "test-controls/fail", json("{'TableName': 'Failing', 'Error': 'throttle'}"));
     assertEquals(US, value(regions, US, "Failing"));
-    assertThrows(DynamoDbException.class, () -> regions.client(EU).scan(s -> s.tableName("Failing")));
+    assertThrows(
+        DynamoDbException.class, () -> regions.client(EU).scan(s -> s.tableName("Failing")));
   }
 
   @Test
   void linkFaultsAreListedCheckedAndReset() {
     String path = "test-controls/link";
-    regions.post(US, path, json("{'From': '%s', 'To': '%s', 'State': 'cut', 'BothWays': true}", US, EU));
+    regions.post(
+        US, path, json("{'From': '%s', 'To': '%s', 'State': 'cut', 'BothWays': true}", US, EU));
     regions.delay(US, EU, 50);
     assertEquals(
         parse(
@@ -213,7 +231,12 @@ class RegionsTest {
                 .findValuesAsText("BackupStatus")
                 .contains("AVAILABLE"));
     assertEquals(0, call(regions, US, "ListBackups", "{}").path("BackupSummaries").size());
-    call(regions, US, "RestoreTableFromBackup", "{'TargetTableName': 'Copy', 'BackupArn': '%s'}", arn);
+    call(
+        regions,
+        US,
+        "RestoreTableFromBackup",
+        "{'TargetTableName': 'Copy', 'BackupArn': '%s'}",
+        arn);
     assertTrue(awaitActive(regions, US, "Copy").path("TableArn").asText().contains(US));
     assertEquals(EU, value(regions, US, "Copy"));
   }

@@ -117,7 +117,8 @@ class ReplicaMembershipTest {
     regions.isolate(US);
     DynamoDbException refused =
         assertThrows(
-            DynamoDbException.class, () -> table.update(EU, r -> r.tableClass(TableClass.STANDARD)));
+            DynamoDbException.class,
+            () -> table.update(EU, r -> r.tableClass(TableClass.STANDARD)));
     assertEquals(503, refused.statusCode());
     assertTrue(refused.getMessage().contains("partita regions remove"), refused.getMessage());
     // The coordinator goes on alone, so its epoch ends up greater than that of the survivors.
@@ -181,7 +182,8 @@ class ReplicaMembershipTest {
   private static boolean hasActiveIndex(TableDescription table, String key) {
     return table.globalSecondaryIndexes().stream()
         .anyMatch(index ->
-            index.indexStatus() == IndexStatus.ACTIVE && index.keySchema().equals(List.of(hash(key))));
+            index.indexStatus() == IndexStatus.ACTIVE
+                && index.keySchema().equals(List.of(hash(key))));
   }
 
   @Test

@@ -128,7 +128,9 @@ class ReplicaUpdatesTest {
             + " global table. Please retry the request without these replicas: [ap-south-1].";
     invalid(stranger, () -> pair.send(EU, deletion(AP)));
     invalid(stranger, () -> twice.send(US, deletion(AP)));
-    invalid(stranger, () -> pair.send(US, override(AP, r -> r.tableClassOverride(TableClass.STANDARD))));
+    invalid(
+        stranger,
+        () -> pair.send(US, override(AP, r -> r.tableClassOverride(TableClass.STANDARD))));
     invalid(
         "Neither ReadCapacityUnits nor WriteCapacityUnits can be specified when BillingMode is"
             + " PAY_PER_REQUEST",
@@ -158,7 +160,8 @@ class ReplicaUpdatesTest {
     String each = INVALID + "KMSMasterKeyId must be specified for each replica.";
     SdkGlobalTable table = new SdkGlobalTable(regions, "keyed");
     table.create(
-        US, r -> r.sseSpecification(s -> s.enabled(true).sseType(SSEType.KMS).kmsMasterKeyId("one")));
+        US,
+        r -> r.sseSpecification(s -> s.enabled(true).sseType(SSEType.KMS).kmsMasterKeyId("one")));
     invalid(each, () -> table.send(US, creation(EU)));
     invalid(
         INVALID + "All replica keys must either be Customer Managed CMK or AWS Managed CMK.",
@@ -231,8 +234,11 @@ class ReplicaUpdatesTest {
                     .projection(p -> p.projectionType(ProjectionType.ALL)))
             .build();
     table.update(EU, r -> r.attributeDefinitions(text("color")).globalSecondaryIndexUpdates(index));
-    table.in(EU).updateTimeToLive(r ->
-        r.tableName("indexed").timeToLiveSpecification(s -> s.attributeName("until").enabled(true)));
+    table
+        .in(EU)
+        .updateTimeToLive(r ->
+            r.tableName("indexed")
+                .timeToLiveSpecification(s -> s.attributeName("until").enabled(true)));
     table.awaitRest(US);
     table.add(US, AP);
     for (String region : regions.regions()) {
@@ -245,7 +251,11 @@ class ReplicaUpdatesTest {
       Patience.await(
           "time to live in " + region,
           () ->
-              table.in(region).describeTimeToLive(r -> r.tableName("indexed")).timeToLiveDescription().timeToLiveStatus()
+              table
+                      .in(region)
+                      .describeTimeToLive(r -> r.tableName("indexed"))
+                      .timeToLiveDescription()
+                      .timeToLiveStatus()
                   == TimeToLiveStatus.ENABLED);
     }
     GlobalSecondaryIndexUpdate removal =
@@ -266,7 +276,11 @@ class ReplicaUpdatesTest {
                     .onDemandThroughputOverride(o -> o.maxReadRequestUnits(70L))));
     table.awaitRest(US);
     table.update(US, r -> r.onDemandThroughput(o -> o.maxWriteRequestUnits(30L)));
-    table.await(EU, t -> t.onDemandThroughput() != null && t.onDemandThroughput().maxWriteRequestUnits() != null);
+    table.await(
+        EU,
+        t ->
+            t.onDemandThroughput() != null
+                && t.onDemandThroughput().maxWriteRequestUnits() != null);
     assertEquals(70, table.describe(EU).onDemandThroughput().maxReadRequestUnits());
     assertNull(table.describe(US).onDemandThroughput().maxReadRequestUnits());
     assertEquals(70, table.replica(US, EU).onDemandThroughputOverride().maxReadRequestUnits());
@@ -292,17 +306,23 @@ class ReplicaUpdatesTest {
     invalid(
         "Table write capacity should either be Pay-Per-Request or AutoScaled.",
         () -> table.send(US, creation(EU)));
-    table.in(US).updateTableReplicaAutoScaling(r ->
-        r.tableName("scaled").provisionedWriteCapacityAutoScalingUpdate(scaling(1, 100)));
+    table
+        .in(US)
+        .updateTableReplicaAutoScaling(
+            r -> r.tableName("scaled").provisionedWriteCapacityAutoScalingUpdate(scaling(1, 100)));
     table.add(US, EU);
     assertEquals(List.of(100L, 100L), writeMaxima(table));
-    table.in(EU).updateTableReplicaAutoScaling(r ->
-        r.tableName("scaled").provisionedWriteCapacityAutoScalingUpdate(s -> s.maximumUnits(200L)));
+    table
+        .in(EU)
+        .updateTableReplicaAutoScaling(r ->
+            r.tableName("scaled")
+                .provisionedWriteCapacityAutoScalingUpdate(s -> s.maximumUnits(200L)));
     assertEquals(List.of(200L, 200L), writeMaxima(table));
 
     table.send(EU, reads(EU, 9));
     table.awaitRest(EU);
-    table.update(EU, r -> r.provisionedThroughput(p -> p.readCapacityUnits(9L).writeCapacityUnits(7L)));
+    table.update(
+        EU, r -> r.provisionedThroughput(p -> p.readCapacityUnits(9L).writeCapacityUnits(7L)));
     table.await(US, t -> t.provisionedThroughput().writeCapacityUnits() == 7);
     assertEquals(5, table.describe(US).provisionedThroughput().readCapacityUnits());
     table.awaitRest(US);
@@ -323,7 +343,8 @@ class ReplicaUpdatesTest {
 
     table.update(EU, r -> r.billingMode(BillingMode.PAY_PER_REQUEST));
     table.await(US, t -> t.provisionedThroughput().writeCapacityUnits() == 0);
-    assertEquals(BillingMode.PAY_PER_REQUEST, table.describe(US).billingModeSummary().billingMode());
+    assertEquals(
+        BillingMode.PAY_PER_REQUEST, table.describe(US).billingModeSummary().billingMode());
     assertNull(table.replica(US, EU).provisionedThroughputOverride());
   }
 
@@ -333,19 +354,27 @@ class ReplicaUpdatesTest {
             .regionName(EU)
             .replicaProvisionedReadCapacityAutoScalingUpdate(settings)
             .build();
-    table.in(US).updateTableReplicaAutoScaling(r -> r.tableName(table.name()).replicaUpdates(update));
+    table
+        .in(US)
+        .updateTableReplicaAutoScaling(r -> r.tableName(table.name()).replicaUpdates(update));
   }
 
   private static AutoScalingSettingsUpdate scaling(long least, long most) {
     return AutoScalingSettingsUpdate.builder()
         .minimumUnits(least)
         .maximumUnits(most)
-        .scalingPolicyUpdate(p -> p.targetTrackingScalingPolicyConfiguration(c -> c.targetValue(70.0)))
+        .scalingPolicyUpdate(
+            p -> p.targetTrackingScalingPolicyConfiguration(c -> c.targetValue(70.0)))
         .build();
   }
 
   private static List<Long> writeMaxima(SdkGlobalTable table) {
-    return table.in(US).describeTableReplicaAutoScaling(r -> r.tableName(table.name())).tableAutoScalingDescription().replicas().stream()
+    return table
+        .in(US)
+        .describeTableReplicaAutoScaling(r -> r.tableName(table.name()))
+        .tableAutoScalingDescription()
+        .replicas()
+        .stream()
         .map(replica -> replica.replicaProvisionedWriteCapacityAutoScalingSettings().maximumUnits())
         .toList();
   }
@@ -359,7 +388,8 @@ class ReplicaUpdatesTest {
         code,
         "Global table not found: " + missing,
         () -> client.describeGlobalTable(r -> r.globalTableName("pair")));
-    refused(code, missing, () -> client.describeGlobalTableSettings(r -> r.globalTableName("pair")));
+    refused(
+        code, missing, () -> client.describeGlobalTableSettings(r -> r.globalTableName("pair")));
     refused(
         code,
         missing,
@@ -377,7 +407,8 @@ class ReplicaUpdatesTest {
             + " DynamoDB global tables version 2019.11.21, instead of version 2017.11.29 (Legacy).";
     ReplicaUpdate create = ReplicaUpdate.builder().create(c -> c.regionName(AP)).build();
     invalid(
-        legacy, () -> client.updateGlobalTable(r -> r.globalTableName("pair").replicaUpdates(create)));
+        legacy,
+        () -> client.updateGlobalTable(r -> r.globalTableName("pair").replicaUpdates(create)));
     Replica replica = Replica.builder().regionName(US).build();
     invalid(
         legacy,

@@ -232,7 +232,8 @@ class ReplicationTest {
       List<String> puts = new ArrayList<>();
       for (int key = first; key < Math.min(count, first + 25); key++) {
         expected.put("old" + key, "v" + key);
-        puts.add("{'PutRequest':{'Item':{'pk':{'S':'old%d'},'v':{'S':'v%d'}}}}".formatted(key, key));
+        puts.add(
+            "{'PutRequest':{'Item':{'pk':{'S':'old%d'},'v':{'S':'v%d'}}}}".formatted(key, key));
       }
       String request = "{'RequestItems':{'" + table.name() + "':" + puts + "}}";
       JsonNode response = regions.call(US, "BatchWriteItem", request.replace('\'', '"'));

@@ -73,7 +73,9 @@ record SdkGlobalTable(TestRegions regions, String name) {
   }
 
   TableDescription update(String region, Consumer<UpdateTableRequest.Builder> change) {
-    return in(region).updateTable(request -> change.accept(request.tableName(name))).tableDescription();
+    return in(region)
+        .updateTable(request -> change.accept(request.tableName(name)))
+        .tableDescription();
   }
 
   TableDescription send(String region, ReplicationGroupUpdate... actions) {
@@ -127,7 +129,9 @@ record SdkGlobalTable(TestRegions regions, String name) {
     for (String region : members) {
       Set<String> others = new HashSet<>(Set.of(members));
       others.remove(region);
-      await(region, table -> table.tableStatus() == TableStatus.ACTIVE && others.equals(replicas(table)));
+      await(
+          region,
+          table -> table.tableStatus() == TableStatus.ACTIVE && others.equals(replicas(table)));
     }
   }
 
@@ -154,7 +158,9 @@ record SdkGlobalTable(TestRegions regions, String name) {
   }
 
   private static Set<String> replicas(TableDescription table) {
-    return table.replicas().stream().map(ReplicaDescription::regionName).collect(Collectors.toSet());
+    return table.replicas().stream()
+        .map(ReplicaDescription::regionName)
+        .collect(Collectors.toSet());
   }
 
   ReplicaDescription replica(String asked, String region) {
@@ -171,7 +177,10 @@ record SdkGlobalTable(TestRegions regions, String name) {
   }
 
   Set<String> ids(String region) {
-    return in(region).scanPaginator(request -> request.tableName(name).consistentRead(true)).items().stream()
+    return in(region)
+        .scanPaginator(request -> request.tableName(name).consistentRead(true))
+        .items()
+        .stream()
         .map(item -> item.get("id").s())
         .collect(Collectors.toSet());
   }
@@ -196,6 +205,8 @@ record SdkGlobalTable(TestRegions regions, String name) {
 
   static void inUse(Executable call) {
     refused(
-        "ResourceInUseException", "The resource which you are attempting to change is in use.", call);
+        "ResourceInUseException",
+        "The resource which you are attempting to change is in use.",
+        call);
   }
 }

@@ -161,7 +161,9 @@ public final class TestRegions implements AutoCloseable {
     return IntStream.range(first, first + count).boxed().toList();
   }
 
-  /** Writes the files of {@code partita cert region} with a new authority; returns the directory. */
+  /**
+   * Writes the files of {@code partita cert region} with a new authority; returns the directory.
+   */
   public static Path certificates(Path directory, String... regions) {
     Duration validity = Duration.ofDays(365);
     try {
@@ -224,7 +226,8 @@ public final class TestRegions implements AutoCloseable {
         .region(Region.of(region))
         .credentialsProvider(
             StaticCredentialsProvider.create(AwsBasicCredentials.create("key", "secret")))
-        .httpClientBuilder(ApacheHttpClient.builder().maxConnections(64).socketTimeout(Patience.MAX))
+        .httpClientBuilder(
+            ApacheHttpClient.builder().maxConnections(64).socketTimeout(Patience.MAX))
         .overrideConfiguration(
             settings -> settings.retryStrategy(DefaultRetryStrategy.doNotRetry()))
         .build();

@@ -1,8 +1,8 @@
 package dev.partita.conformance.upgrade;
 
-import dev.partita.conformance.ProgramClasses;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.conformance.ProgramClasses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

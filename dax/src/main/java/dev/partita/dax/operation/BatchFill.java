@@ -37,7 +37,9 @@ final class BatchFill implements AutoCloseable {
         batch.writeRequestItems(body);
         int weight = Upstream.items(batch.size());
         batch.complete(
-            context.upstream().call("BatchGetItem", body.finish(), request.caller().forCache(), weight));
+            context
+                .upstream()
+                .call("BatchGetItem", body.finish(), request.caller().forCache(), weight));
       }
     } catch (DaxException e) {
       LoggerFactory.getLogger(BatchFill.class).debug("Failed to read written items", e);

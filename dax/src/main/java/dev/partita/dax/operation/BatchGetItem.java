@@ -143,7 +143,8 @@ final class BatchGetItem {
       }
     }
     int weight = Upstream.items(count);
-    response = context.upstream().call("BatchGetItem", body.finish(), request.caller().forCache(), weight);
+    response =
+        context.upstream().call("BatchGetItem", body.finish(), request.caller().forCache(), weight);
     fill.complete(response);
     capacities.addAll(response.get("ConsumedCapacity").elements());
   }

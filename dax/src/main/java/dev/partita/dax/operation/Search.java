@@ -65,7 +65,8 @@ final class Search {
     CacheKey key = key(table, keyCondition, options);
     context
         .upstream()
-        .authorize(operation(), () -> body(request, table, keyCondition, options), request.caller());
+        .authorize(
+            operation(), () -> body(request, table, keyCondition, options), request.caller());
     if (!options.isConsistent()) {
       byte[] cached = hit(table, key);
       if (cached != null) {
@@ -99,7 +100,9 @@ final class Search {
     Expressions expressions = new Expressions();
     Projection projection = options.projection();
     RequestBody body = options.writeReports(request.newBody()).member("TableName", table.name());
-    body.member("KeyConditionExpression", expressions.condition(keyCondition == null ? null : keyCondition.duplicate()));
+    body.member(
+        "KeyConditionExpression",
+        expressions.condition(keyCondition == null ? null : keyCondition.duplicate()));
     body.member("ProjectionExpression", expressions.projection(projection));
     options.writeSearch(body, expressions, table.keys());
     expressions.writePlaceholders(body);

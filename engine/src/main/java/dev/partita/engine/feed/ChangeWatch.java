@@ -29,11 +29,12 @@ public final class ChangeWatch implements AutoCloseable {
   ChangeWatch(TableFeed feed) {
     this.feed = feed;
     int tableId = feed.table().tableId();
-    this.watcher = changed -> {
-      if (changed == tableId) {
-        var _ = signal.offer(true);
-      }
-    };
+    this.watcher =
+        changed -> {
+          if (changed == tableId) {
+            var _ = signal.offer(true);
+          }
+        };
   }
 
   /** Returns once the table may have changed since the last call, or after {@code millisMax}. */

@@ -28,8 +28,7 @@ final class FeedEvaluator {
     long closed = now;
     // A transaction commits after all its prepare times, but possibly before now.
     for (PreparedTransaction held : state.transactions.held.values()) {
-      if (held.items().stream()
-          .anyMatch(item -> ItemKeyFormat.tableId(item.key()) == tableId)) {
+      if (held.items().stream().anyMatch(item -> ItemKeyFormat.tableId(item.key()) == tableId)) {
         closed = Math.min(closed, held.preparedTime());
       }
     }

@@ -84,12 +84,14 @@ public record DerivedData(
 
   /** A copy with other subscriptions. */
   public DerivedData withSubscriptions(List<Subscription> others) {
-    return new DerivedData(indexes, streams, timeToLive, backfills, List.copyOf(others), load, replication);
+    return new DerivedData(
+        indexes, streams, timeToLive, backfills, List.copyOf(others), load, replication);
   }
 
   /** A copy with another load, or none. */
   public DerivedData withLoad(@Nullable TableLoad other) {
-    return new DerivedData(indexes, streams, timeToLive, backfills, subscriptions, other, replication);
+    return new DerivedData(
+        indexes, streams, timeToLive, backfills, subscriptions, other, replication);
   }
 
   /** How the rows of all indexes are made, in the order of the indexes. */
@@ -189,7 +191,13 @@ public record DerivedData(
   public DerivedData withIndexes(List<Index> newIndexes) {
     DerivedData changed =
         new DerivedData(
-            List.copyOf(newIndexes), streams, timeToLive, backfills, subscriptions, load, replication);
+            List.copyOf(newIndexes),
+            streams,
+            timeToLive,
+            backfills,
+            subscriptions,
+            load,
+            replication);
     return changed.withBackfills(
         backfills.stream()
             .filter(position -> {
@@ -232,7 +240,8 @@ public record DerivedData(
 
   /** A copy with another time to live, without the positions of the backfill that marked items. */
   public DerivedData withTimeToLive(@Nullable TimeToLive newTimeToLive) {
-    return new DerivedData(indexes, streams, newTimeToLive, backfills, subscriptions, load, replication)
+    return new DerivedData(
+            indexes, streams, newTimeToLive, backfills, subscriptions, load, replication)
         .withBackfills(
             backfills.stream()
                 .filter(position -> position.purpose() != BackfillPosition.TIME_TO_LIVE)

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a {@link ReplicationRecord}, and of a {@link GlobalTable}, which also travels between
- * regions; see docs/internals/formats.md.
+ * The bytes of a {@link ReplicationRecord}, and of a {@link GlobalTable}, which also travels
+ * between regions; see docs/internals/formats.md.
  */
 public final class ReplicationFormat {
 

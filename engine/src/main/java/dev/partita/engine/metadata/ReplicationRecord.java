@@ -13,10 +13,7 @@ import java.util.Objects;
  * @param disassociationProtected whether Disassociate is refused
  */
 public record ReplicationRecord(
-    GlobalTable global,
-    int ownNumber,
-    boolean filling,
-    boolean disassociationProtected) {
+    GlobalTable global, int ownNumber, boolean filling, boolean disassociationProtected) {
 
   /** The {@link Subscription#kind} of the subscriptions of other members. */
   public static final String SUBSCRIPTION_KIND = "replica";

@@ -18,7 +18,8 @@ public record ResourcePolicy(String document, long revision) {
   static FieldWriter add(FieldWriter fields, int field, @Nullable ResourcePolicy policy) {
     return policy == null
         ? fields
-        : fields.nested(field, new FieldWriter().text(1, policy.document).integer(2, policy.revision));
+        : fields.nested(
+            field, new FieldWriter().text(1, policy.document).integer(2, policy.revision));
   }
 
   static @Nullable ResourcePolicy read(FieldReader fields, int field) {

@@ -17,9 +17,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all replicas of a global table have in common, unless {@link ReplicaOverrides} say otherwise.
+ * What all replicas of a global table have in common, unless {@link ReplicaOverrides} say
+ * otherwise.
  *
- * @param globalIndexes ordered by name, and with the number 0, because each region numbers them itself
+ * @param globalIndexes ordered by name, and with the number 0, because each region numbers them
+ *     itself
  * @param capacities by the name of the global index, and {@link #TABLE}
  * @param timeToLiveAttribute null if items do not expire
  */

@@ -22,6 +22,7 @@ import dev.partita.model.AttributeValue.StringValue;
 import dev.partita.model.Item;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;

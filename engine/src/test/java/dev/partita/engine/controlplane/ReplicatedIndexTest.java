@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** The global index of a replica of a global table. */
 class ReplicatedIndexTest {
-  private static VersionedWrite write(TableDescriptor table, String key, long time, @Nullable String x) {
+  private static VersionedWrite write(
+      TableDescriptor table, String key, long time, @Nullable String x) {
     Item item =
         Item.of(Map.of("p", new StringValue(key), "x", new StringValue(x == null ? "none" : x)));
     byte[] portable = VersionedWrite.portableKey(ItemKeys.ofItem(table, item));

@@ -162,7 +162,8 @@ final class RegionSimulation {
 
   private VersionedWrite written(MemoryRegion region, int key, @Nullable VersionedWrite before) {
     VersionedWrite write = Objects.requireNonNull(region.stored(key));
-    assertTrue(before == null || ORDER.compare(write, before) > 0, "a write beats what it replaces");
+    assertTrue(
+        before == null || ORDER.compare(write, before) > 0, "a write beats what it replaces");
     winners.merge(key, write, (one, other) -> ORDER.compare(one, other) < 0 ? other : one);
     return write;
   }
@@ -223,7 +224,8 @@ final class RegionSimulation {
     List<MergeItems.Write> placed = List.of(new MergeItems.Write(place.partition(), write));
     Outcome whole =
         target.submit(
-            place.group(), callback -> new MergeItems(map.tableId(), placed, true, null, 1, callback));
+            place.group(),
+            callback -> new MergeItems(map.tableId(), placed, true, null, 1, callback));
     Outcome outcome = assertInstanceOf(Outcome.ItemsApplied.class, whole).items().getFirst();
     if (outcome instanceof Outcome.TransactionConflict) {
       events.add(Event.LOCKED);
@@ -307,7 +309,8 @@ final class RegionSimulation {
       Item expected = winner == null ? null : winner.item();
       assertEquals(expected, region.get(key), "item " + key);
       if (expected != null) {
-        assertEquals(winner.version(), Objects.requireNonNull(region.stored(key)).version(), "item " + key);
+        assertEquals(
+            winner.version(), Objects.requireNonNull(region.stored(key)).version(), "item " + key);
         items.add(expected);
       }
     }

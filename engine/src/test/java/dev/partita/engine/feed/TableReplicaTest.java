@@ -236,12 +236,15 @@ class TableReplicaTest {
     first.delete(3);
     first.delete(4);
     first.put(4, "again");
-    assertEquals(2, Objects.requireNonNull(first.replica().changes(MemoryRegion.PEER).next()).writes().size());
+    assertEquals(
+        2,
+        Objects.requireNonNull(first.replica().changes(MemoryRegion.PEER).next()).writes().size());
     assertEquals(report(15, 0, 0), second.replica().merge(outgoing(first), true));
     List<VersionedWrite> scanned = first.scan();
     assertEquals(12, scanned.size());
     for (int index = 1; index < scanned.size(); index++) {
-      assertTrue(Arrays.compareUnsigned(scanned.get(index - 1).key(), scanned.get(index).key()) < 0);
+      assertTrue(
+          Arrays.compareUnsigned(scanned.get(index - 1).key(), scanned.get(index).key()) < 0);
     }
     assertEquals(report(0, 0, 12), second.replica().merge(scanned, false));
     assertEquals(11, second.size(ColumnFamily.ITEMS));

@@ -158,7 +158,8 @@ class MergeEvaluatorTest {
   private List<Outcome> merge(boolean isMetered, VersionedWrite... writes) {
     List<MergeItems.Write> placed =
         Arrays.stream(writes).map(write -> new MergeItems.Write(PARTITION, write)).toList();
-    Outcome outcome = submit(callback -> new MergeItems(TABLE, placed, isMetered, null, 1, callback));
+    Outcome outcome =
+        submit(callback -> new MergeItems(TABLE, placed, isMetered, null, 1, callback));
     return assertInstanceOf(Outcome.ItemsApplied.class, outcome).items();
   }
 

@@ -47,8 +47,9 @@ final class Coordination {
   Message.Response ask(String region, Message message) throws IOException {
     try {
       return Message.Response.decode(
-          host.links().send(region, Message.KIND, message.encode(), TIMEOUT_MILLIS).get(
-              2L * TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+          host.links()
+              .send(region, Message.KIND, message.encode(), TIMEOUT_MILLIS)
+              .get(2L * TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
@@ -90,7 +91,9 @@ final class Coordination {
     }
   }
 
-  /** Changes the desired state. On return the coordinator and this region have stored the change. */
+  /**
+   * Changes the desired state. On return the coordinator and this region have stored the change.
+   */
   void change(TableDescriptor table, Decision decision) throws IOException {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Proposal proposal = decide(table, decision);

@@ -109,7 +109,10 @@ final class DesiredTables {
     return table.derived().enabledStream() != null
         ? table.derived()
         : StreamRules.update(
-            table, new StreamSpecification(true, shared.stream()), maker, host.clock().wallMillis());
+            table,
+            new StreamSpecification(true, shared.stream()),
+            maker,
+            host.clock().wallMillis());
   }
 
   private DerivedData withTimeToLive(DerivedData derived, SharedSettings shared) {

@@ -235,7 +235,8 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
   @Override
   public byte[] askScaling(String region, String tableName, byte[] request) {
     try {
-      byte[] response = coordination.ask(region, new Message(tableName, null, null, request)).scaling();
+      byte[] response =
+          coordination.ask(region, new Message(tableName, null, null, request)).scaling();
       if (response.length == 0) {
         throw ReplicaRules.inUse(); // The replica there does not exist yet, or no longer.
       }

@@ -119,7 +119,8 @@ final class LocalReplicas {
           if (table == null || record == null || !record.global().id().equals(theirs.id())) {
             return join(maker, name, theirs, response);
           }
-          GlobalTable merged = record.isReplicated() ? merge(record, from, theirs) : record.global();
+          GlobalTable merged =
+              record.isReplicated() ? merge(record, from, theirs) : record.global();
           boolean accepts =
               proposal != null
                   && !merged.isAfter(theirs)
@@ -135,7 +136,10 @@ final class LocalReplicas {
   }
 
   private @Nullable TableDescriptor join(
-      TableMaker maker, String name, GlobalTable theirs, AtomicReference<Message.Response> response) {
+      TableMaker maker,
+      String name,
+      GlobalTable theirs,
+      AtomicReference<Message.Response> response) {
     Member self = theirs.member(host.region());
     if (self == null || self.status() != Member.Status.CREATING) {
       return null;
@@ -168,8 +172,8 @@ final class LocalReplicas {
   }
 
   /**
-   * The later of two versions. A removal by an operator is never undone: neither by what the removed
-   * member did meanwhile, nor by a concurrent removal in another region.
+   * The later of two versions. A removal by an operator is never undone: neither by what the
+   * removed member did meanwhile, nor by a concurrent removal in another region.
    */
   static GlobalTable merge(ReplicationRecord record, String from, GlobalTable theirs) {
     GlobalTable ours = record.global();

@@ -98,6 +98,8 @@ record Message(
   }
 
   private static @Nullable GlobalTable global(FieldReader fields, int field) {
-    return fields.has(field) ? ReplicationFormat.globalTable(fields.nested(field).getFirst()) : null;
+    return fields.has(field)
+        ? ReplicationFormat.globalTable(fields.nested(field).getFirst())
+        : null;
   }
 }

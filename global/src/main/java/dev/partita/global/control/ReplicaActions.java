@@ -160,7 +160,9 @@ final class ReplicaActions {
             SettingsChanges.override(global.settings(), keyed, asked, /* isNew= */ true)));
   }
 
-  /** A global table of this table alone. A last member keeps the id and goes on with the numbers. */
+  /**
+   * A global table of this table alone. A last member keeps the id and goes on with the numbers.
+   */
   private GlobalTable founded(TableDescriptor table) {
     ReplicationRecord last = table.derived().replication();
     int number = last == null ? 0 : last.ownNumber();

@@ -58,8 +58,8 @@ final class SettingsChanges {
                 && was.capacities().containsKey(name)
                 && now.capacities().containsKey(name);
     Map<String, SharedSettings.Units> capacities = new HashMap<>(now.capacities());
-    capacities.replaceAll(
-        (name, units) -> stays.test(name) ? units(base.units(name), was.units(name), units) : units);
+    capacities.replaceAll((name, units) ->
+        stays.test(name) ? units(base.units(name), was.units(name), units) : units);
     GlobalTable changed =
         global.with(
             new SharedSettings(
@@ -118,7 +118,10 @@ final class SettingsChanges {
    * AWS, Create ignores unknown indexes, and read units of a table on demand.
    */
   static ReplicaOverrides override(
-      SharedSettings shared, ReplicaOverrides present, ReplicaUpdate.Settings asked, boolean isNew) {
+      SharedSettings shared,
+      ReplicaOverrides present,
+      ReplicaUpdate.Settings asked,
+      boolean isNew) {
     Map<String, Long> units = new HashMap<>(present.readUnits());
     Map<String, Long> maxima = new HashMap<>(present.readMaxima());
     boolean onDemand = shared.billingMode() == BillingMode.PAY_PER_REQUEST;

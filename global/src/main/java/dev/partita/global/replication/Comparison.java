@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param diverged keys that differ although every write of them was delivered
  * @param next where the shortest page ends; null at the end of the table
  */
-record Comparison(long items, long tombstones, long lagging, List<Divergence> diverged, byte @Nullable [] next) {
+record Comparison(
+    long items, long tombstones, long lagging, List<Divergence> diverged, byte @Nullable [] next) {
   /**
    * A key that replication will not repair.
    *

@@ -76,7 +76,13 @@ class GlobalTableVersionsTest {
         IntStream.range(0, size)
             .mapToObj(number ->
                 new Member(
-                    number, "r" + number, Member.Status.ACTIVE, 0, random.nextLong(), 4, overrides()))
+                    number,
+                    "r" + number,
+                    Member.Status.ACTIVE,
+                    0,
+                    random.nextLong(),
+                    4,
+                    overrides()))
             .toList();
     return new GlobalTable("id", 0, random.nextInt(100), size, members, List.of(), settings);
   }

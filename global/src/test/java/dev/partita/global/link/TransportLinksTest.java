@@ -75,7 +75,8 @@ class TransportLinksTest {
     return from.send(to, ECHO, BODY, PATIENT_MILLIS);
   }
 
-  private static void assertFails(Reason reason, boolean mayHaveArrived, CompletableFuture<?> sent) {
+  private static void assertFails(
+      Reason reason, boolean mayHaveArrived, CompletableFuture<?> sent) {
     LinkException failure =
         assertInstanceOf(
             LinkException.class, assertThrows(CompletionException.class, sent::join).getCause());
@@ -162,7 +163,8 @@ class TransportLinksTest {
   void aServerControlsTheRequestsThatRemoteRegionsSendToIt() {
     Wires wires = new Wires();
     LinkFaults atB = new LinkFaults(List.of("b"), List.of("a"), scheduler);
-    RegionLinks sender = new TransportLinks("a", List.of("b"), wires.of("a"), _ -> up(), null, null);
+    RegionLinks sender =
+        new TransportLinks("a", List.of("b"), wires.of("a"), _ -> up(), null, null);
     echoing(new TransportLinks("b", List.of("a"), wires.of("b"), _ -> up(), atB, null));
     atB.set(A_TO_B, LinkFaults.CUT);
     assertFails(Reason.NO_CONNECTION, false, send(sender, "b"));
@@ -212,7 +214,8 @@ class TransportLinksTest {
         public void send(NodeId to, Request request, ReplyCallback callback) {
           receivers
               .get(to + "/" + request.kind())
-              .received(new NodeId(node), request, body -> callback.replied(new Reply.Answer(body)));
+              .received(
+                  new NodeId(node), request, body -> callback.replied(new Reply.Answer(body)));
         }
 
         @Override

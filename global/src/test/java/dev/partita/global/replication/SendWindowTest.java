@@ -58,12 +58,13 @@ class SendWindowTest {
       throws IOException {
     Iterator<Integer> numbers = IntStream.range(0, pages).iterator();
     int[] requestsAtCheck = {0};
-    Messages.Check check = () -> {
-      if (requestsAtCheck[0] == requests) {
-        respond();
-      }
-      requestsAtCheck[0] = requests;
-    };
+    Messages.Check check =
+        () -> {
+          if (requestsAtCheck[0] == requests) {
+            respond();
+          }
+          requestsAtCheck[0] = requests;
+        };
     try (SendWindow window = new SendWindow(FieldWriter::new, link, budget, figures, check)) {
       assertTrue(
           window.sendAll(

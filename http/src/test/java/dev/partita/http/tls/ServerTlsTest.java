@@ -93,7 +93,8 @@ class ServerTlsTest {
   @Test
   void oneFileMayHoldBothAndMayBeReadableByAll() throws IOException {
     assertFalse(ServerTls.isReadableByAll(files.key()));
-    Files.writeString(files.key(), Files.readString(files.key()) + TestCertificates.text("pkcs8.pem"));
+    Files.writeString(
+        files.key(), Files.readString(files.key()) + TestCertificates.text("pkcs8.pem"));
     Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r--r--"));
     assertTrue(ServerTls.isReadableByAll(files.key()));
     try (ServerTls tls = ServerTls.start(new TlsFiles(files.key(), files.key()), clock)) {

@@ -39,7 +39,8 @@ public final class TestCertificates {
     byte[] root = text("authority.pem").getBytes(StandardCharsets.US_ASCII);
     store.setCertificateEntry(
         "root",
-        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(root)));
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(new ByteArrayInputStream(root)));
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(store);
     SSLContext context = SSLContext.getInstance("TLS");

@@ -66,7 +66,10 @@ public record ProvisionedUnits(long read, long write) {
     return updater.update(
         TreeCodec.JSON.write(
             Map.of(
-                "TableName", resource.table(), "ReplicaUpdates", List.of(Map.of("Update", update)))));
+                "TableName",
+                resource.table(),
+                "ReplicaUpdates",
+                List.of(Map.of("Update", update)))));
   }
 
   /** Changes the units of a resource. Returns null, or why that is refused. Waits. */

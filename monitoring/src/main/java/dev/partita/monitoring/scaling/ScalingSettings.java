@@ -80,6 +80,7 @@ final class ScalingSettings {
           members.has("ScaleInCooldown") ? (int) members.integer("ScaleInCooldown") : null,
           members.has("DisableScaleIn") ? members.flag("DisableScaleIn", false) : null);
     }
+
     static StructureBinding<Tracking> bind(Slots slots) {
       Slot<Double> target = slots.decimal("TargetValue");
       Slot<Integer> outCooldown = slots.integer("ScaleOutCooldown");
@@ -174,7 +175,8 @@ final class ScalingSettings {
         false,
         target.text("RoleARN"),
         documents.list(ScalingService.POLICY, resource.key() + "|").stream()
-            .map(each -> new Policy(each.text("PolicyName"), Tracking.of(each.structure(CONFIGURATION))))
+            .map(each ->
+                new Policy(each.text("PolicyName"), Tracking.of(each.structure(CONFIGURATION))))
             .findFirst()
             .orElse(null));
   }
@@ -191,7 +193,8 @@ final class ScalingSettings {
         .add("MaximumUnits", present.most)
         .add("AutoScalingRoleArn", present.role)
         .addStructures(
-            "ScalingPolicies", present.policy == null ? List.of() : List.of(policy(present.policy)));
+            "ScalingPolicies",
+            present.policy == null ? List.of() : List.of(policy(present.policy)));
   }
 
   private static AnswerMembers policy(Policy policy) {

@@ -176,7 +176,8 @@ public final class TableReplicaAutoScaling {
     TableDescriptor table = find(request.table);
     Map<ScalableResource, Change> writes = new LinkedHashMap<>();
     add(writes, table, null, Access.WRITE, request.writes);
-    request.indexWrites.forEach(index -> add(writes, table, index.name, Access.WRITE, index.change));
+    request.indexWrites.forEach(
+        index -> add(writes, table, index.name, Access.WRITE, index.change));
     Map<String, Map<ScalableResource, Change>> byRegion = new LinkedHashMap<>();
     statuses(table).keySet().forEach(region -> byRegion.put(region, new LinkedHashMap<>(writes)));
     for (OfReplica replica : request.replicas) {
@@ -186,11 +187,13 @@ public final class TableReplicaAutoScaling {
             "Table " + table.name() + " has no replica in region " + replica.region);
       }
       add(changes, table, null, Access.READ, replica.reads);
-      replica.indexReads.forEach(index -> add(changes, table, index.name, Access.READ, index.change));
+      replica.indexReads.forEach(
+          index -> add(changes, table, index.name, Access.READ, index.change));
     }
     ReplicationRecord record = table.replication();
     if (record == null || replicas == null) {
-      Map<ScalableResource, Change> changes = Objects.requireNonNull(byRegion.get(identity.region()));
+      Map<ScalableResource, Change> changes =
+          Objects.requireNonNull(byRegion.get(identity.region()));
       ScalingSettings present = settings.get();
       changes.forEach(present::check);
       changes.forEach(present::change);
@@ -216,7 +219,10 @@ public final class TableReplicaAutoScaling {
       return Map.of(identity.region(), "ACTIVE");
     }
     Map<String, String> statuses = new LinkedHashMap<>();
-    record.global().members().forEach(each -> statuses.put(each.region(), ReplicaDescriptions.status(each)));
+    record
+        .global()
+        .members()
+        .forEach(each -> statuses.put(each.region(), ReplicaDescriptions.status(each)));
     return statuses;
   }
 

@@ -47,11 +47,7 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     }
     if (now.isAfter(end(authority)) || now.isBefore(begin(authority))) {
       throw new RefusedCertificateException(
-          subject()
-              + " is valid from "
-              + begin(authority)
-              + " until "
-              + end(authority));
+          subject() + " is valid from " + begin(authority) + " until " + end(authority));
     }
   }
 

@@ -58,7 +58,9 @@ public final class AccessControl implements AutoCloseable {
     AccessControl control = new AccessControl(host);
     Transport transport = host.transport();
     if (transport != null) {
-      transport.receive(PeerMessage.ACCESS.kind(), (_, request, responder) -> control.receive(request, responder));
+      transport.receive(
+          PeerMessage.ACCESS.kind(),
+          (_, request, responder) -> control.receive(request, responder));
     }
     AuthMode given = host.settings().mode();
     if ((given != null && given != AuthMode.OPEN)
@@ -79,7 +81,8 @@ public final class AccessControl implements AutoCloseable {
   }
 
   private void receive(Transport.Request request, Transport.Responder responder) {
-    Thread.startVirtualThread(() -> responder.answer(service().commands.answer(request.body(), service().upkeep)));
+    Thread.startVirtualThread(
+        () -> responder.answer(service().commands.answer(request.body(), service().upkeep)));
   }
 
   /** Notices what other nodes change. */

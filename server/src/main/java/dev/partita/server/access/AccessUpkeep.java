@@ -123,7 +123,8 @@ final class AccessUpkeep {
 
   private void startInCluster() throws IOException {
     long begin = host.clock().monotonicNanos();
-    while ((state.isCurrent() || host.catalog().isLed()) && host.clock().monotonicNanos() - begin < START_NANOS_MAX) {
+    while ((state.isCurrent() || host.catalog().isLed())
+        && host.clock().monotonicNanos() - begin < START_NANOS_MAX) {
       if (mode() != AuthMode.OPEN
           && state.isCurrent()
           && host.catalog().format() < AccessRecords.FORMAT) {

@@ -160,7 +160,9 @@ final class IdentityCommands {
       return new Result(
           OK,
           Members.json(
-              command.changes() ? change(command, members) : command.action().run(edit(), members)));
+              command.changes()
+                  ? change(command, members)
+                  : command.action().run(edit(), members)));
     } catch (CommandException refused) {
       return Result.error(refused.status(), String.valueOf(refused.getMessage()));
     } catch (MetadataUnavailableException unavailable) {

@@ -101,6 +101,7 @@ final class IdentityEndpoint implements RequestHandler {
     HttpResponse response =
         new HttpResponse(result.status(), "application/json", result.json())
             .withHeader("Cache-Control", "no-store");
-    responder.respond(() -> result.status() == 405 ? response.withHeader("Allow", "POST") : response);
+    responder.respond(
+        () -> result.status() == 405 ? response.withHeader("Allow", "POST") : response);
   }
 }

@@ -30,7 +30,8 @@ final class LinkControls {
     long millis = millis(parameters);
     return switch (Objects.requireNonNullElse(parameters.optionalText("BothWays"), "false")) {
       case "false" -> List.of(new Setting.Link(from, to, millis));
-      case "true" -> List.of(new Setting.Link(from, to, millis), new Setting.Link(to, from, millis));
+      case "true" ->
+          List.of(new Setting.Link(from, to, millis), new Setting.Link(to, from, millis));
       default -> throw AdminException.badRequest("BothWays must be true or false");
     };
   }

@@ -24,7 +24,8 @@ public final class RemoveRegionCommand {
 
   private void remove(AdminParameters parameters, AdminReply reply) throws AdminException {
     String region = parameters.text("Region");
-    String table = parameters.optionalText("TableName") == null ? null : parameters.text("TableName");
+    String table =
+        parameters.optionalText("TableName") == null ? null : parameters.text("TableName");
     CompletableFuture<List<String>> removed;
     try {
       removed = control.removeRegion(region, table);

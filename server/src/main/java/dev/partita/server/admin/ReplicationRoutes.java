@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The admin routes and metrics of global tables. They wait for other nodes on their own threads. */
+/**
+ * The admin routes and metrics of global tables. They wait for other nodes on their own threads.
+ */
 public final class ReplicationRoutes implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicationRoutes.class);
   private static final int THREADS_MAX = 16;

@@ -13,7 +13,7 @@ public record SecurityMetrics(@Nullable ServerTls tls, @Nullable FileAuditLog au
         text,
         "partita_tls_certificate_days_left",
         "Days until the certificate for clients expires.",
-        tls == null ? null : Long.valueOf(tls.daysLeft()));
+        tls == null ? null : Double.valueOf(tls.daysLeft()));
     add(
         text,
         "partita_tls_reload_failing",
@@ -36,7 +36,7 @@ public record SecurityMetrics(@Nullable ServerTls tls, @Nullable FileAuditLog au
         audit == null ? null : Long.valueOf(audit.dropped()));
   }
 
-  private static void add(MetricsText text, String name, String help, @Nullable Long value) {
+  private static void add(MetricsText text, String name, String help, @Nullable Number value) {
     text.begin(name, name.endsWith("_total") ? "counter" : "gauge", help);
     if (value != null) {
       text.sample(name, value);

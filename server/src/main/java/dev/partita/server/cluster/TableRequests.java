@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class TableRequests implements WireHandler {
   private static final int KIND = PeerMessage.TABLE_REQUEST.kind();
 
-
   /** Precedes a verified caller (format 5). A client's header is never forwarded as it is. */
   private static final String VERIFIED = "verified ";
 

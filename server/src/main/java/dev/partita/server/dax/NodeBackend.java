@@ -47,7 +47,8 @@ final class NodeBackend implements Backend {
     }
     return caller.equals(Caller.ANONYMOUS)
         ? new RequestContext.Parsed(new Anonymous(), null, null, null)
-        : new RequestContext.Parsed(new AccessKey(caller.accessKeyId()), caller.region(), null, null);
+        : new RequestContext.Parsed(
+            new AccessKey(caller.accessKeyId()), caller.region(), null, null);
   }
 
   private final class Call implements WireCallback {

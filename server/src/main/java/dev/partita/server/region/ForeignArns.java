@@ -48,7 +48,11 @@ public final class ForeignArns implements WireHandler {
   private final Set<String> others;
 
   /** Guards the {@code entry} of {@code region}; {@code errors} encodes a refusal. */
-  public ForeignArns(WireHandler entry, Function<ApiError, WireResponse> errors, String region, List<String> others) {
+  public ForeignArns(
+      WireHandler entry,
+      Function<ApiError, WireResponse> errors,
+      String region,
+      List<String> others) {
     this.entry = entry;
     this.errors = errors;
     this.region = region;
@@ -70,7 +74,9 @@ public final class ForeignArns implements WireHandler {
     callback.respond(() -> errors.apply(error));
   }
 
-  /** Whether the body has a string that begins with {@code arn:}, or an escape that may hide one. */
+  /**
+   * Whether the body has a string that begins with {@code arn:}, or an escape that may hide one.
+   */
   private static boolean mayContainArn(byte[] body) {
     for (int at = 0; at < body.length - 4; at++) {
       if (body[at] == '"'

@@ -86,7 +86,8 @@ public record RegionSettings(List<String> regions, @Nullable LinkSettings links)
     }
     long bytesMin = PROCESS_BYTES_MIN + regions.size() * REGION_BYTES_MIN;
     if (memoryBytes < bytesMin) {
-      errors.add("%d regions need memory of at least %dM".formatted(regions.size(), bytesMin >> 20));
+      errors.add(
+          "%d regions need memory of at least %dM".formatted(regions.size(), bytesMin >> 20));
     }
     return errors;
   }

@@ -31,8 +31,7 @@ public final class DeleteTable implements Operation<String> {
   }
 
   /** Passes the changes of global tables to {@code replicas}. */
-  public DeleteTable(
-      RequestRouter router, TableDescriptions descriptions, Replicas replicas) {
+  public DeleteTable(RequestRouter router, TableDescriptions descriptions, Replicas replicas) {
     this.replicas = replicas;
     this.router = router;
     this.descriptions = descriptions;
@@ -56,7 +55,10 @@ public final class DeleteTable implements Operation<String> {
 
   @Override
   public void execute(String tableName, ApiCallback callback) {
-    descriptions.count(tableName, callback, counts -> {
+    descriptions.count(
+        tableName,
+        callback,
+        counts -> {
           try {
             delete(tableName, counts, callback);
           } catch (ApiException refused) {

@@ -80,7 +80,8 @@ public final class ReplicaDescriptions {
     Long read = overrides.readUnits().get(name);
     Long maximum = overrides.readMaxima().get(name);
     SharedSettings.Units units = settings.units(name, overrides);
-    WarmUnits warm = WarmUnits.of(settings.billingMode(), units.read(), units.write(), units.warm());
+    WarmUnits warm =
+        WarmUnits.of(settings.billingMode(), units.read(), units.write(), units.warm());
     return to.add(
             "ProvisionedThroughputOverride",
             read == null ? null : new AnswerMembers().add("ReadCapacityUnits", read))

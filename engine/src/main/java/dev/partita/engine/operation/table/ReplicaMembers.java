@@ -20,7 +20,8 @@ final class ReplicaMembers {
     Slot<ReplicaUpdate.Settings> create = slots.structure("Create", ReplicaMembers::settings);
     Slot<ReplicaUpdate.Settings> update = slots.structure("Update", ReplicaMembers::settings);
     Slot<String> delete = slots.structure("Delete", inner -> inner.string("RegionName")::require);
-    Slot<ReplicaUpdate.Disassociation> disassociate = slots.structure("Disassociate", ReplicaMembers::disassociation);
+    Slot<ReplicaUpdate.Disassociation> disassociate =
+        slots.structure("Disassociate", ReplicaMembers::disassociation);
     return input ->
         new ReplicaUpdate(
             create.get(input), update.get(input), delete.get(input), disassociate.get(input));

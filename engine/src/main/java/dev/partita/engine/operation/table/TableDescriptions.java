@@ -73,31 +73,32 @@ public final class TableDescriptions {
     StreamDescriptor latest = table.derived().latestStream();
     IndexDescriptions.ByKind described =
         indexes.of(going ? List.of() : table.indexes(), table, counts);
-    AnswerMembers description = new AnswerMembers()
-        .addStructures("AttributeDefinitions", going ? null : attributeDefinitions(table))
-        .add("TableName", table.name())
-        .addStructures("KeySchema", going ? null : keySchema(table.keySchema()))
-        .add("TableStatus", table.status())
-        .add("CreationDateTime", going ? null : seconds(table.created()))
-        .add("ProvisionedThroughput", throughput(settings))
-        .add("TableSizeBytes", counters.itemBytes())
-        .add("ItemCount", counters.itemCount())
-        .add("TableArn", identity.tableArn(table.name()))
-        .add("TableId", table.uuid())
-        .add("BillingModeSummary", billing(settings))
-        .addStructures("LocalSecondaryIndexes", described.local())
-        .addStructures("GlobalSecondaryIndexes", described.global())
-        .add("StreamSpecification", enabled == null ? null : stream(enabled))
-        .add("LatestStreamLabel", latest == null ? null : latest.label())
-        .add(
-            "LatestStreamArn",
-            latest == null ? null : identity.streamArn(table.name(), latest.label()))
-        .add("RestoreSummary", restore(table.derived().load()))
-        .add("SSEDescription", encryption(settings))
-        .add("TableClassSummary", tableClass(settings))
-        .add("DeletionProtectionEnabled", settings.deletionProtectionEnabled())
-        .add("OnDemandThroughput", onDemand(settings.onDemandThroughput()))
-        .add("WarmThroughput", going ? null : warmThroughput(table));
+    AnswerMembers description =
+        new AnswerMembers()
+            .addStructures("AttributeDefinitions", going ? null : attributeDefinitions(table))
+            .add("TableName", table.name())
+            .addStructures("KeySchema", going ? null : keySchema(table.keySchema()))
+            .add("TableStatus", table.status())
+            .add("CreationDateTime", going ? null : seconds(table.created()))
+            .add("ProvisionedThroughput", throughput(settings))
+            .add("TableSizeBytes", counters.itemBytes())
+            .add("ItemCount", counters.itemCount())
+            .add("TableArn", identity.tableArn(table.name()))
+            .add("TableId", table.uuid())
+            .add("BillingModeSummary", billing(settings))
+            .addStructures("LocalSecondaryIndexes", described.local())
+            .addStructures("GlobalSecondaryIndexes", described.global())
+            .add("StreamSpecification", enabled == null ? null : stream(enabled))
+            .add("LatestStreamLabel", latest == null ? null : latest.label())
+            .add(
+                "LatestStreamArn",
+                latest == null ? null : identity.streamArn(table.name(), latest.label()))
+            .add("RestoreSummary", restore(table.derived().load()))
+            .add("SSEDescription", encryption(settings))
+            .add("TableClassSummary", tableClass(settings))
+            .add("DeletionProtectionEnabled", settings.deletionProtectionEnabled())
+            .add("OnDemandThroughput", onDemand(settings.onDemandThroughput()))
+            .add("WarmThroughput", going ? null : warmThroughput(table));
     ReplicationRecord replication = table.replication();
     if (replication != null) {
       ReplicaDescriptions.addTo(description, table, replication);

@@ -55,7 +55,14 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
       TableSettingsRules settingsRules,
       ThroughputQuotas quotas,
       Clock clock) {
-    this(router, controlPlane, descriptions, settingsRules, quotas, clock, new Replicas(router, controlPlane));
+    this(
+        router,
+        controlPlane,
+        descriptions,
+        settingsRules,
+        quotas,
+        clock,
+        new Replicas(router, controlPlane));
   }
 
   /** Passes the changes of global tables to {@code replicas}. */
@@ -65,7 +72,8 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
       TableDescriptions descriptions,
       TableSettingsRules settingsRules,
       ThroughputQuotas quotas,
-      Clock clock, Replicas replicas) {
+      Clock clock,
+      Replicas replicas) {
     this.replicas = replicas;
     this.router = router;
     this.controlPlane = controlPlane;
@@ -102,19 +110,19 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
             "Partita does not support MultiRegionConsistency STRONG yet");
       }
       return new UpdateTableRequest(
-            settings.tableName.require(input),
-            settings.definitions.get(input),
-            settings.billingMode.get(input),
-            settings.provisioned.get(input),
-            globalIndexUpdates.get(input),
-            settings.stream.get(input),
-            settings.encryption.get(input),
-            settings.tableClass.get(input),
-            settings.deletionProtection.get(input),
-            settings.warm.get(input),
-            settings.onDemand.get(input),
-            replicaUpdates.get(input),
-            protection.get(input));
+          settings.tableName.require(input),
+          settings.definitions.get(input),
+          settings.billingMode.get(input),
+          settings.provisioned.get(input),
+          globalIndexUpdates.get(input),
+          settings.stream.get(input),
+          settings.encryption.get(input),
+          settings.tableClass.get(input),
+          settings.deletionProtection.get(input),
+          settings.warm.get(input),
+          settings.onDemand.get(input),
+          replicaUpdates.get(input),
+          protection.get(input));
     };
   }
 

@@ -35,7 +35,8 @@ public final class UpdateTimeToLive implements Operation<UpdateTimeToLive.Reques
   }
 
   /** Passes the changes of global tables to {@code replicas}. */
-  public UpdateTimeToLive(RequestRouter router, ControlPlane controlPlane, Clock clock, Replicas replicas) {
+  public UpdateTimeToLive(
+      RequestRouter router, ControlPlane controlPlane, Clock clock, Replicas replicas) {
     this.replicas = replicas;
     this.router = router;
     this.controlPlane = controlPlane;

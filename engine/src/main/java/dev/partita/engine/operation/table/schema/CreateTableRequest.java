@@ -35,20 +35,35 @@ public record CreateTableRequest(
 
   /** A request without a resource policy. */
   public CreateTableRequest(
-    String tableName,
-    @Nullable List<AttributeDefinition> attributeDefinitions,
-    @Nullable List<KeySchemaElement> keySchema,
-    @Nullable List<LocalSecondaryIndex> localSecondaryIndexes,
-    @Nullable List<GlobalSecondaryIndex> globalSecondaryIndexes,
-    @Nullable BillingMode billingMode,
-    @Nullable ProvisionedThroughput provisionedThroughput,
-    @Nullable StreamSpecification streamSpecification,
-    @Nullable SseSpecification sseSpecification,
-    @Nullable List<Tag> tags,
-    @Nullable TableClass tableClass,
-    @Nullable Boolean deletionProtectionEnabled,
-    @Nullable WarmThroughput warmThroughput,
-    @Nullable OnDemandThroughput onDemandThroughput) {
-    this(tableName, attributeDefinitions, keySchema, localSecondaryIndexes, globalSecondaryIndexes, billingMode, provisionedThroughput, streamSpecification, sseSpecification, tags, tableClass, deletionProtectionEnabled, warmThroughput, onDemandThroughput, null);
+      String tableName,
+      @Nullable List<AttributeDefinition> attributeDefinitions,
+      @Nullable List<KeySchemaElement> keySchema,
+      @Nullable List<LocalSecondaryIndex> localSecondaryIndexes,
+      @Nullable List<GlobalSecondaryIndex> globalSecondaryIndexes,
+      @Nullable BillingMode billingMode,
+      @Nullable ProvisionedThroughput provisionedThroughput,
+      @Nullable StreamSpecification streamSpecification,
+      @Nullable SseSpecification sseSpecification,
+      @Nullable List<Tag> tags,
+      @Nullable TableClass tableClass,
+      @Nullable Boolean deletionProtectionEnabled,
+      @Nullable WarmThroughput warmThroughput,
+      @Nullable OnDemandThroughput onDemandThroughput) {
+    this(
+        tableName,
+        attributeDefinitions,
+        keySchema,
+        localSecondaryIndexes,
+        globalSecondaryIndexes,
+        billingMode,
+        provisionedThroughput,
+        streamSpecification,
+        sseSpecification,
+        tags,
+        tableClass,
+        deletionProtectionEnabled,
+        warmThroughput,
+        onDemandThroughput,
+        null);
   }
 }

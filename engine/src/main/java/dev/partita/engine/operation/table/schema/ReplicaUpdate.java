@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One element of UpdateTable's ReplicaUpdates. After {@link ReplicaRules} it has exactly one action.
+ * One element of UpdateTable's ReplicaUpdates. After {@link ReplicaRules} it has exactly one
+ * action.
  *
  * @param delete a region
  */

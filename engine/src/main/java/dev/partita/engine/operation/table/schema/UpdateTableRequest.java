@@ -30,17 +30,30 @@ public record UpdateTableRequest(
 
   /** A request that does not concern replicas. */
   public UpdateTableRequest(
-    String tableName,
-    @Nullable List<AttributeDefinition> attributeDefinitions,
-    @Nullable BillingMode billingMode,
-    @Nullable ProvisionedThroughput provisionedThroughput,
-    @Nullable List<GlobalSecondaryIndexUpdate> globalSecondaryIndexUpdates,
-    @Nullable StreamSpecification streamSpecification,
-    @Nullable SseSpecification sseSpecification,
-    @Nullable TableClass tableClass,
-    @Nullable Boolean deletionProtectionEnabled,
-    @Nullable WarmThroughput warmThroughput,
-    @Nullable OnDemandThroughput onDemandThroughput) {
-    this(tableName, attributeDefinitions, billingMode, provisionedThroughput, globalSecondaryIndexUpdates, streamSpecification, sseSpecification, tableClass, deletionProtectionEnabled, warmThroughput, onDemandThroughput, null, null);
+      String tableName,
+      @Nullable List<AttributeDefinition> attributeDefinitions,
+      @Nullable BillingMode billingMode,
+      @Nullable ProvisionedThroughput provisionedThroughput,
+      @Nullable List<GlobalSecondaryIndexUpdate> globalSecondaryIndexUpdates,
+      @Nullable StreamSpecification streamSpecification,
+      @Nullable SseSpecification sseSpecification,
+      @Nullable TableClass tableClass,
+      @Nullable Boolean deletionProtectionEnabled,
+      @Nullable WarmThroughput warmThroughput,
+      @Nullable OnDemandThroughput onDemandThroughput) {
+    this(
+        tableName,
+        attributeDefinitions,
+        billingMode,
+        provisionedThroughput,
+        globalSecondaryIndexUpdates,
+        streamSpecification,
+        sseSpecification,
+        tableClass,
+        deletionProtectionEnabled,
+        warmThroughput,
+        onDemandThroughput,
+        null,
+        null);
   }
 }
