@@ -2,7 +2,9 @@
 
 window.drive = (() => {
   const violations = [];
-  addEventListener('securitypolicyviolation', (e) => violations.push(`${e.violatedDirective} ${e.blockedURI}`));
+  addEventListener('securitypolicyviolation', (e) =>
+    violations.push(`${e.violatedDirective} ${e.blockedURI}`),
+  );
   const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   const scope = () => document.querySelector('dialog[open]') ?? document;
   const text = () => document.body?.innerText ?? '';
@@ -12,7 +14,8 @@ window.drive = (() => {
     for (;;) {
       const found = await find();
       if (found) return found;
-      if (performance.now() > deadline) throw new Error(`Timed out waiting for ${what} in:\n${text().slice(0, 2000)}`);
+      if (performance.now() > deadline)
+        throw new Error(`Timed out waiting for ${what} in:\n${text().slice(0, 2000)}`);
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }
@@ -21,7 +24,10 @@ window.drive = (() => {
   const last = (selector, test) => [...scope().querySelectorAll(selector)].findLast(test);
   const control = (label) =>
     until(`the field ${label}`, () =>
-      last('input, select, textarea', (e) => (e.ariaLabel ?? e.labels[0]?.firstChild.textContent) === label),
+      last(
+        'input, select, textarea',
+        (e) => (e.ariaLabel ?? e.labels[0]?.firstChild.textContent) === label,
+      ),
     );
 
   return {
@@ -31,7 +37,10 @@ window.drive = (() => {
     closed: () => until('the dialog to close', () => scope() === document),
     value: async (label) => (await control(label)).value,
     async settled() {
-      await until('the screen to load', () => document.querySelector('main') && !document.querySelector('.loading'));
+      await until(
+        'the screen to load',
+        () => document.querySelector('main') && !document.querySelector('.loading'),
+      );
       await frame();
     },
     async go(hash) {
@@ -39,7 +48,8 @@ window.drive = (() => {
       await frame();
     },
     async click(name) {
-      const usable = (e) => (e.ariaLabel ?? e.textContent) === name && !e.disabled && e.ariaBusy !== 'true';
+      const usable = (e) =>
+        (e.ariaLabel ?? e.textContent) === name && !e.disabled && e.ariaBusy !== 'true';
       const element = await until(`the button ${name}`, () => last('button, a, input', usable));
       element.focus();
       element.click();
@@ -50,13 +60,18 @@ window.drive = (() => {
       element.focus();
       element.value = value;
       if (element.value !== value) throw new Error(`${label} does not accept ${value}`);
-      element.dispatchEvent(new Event(element.tagName === 'SELECT' ? 'change' : 'input', { bubbles: true }));
+      element.dispatchEvent(
+        new Event(element.tagName === 'SELECT' ? 'change' : 'input', { bubbles: true }),
+      );
       await Promise.resolve();
     },
     async call(operation, request) {
       const { Api } = await import('/console/api/client.js');
-      const credentials = JSON.parse(sessionStorage.getItem('partita.session'))?.credentials ?? null;
-      return JSON.stringify(await new Api('us-east-1', credentials).call(operation, JSON.parse(request)));
+      const credentials =
+        JSON.parse(sessionStorage.getItem('partita.session'))?.credentials ?? null;
+      return JSON.stringify(
+        await new Api('us-east-1', credentials).call(operation, JSON.parse(request)),
+      );
     },
     async cloudWatch(operation, body) {
       const headers = {
@@ -77,9 +92,24 @@ window.drive = (() => {
       };
       const pick = (choices) => choices[below(choices.length)];
       const some = (make) => Array.from({ length: below(4) }, make);
-      const parts = ['$SS', '$B', '$M', '__proto__', 'constructor', 'S', '1', '"', '\\', '}', ']', '\n', 'é😀'];
+      const parts = [
+        '$SS',
+        '$B',
+        '$M',
+        '__proto__',
+        'constructor',
+        'S',
+        '1',
+        '"',
+        '\\',
+        '}',
+        ']',
+        '\n',
+        'é😀',
+      ];
       const string = () => (below(2) ? pick(parts) : some(() => pick(parts)).join(''));
-      const number = () => pick(['0', '-1.5', '1E-130', `9${'8'.repeat(37)}`, `0.${'1'.repeat(38)}`]);
+      const number = () =>
+        pick(['0', '-1.5', '1E-130', `9${'8'.repeat(37)}`, `0.${'1'.repeat(38)}`]);
       const map = (depth) => Object.fromEntries(some(() => [string(), value(depth)]));
       const scalars = [
         () => ({ S: string() }),
@@ -100,11 +130,13 @@ window.drive = (() => {
         const written = itemText(item, typed, []);
         if (!sameValue({ M: item }, { M: parseItem(written, typed) })) return `changed: ${written}`;
         const cut = below(written.length);
-        const damaged = written.slice(0, cut) + pick(['', ...parts]) + written.slice(cut + below(3));
+        const damaged =
+          written.slice(0, cut) + pick(['', ...parts]) + written.slice(cut + below(3));
         try {
           parseItem(damaged, typed);
         } catch (error) {
-          if (error instanceof TypeError || error instanceof RangeError) return `${error}: ${damaged}`;
+          if (error instanceof TypeError || error instanceof RangeError)
+            return `${error}: ${damaged}`;
         }
       }
       return '';

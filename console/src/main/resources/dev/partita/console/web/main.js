@@ -22,7 +22,11 @@ function Console({ resumed }) {
 
 function App() {
   const start = useLoad(resume, []);
-  if (start.data === undefined) return div('centered', loaded(start, () => null));
+  if (start.data === undefined)
+    return div(
+      'centered',
+      loaded(start, () => null),
+    );
   return h(Console, { resumed: start.data });
 }
 

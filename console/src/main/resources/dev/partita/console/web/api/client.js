@@ -64,7 +64,13 @@ export class Api {
       'content-type': 'application/x-amz-json-1.0',
       'x-amz-target': `${isCloudWatch ? 'GraniteServiceVersion20100801' : dynamoDb}.${operation}`,
     };
-    const unsigned = { method: 'POST', path: '/', query: '', headers, body: JSON.stringify(request) };
+    const unsigned = {
+      method: 'POST',
+      path: '/',
+      query: '',
+      headers,
+      body: JSON.stringify(request),
+    };
     return JSON.parse(await this.#send(unsigned, isCloudWatch ? 'monitoring' : 'dynamodb'));
   }
 

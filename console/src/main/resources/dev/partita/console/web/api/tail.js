@@ -71,7 +71,10 @@ export class Tail {
     if (this.#needsShards) await this.#openShards();
     for (const [id, ShardIterator] of this.#iterators) {
       const page = await this.#api.call('GetRecords', { ShardIterator }).catch((error) => {
-        if (isError(error, 'ExpiredIteratorException') || isError(error, 'TrimmedDataAccessException')) {
+        if (
+          isError(error, 'ExpiredIteratorException') ||
+          isError(error, 'TrimmedDataAccessException')
+        ) {
           this.#iterators.clear();
           this.#fromLatest = this.#needsShards = true;
         }

@@ -28,7 +28,9 @@ export async function createItem(api, table, item) {
  */
 export async function updateItem(api, table, before, after) {
   const names = [...new Set([...Object.keys(before), ...Object.keys(after)])];
-  const changed = names.filter((name) => !sameValue(attribute(before, name), attribute(after, name)));
+  const changed = names.filter(
+    (name) => !sameValue(attribute(before, name), attribute(after, name)),
+  );
   if (changed.some((name) => keyNames(table).includes(name))) {
     throw new Error('The key of an item cannot be changed. Use "Save as new item".');
   }
@@ -58,7 +60,9 @@ export async function deleteItems(api, table, items) {
     const results = await Promise.allSettled(
       items
         .slice(first, first + DELETES_IN_FLIGHT)
-        .map((item) => api.call('DeleteItem', { TableName: table.TableName, Key: keyOf(table, item) })),
+        .map((item) =>
+          api.call('DeleteItem', { TableName: table.TableName, Key: keyOf(table, item) }),
+        ),
     );
     deleted += results.filter((result) => result.status === 'fulfilled').length;
     const failure = results.find((result) => result.status === 'rejected');

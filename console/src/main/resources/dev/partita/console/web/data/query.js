@@ -4,7 +4,13 @@ import { keyNames, keyType, sourceOf } from './schema.js';
 
 export const KEY_OPERATORS = ['=', '<', '<=', '>', '>=', 'between', 'begins with'];
 export const UNARY_OPERATORS = ['exists', 'not exists'];
-export const FILTER_OPERATORS = [...KEY_OPERATORS, '<>', 'contains', 'not contains', ...UNARY_OPERATORS];
+export const FILTER_OPERATORS = [
+  ...KEY_OPERATORS,
+  '<>',
+  'contains',
+  'not contains',
+  ...UNARY_OPERATORS,
+];
 export const FILTERS_MAX = 20;
 
 const DEFAULTS = {
@@ -27,14 +33,18 @@ export const EMPTY_FILTER = { path: '', op: '=', type: 'S', value: '', value2: '
 
 /** @param {URLSearchParams} parameters @returns {Search} */
 export function searchOf(parameters) {
-  const fields = Object.entries(DEFAULTS).map(([name, value]) => [name, parameters.get(name) ?? value]);
+  const fields = Object.entries(DEFAULTS).map(([name, value]) => [
+    name,
+    parameters.get(name) ?? value,
+  ]);
   const filters = parameters.getAll('filter').map((text) => {
     const parts = JSON.parse(text);
     if (!Array.isArray(parts)) throw new Error('Invalid filter in the address');
     const [path = '', op = '=', type = 'S', value = '', value2 = ''] = parts.map(String);
     return { path, op, type, value, value2 };
   });
-  if (filters.length > FILTERS_MAX) throw new Error(`More than ${FILTERS_MAX} filters in the address`);
+  if (filters.length > FILTERS_MAX)
+    throw new Error(`More than ${FILTERS_MAX} filters in the address`);
   return { ...Object.fromEntries(fields), filters };
 }
 

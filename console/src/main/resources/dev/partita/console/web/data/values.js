@@ -13,7 +13,8 @@ const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[\w.+-]+/g;
  * @param {Item | undefined} item
  * @param {string} name
  */
-export const attribute = (item, name) => (item && Object.hasOwn(item, name) ? item[name] : undefined);
+export const attribute = (item, name) =>
+  item && Object.hasOwn(item, name) ? item[name] : undefined;
 
 /** @param {Value} value */
 export const typeOf = (value) => Object.keys(value)[0];
@@ -49,7 +50,11 @@ function plain(value, indent) {
   if ('NS' in value) return `{"$NS": [${value.NS.join(', ')}]}`;
   if ('L' in value) {
     const inner = indent === null ? null : `${indent}  `;
-    return enclosed('[]', value.L.map((element) => plain(element, inner)), indent);
+    return enclosed(
+      '[]',
+      value.L.map((element) => plain(element, inner)),
+      indent,
+    );
   }
   if ('M' in value) {
     const members = plainMembers(Object.entries(value.M), indent);
@@ -159,13 +164,16 @@ function fromPlain(json) {
 function fromTyped(json) {
   const members = 'M' in json ? Object.entries(json.M) : [];
   if (members.length !== 1) {
-    throw new Error(`Expected a typed value such as {"S": "text"}: ${plain(json, null).slice(0, 60)}`);
+    throw new Error(
+      `Expected a typed value such as {"S": "text"}: ${plain(json, null).slice(0, 60)}`,
+    );
   }
   return ofType(members[0][0], members[0][1], fromTyped);
 }
 
 /** @param {string} text @param {boolean} typed */
-export const parseItem = (text, typed) => mapValues(parseObject(text), typed ? fromTyped : fromPlain);
+export const parseItem = (text, typed) =>
+  mapValues(parseObject(text), typed ? fromTyped : fromPlain);
 
 /** @param {Value} value @returns {unknown} */
 function canonical(value) {

@@ -50,7 +50,8 @@ export function Alarms({ parameters }) {
   const state = parameter(parameters, 'state').value;
   const NextToken = parameters.get('start') ?? undefined;
   const page = useLoad(
-    () => api.call('DescribeAlarms', { StateValue: state || undefined, MaxRecords: 100, NextToken }),
+    () =>
+      api.call('DescribeAlarms', { StateValue: state || undefined, MaxRecords: 100, NextToken }),
     [state, NextToken],
     () => 10_000,
   );
@@ -58,18 +59,33 @@ export function Alarms({ parameters }) {
   return [
     heading(
       'Alarms',
-      segments('State', { value: state, set: (value) => go(['alarms'], value ? { state: value } : {}) }, [
-        ['', 'All'],
-        ['ALARM', 'In alarm'],
-        ['OK', 'OK'],
-        ['INSUFFICIENT_DATA', 'Insufficient data'],
-      ]),
+      segments(
+        'State',
+        { value: state, set: (value) => go(['alarms'], value ? { state: value } : {}) },
+        [
+          ['', 'All'],
+          ['ALARM', 'In alarm'],
+          ['OK', 'OK'],
+          ['INSUFFICIENT_DATA', 'Insufficient data'],
+        ],
+      ),
     ),
     loaded(page, ({ MetricAlarms = [] }) =>
       MetricAlarms.length === 0
-        ? empty(state ? 'No alarms in this state' : 'No alarms', 'Create one with ', code('', 'aws cloudwatch put-metric-alarm'), '.')
+        ? empty(
+            state ? 'No alarms in this state' : 'No alarms',
+            'Create one with ',
+            code('', 'aws cloudwatch put-metric-alarm'),
+            '.',
+          )
         : listing(MetricAlarms, [
-            ['Name', ({ AlarmName }) => action(AlarmName, () => open(h(History, { AlarmName, close })), { class: 'link name' })],
+            [
+              'Name',
+              ({ AlarmName }) =>
+                action(AlarmName, () => open(h(History, { AlarmName, close })), {
+                  class: 'link name',
+                }),
+            ],
             ['State', (alarm) => badge(alarm.StateValue)],
             ['Condition', condition],
             ['Since', (alarm) => time(alarm.StateUpdatedTimestamp), 'narrow'],

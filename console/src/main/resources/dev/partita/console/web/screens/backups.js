@@ -19,7 +19,11 @@ const PAGE_SIZE = 100;
  */
 function NameDialog({ field, submit, ...properties }) {
   const { values, bind } = useForm({ name: '' });
-  return h(FormDialog, { ...properties, submit: () => submit(values.name) }, textField(field, bind('name'), NAME));
+  return h(
+    FormDialog,
+    { ...properties, submit: () => submit(values.name) },
+    textField(field, bind('name'), NAME),
+  );
 }
 
 /** @param {{TableName?: string, parameters: URLSearchParams}} properties all tables if there is no name */
@@ -28,9 +32,16 @@ function BackupList({ TableName, parameters }) {
   const { element, open, close } = useDialog();
   const ExclusiveStartBackupArn = parameters.get('start') ?? undefined;
   const list = useLoad(
-    () => api.call('ListBackups', { TableName, BackupType: 'ALL', Limit: PAGE_SIZE, ExclusiveStartBackupArn }),
+    () =>
+      api.call('ListBackups', {
+        TableName,
+        BackupType: 'ALL',
+        Limit: PAGE_SIZE,
+        ExclusiveStartBackupArn,
+      }),
     [ExclusiveStartBackupArn],
-    (page) => (page.BackupSummaries?.some((backup) => backup.BackupStatus === 'CREATING') ? 500 : 10_000),
+    (page) =>
+      page.BackupSummaries?.some((backup) => backup.BackupStatus === 'CREATING') ? 500 : 10_000,
   );
   const create = h(NameDialog, {
     title: 'Create backup',
@@ -46,7 +57,9 @@ function BackupList({ TableName, parameters }) {
       verb: 'Restore',
       field: 'New table name',
       submit: (TargetTableName) =>
-        api.call('RestoreTableFromBackup', { BackupArn, TargetTableName }).then(() => go(['tables', TargetTableName])),
+        api
+          .call('RestoreTableFromBackup', { BackupArn, TargetTableName })
+          .then(() => go(['tables', TargetTableName])),
       close,
     });
   /** @param {Backup} backup */
@@ -63,14 +76,24 @@ function BackupList({ TableName, parameters }) {
     div(
       'row',
       action('Restore', () => open(restore(backup)), { class: 'link' }),
-      backup.BackupType === 'USER' && action('Delete', () => open(remove(backup)), { class: 'link alert' }),
+      backup.BackupType === 'USER' &&
+        action('Delete', () => open(remove(backup)), { class: 'link alert' }),
     );
   const more = list.data?.LastEvaluatedBackupArn;
   return [
-    TableName && div('row end', action('Create backup', () => open(create), { class: 'primary' })),
+    TableName &&
+      div(
+        'row end',
+        action('Create backup', () => open(create), { class: 'primary' }),
+      ),
     loaded(list, ({ BackupSummaries = [] }) =>
       BackupSummaries.length === 0
-        ? empty('No backups', TableName ? 'A backup is a full copy of the table.' : "Create one on a table's Backups tab.")
+        ? empty(
+            'No backups',
+            TableName
+              ? 'A backup is a full copy of the table.'
+              : "Create one on a table's Backups tab.",
+          )
         : listing(BackupSummaries, [
             ['Name', (backup) => backup.BackupName],
             ['Table', (backup) => backup.TableName],
@@ -84,7 +107,9 @@ function BackupList({ TableName, parameters }) {
     (more || ExclusiveStartBackupArn) &&
       div(
         'row end',
-        action('First page', () => setParameter('start', ''), { disabled: !ExclusiveStartBackupArn }),
+        action('First page', () => setParameter('start', ''), {
+          disabled: !ExclusiveStartBackupArn,
+        }),
         action('Next page', () => setParameter('start', more ?? ''), { disabled: !more }),
       ),
     element,
@@ -100,7 +125,11 @@ function RestoreToTime({ SourceTableName, latest, close }) {
       values.point === 'latest'
         ? { UseLatestRestorableTime: true }
         : { RestoreDateTime: new Date(values.time).getTime() / 1000 };
-    await api.call('RestoreTableToPointInTime', { SourceTableName, TargetTableName: values.name, ...point });
+    await api.call('RestoreTableToPointInTime', {
+      SourceTableName,
+      TargetTableName: values.name,
+      ...point,
+    });
     go(['tables', values.name]);
   }
   return h(
@@ -112,14 +141,19 @@ function RestoreToTime({ SourceTableName, latest, close }) {
       ['chosen', 'A chosen time'],
     ]),
     values.point === 'chosen' &&
-      textField('Local time', bind('time'), { type: 'datetime-local', step: 0.001, required: true }),
+      textField('Local time', bind('time'), {
+        type: 'datetime-local',
+        step: 0.001,
+        required: true,
+      }),
   );
 }
 
 /** @param {{set: (specification: object) => Promise<void>, close: () => void}} properties */
 function EnableRecovery({ set, close }) {
   const { values, bind } = useForm({ days: '35' });
-  const submit = () => set({ PointInTimeRecoveryEnabled: true, RecoveryPeriodInDays: Number(values.days) });
+  const submit = () =>
+    set({ PointInTimeRecoveryEnabled: true, RecoveryPeriodInDays: Number(values.days) });
   return h(
     FormDialog,
     { title: 'Enable point-in-time recovery', verb: 'Enable', submit, close },
@@ -131,12 +165,18 @@ function EnableRecovery({ set, close }) {
 function Recovery({ TableName }) {
   const api = useApi();
   const { element, open, close } = useDialog();
-  const state = useLoad(() => api.call('DescribeContinuousBackups', { TableName }), [], () => 2000);
+  const state = useLoad(
+    () => api.call('DescribeContinuousBackups', { TableName }),
+    [],
+    () => 2000,
+  );
   const recovery = state.data?.ContinuousBackupsDescription.PointInTimeRecoveryDescription;
   const isOn = recovery?.PointInTimeRecoveryStatus === 'ENABLED';
   /** @param {object} PointInTimeRecoverySpecification */
   const set = (PointInTimeRecoverySpecification) =>
-    api.call('UpdateContinuousBackups', { TableName, PointInTimeRecoverySpecification }).then(state.reload);
+    api
+      .call('UpdateContinuousBackups', { TableName, PointInTimeRecoverySpecification })
+      .then(state.reload);
   const disable = h(Confirmation, {
     title: 'Disable point-in-time recovery?',
     text: 'The recorded history is deleted. This cannot be undone.',
@@ -149,7 +189,9 @@ function Recovery({ TableName }) {
     'Point-in-time recovery',
     isOn
       ? [
-          action('Restore to a time', () => open(h(RestoreToTime, { SourceTableName: TableName, latest, close }))),
+          action('Restore to a time', () =>
+            open(h(RestoreToTime, { SourceTableName: TableName, latest, close })),
+          ),
           action('Disable recovery', () => open(disable)),
         ]
       : state.data && action('Enable recovery', () => open(h(EnableRecovery, { set, close }))),
@@ -160,7 +202,9 @@ function Recovery({ TableName }) {
             ['Earliest restorable time', time(recovery.EarliestRestorableDateTime)],
             ['Latest restorable time', time(recovery.LatestRestorableDateTime)],
           ])
-        : note('Off. When it is on, the table can be restored to any moment of the recovery period.'),
+        : note(
+            'Off. When it is on, the table can be restored to any moment of the recovery period.',
+          ),
     ),
     element,
   );

@@ -30,7 +30,9 @@ export function CapacityDialog({ table, update, close }) {
   };
   const initialUnits = [
     unitsOf('', table.ProvisionedThroughput),
-    ...(table.GlobalSecondaryIndexes ?? []).map((index) => unitsOf(index.IndexName, index.ProvisionedThroughput)),
+    ...(table.GlobalSecondaryIndexes ?? []).map((index) =>
+      unitsOf(index.IndexName, index.ProvisionedThroughput),
+    ),
   ];
   const { values, bind } = useForm(initial);
   const [units, setUnits] = useState(initialUnits);
@@ -39,16 +41,26 @@ export function CapacityDialog({ table, update, close }) {
     const BillingMode = values.billing === initial.billing ? undefined : values.billing;
     if (values.billing === 'PAY_PER_REQUEST') {
       /** @param {'readMax' | 'writeMax'} name */
-      const maximum = (name) => (values[name] === initial[name] ? undefined : Number(values[name]) || NO_MAXIMUM);
-      const maxima = { MaxReadRequestUnits: maximum('readMax'), MaxWriteRequestUnits: maximum('writeMax') };
-      return { BillingMode, OnDemandThroughput: Object.values(maxima).some(Boolean) ? maxima : undefined };
+      const maximum = (name) =>
+        values[name] === initial[name] ? undefined : Number(values[name]) || NO_MAXIMUM;
+      const maxima = {
+        MaxReadRequestUnits: maximum('readMax'),
+        MaxWriteRequestUnits: maximum('writeMax'),
+      };
+      return {
+        BillingMode,
+        OnDemandThroughput: Object.values(maxima).some(Boolean) ? maxima : undefined,
+      };
     }
     const changed = units.filter(
-      ({ read, write }, i) => BillingMode || read !== initialUnits[i].read || write !== initialUnits[i].write,
+      ({ read, write }, i) =>
+        BillingMode || read !== initialUnits[i].read || write !== initialUnits[i].write,
     );
     const indexes = changed
       .filter(({ name }) => name)
-      .map((index) => ({ Update: { IndexName: index.name, ProvisionedThroughput: throughputOf(index) } }));
+      .map((index) => ({
+        Update: { IndexName: index.name, ProvisionedThroughput: throughputOf(index) },
+      }));
     return {
       BillingMode,
       ProvisionedThroughput: changed.includes(units[0]) ? throughputOf(units[0]) : undefined,

@@ -49,13 +49,16 @@ async function readCharts(api, TableName, index, latency, range) {
     })),
   ];
   const { times, series } = await readMetrics(api, 'AWS/DynamoDB', metrics, range);
-  const [reads, readLimit, readThrottles, writes, writeLimit, writeThrottles, ...latencies] = series;
+  const [reads, readLimit, readThrottles, writes, writeLimit, writeThrottles, ...latencies] =
+    series;
   /** @param {Series} sums */
   const perSecond = (sums) => sums.map((sum) => (sum ?? 0) / range.period);
   /** @param {Series} consumed @param {Series} provisioned */
   const capacity = (consumed, provisioned) => [
     { label: 'Consumed', values: perSecond(consumed) },
-    ...(provisioned.some(Boolean) ? [{ label: 'Provisioned', values: provisioned, dashed: true }] : []),
+    ...(provisioned.some(Boolean)
+      ? [{ label: 'Provisioned', values: provisioned, dashed: true }]
+      : []),
   ];
   const throttles = [
     { label: 'Reads', values: perSecond(readThrottles) },
@@ -66,7 +69,11 @@ async function readCharts(api, TableName, index, latency, range) {
     { title: 'Read units per second', times, lines: capacity(reads, readLimit) },
     { title: 'Write units per second', times, lines: capacity(writes, writeLimit) },
     { title: 'Throttle events per second', times, lines: throttles },
-    { title: `Latency of the table in ms (${latency})`, times, lines: operations.filter(({ values }) => hasData(values)) },
+    {
+      title: `Latency of the table in ms (${latency})`,
+      times,
+      lines: operations.filter(({ values }) => hasData(values)),
+    },
   ];
 }
 
@@ -74,7 +81,10 @@ async function readCharts(api, TableName, index, latency, range) {
 export function Charts({ table, parameters }) {
   const api = useApi();
   const range = rangeNamed(parameters.get('range'));
-  const [index, latency] = [parameter(parameters, 'index'), parameter(parameters, 'latency', 'p99')];
+  const [index, latency] = [
+    parameter(parameters, 'index'),
+    parameter(parameters, 'latency', 'p99'),
+  ];
   const charts = useLoad(
     () => readCharts(api, table.TableName, index.value, latency.value, range),
     [range, index.value, latency.value],
@@ -84,17 +94,26 @@ export function Charts({ table, parameters }) {
     div(
       'row',
       rangeField(parameters),
-      table.GlobalSecondaryIndexes && selectField('Table or index', index, sourceOptions(table.GlobalSecondaryIndexes)),
+      table.GlobalSecondaryIndexes &&
+        selectField('Table or index', index, sourceOptions(table.GlobalSecondaryIndexes)),
       selectField('Latency', latency, ['p50', 'p99', 'Average', 'Maximum']),
     ),
     loaded(charts, (data) =>
       div(
         'columns',
         data.map((chart) =>
-          card(chart.title, null, chart.lines.length > 0 ? h(Chart, chart) : empty('No requests', 'None succeeded in this time range.')),
+          card(
+            chart.title,
+            null,
+            chart.lines.length > 0
+              ? h(Chart, chart)
+              : empty('No requests', 'None succeeded in this time range.'),
+          ),
         ),
       ),
     ),
-    note('The last point covers an unfinished period. Unless capacity is enforced, throttle events are those that AWS would have had.'),
+    note(
+      'The last point covers an unfinished period. Unless capacity is enforced, throttle events are those that AWS would have had.',
+    ),
   ];
 }

@@ -16,7 +16,11 @@ function nodeView({ Node, State, Address, Status }) {
     'node',
     div('row between', strong('', Node), badge(Status ? State : 'DOWN')),
     div('value note', Address),
-    Status && div('note', `Leads ${leads} of its ${counted(Status.Groups.length, 'group')} · up ${duration(Status.UptimeSeconds)}`),
+    Status &&
+      div(
+        'note',
+        `Leads ${leads} of its ${counted(Status.Groups.length, 'group')} · up ${duration(Status.UptimeSeconds)}`,
+      ),
   );
 }
 
@@ -30,13 +34,16 @@ function replicaView({ Node, Status }, group) {
   const behind = replica.BehindMilliseconds;
   return [
     badge(replica.Votes ? 'FOLLOWER' : 'NOT_VOTING'),
-    behind !== undefined && span('note', behind >= NEVER_MILLIS ? ' catching up' : ` ${duration(behind / 1000)} behind`),
+    behind !== undefined &&
+      span('note', behind >= NEVER_MILLIS ? ' catching up' : ` ${duration(behind / 1000)} behind`),
   ];
 }
 
 /** @param {ClusterNode[]} nodes */
 function groupListing(nodes) {
-  const groups = new Set(nodes.flatMap((node) => node.Status?.Groups.map(({ Group }) => Group) ?? []));
+  const groups = new Set(
+    nodes.flatMap((node) => node.Status?.Groups.map(({ Group }) => Group) ?? []),
+  );
   /** @type {import('../ui/layout.js').Column<number>[]} */
   const columns = nodes.map((node) => [node.Node, (group) => replicaView(node, group)]);
   return listing(
@@ -52,12 +59,22 @@ function clusterView({ Nodes, Verdict, Problems, NextStep }) {
     card(
       'Health',
       badge(Verdict),
-      Problems.length > 0 && ul('', Problems.map((problem) => li('', problem))),
+      Problems.length > 0 &&
+        ul(
+          '',
+          Problems.map((problem) => li('', problem)),
+        ),
       note(`Next step: ${NextStep}`),
     ),
     div(
       'columns narrow-columns',
-      zones.map((zone) => card(zone ? `Zone ${zone}` : 'No zone', null, Nodes.filter((node) => node.Zone === zone).map(nodeView))),
+      zones.map((zone) =>
+        card(
+          zone ? `Zone ${zone}` : 'No zone',
+          null,
+          Nodes.filter((node) => node.Zone === zone).map(nodeView),
+        ),
+      ),
     ),
     groupListing(Nodes),
   ];
@@ -76,7 +93,12 @@ const serverView = (status) => [
     ['Partitions', (group) => number(group.Partitions), 'number'],
     ['Queued writes', (group) => bytes(group.WaitingBytes), 'number'],
   ]),
-  empty('This is a single server', 'To try a cluster on this machine, run ', code('', 'partita cluster start'), '.'),
+  empty(
+    'This is a single server',
+    'To try a cluster on this machine, run ',
+    code('', 'partita cluster start'),
+    '.',
+  ),
 ];
 
 /** @param {string} metrics in the text format of Prometheus */
@@ -90,7 +112,14 @@ function repairsText(metrics) {
 /** Counting repairs needs another permission, so it loads separately. */
 function Repairs() {
   const api = useApi();
-  return loaded(useLoad(() => api.admin('metrics'), [], () => 30_000), (metrics) => note(repairsText(metrics)));
+  return loaded(
+    useLoad(
+      () => api.admin('metrics'),
+      [],
+      () => 30_000,
+    ),
+    (metrics) => note(repairsText(metrics)),
+  );
 }
 
 export function Cluster() {
@@ -105,6 +134,8 @@ export function Cluster() {
   );
   return [
     heading('Cluster', span('note', state.data?.status.Cluster)),
-    loaded(state, ({ status, cluster }) => (cluster ? [clusterView(cluster), h(Repairs, null)] : serverView(status))),
+    loaded(state, ({ status, cluster }) =>
+      cluster ? [clusterView(cluster), h(Repairs, null)] : serverView(status),
+    ),
   ];
 }

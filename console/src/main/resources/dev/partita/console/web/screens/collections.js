@@ -41,14 +41,28 @@ function collectionTable(table, index, items, edit) {
   const collectionCell = (pk, size) =>
     th(
       { scope: 'rowgroup', rowSpan: size },
-      a({ class: 'value', href: href(['tables', table.TableName, 'items'], { mode: 'query', index, pk }) }, shortened(pk, 60)),
+      a(
+        {
+          class: 'value',
+          href: href(['tables', table.TableName, 'items'], { mode: 'query', index, pk }),
+        },
+        shortened(pk, 60),
+      ),
       div('note', counted(size, 'item')),
     );
   return div(
     'scroll',
     tableElement(
       'collections',
-      thead('', tr('', keys.map((name) => th('key', name)), th('', 'Attributes'), th({ 'aria-label': 'Actions' }))),
+      thead(
+        '',
+        tr(
+          '',
+          keys.map((name) => th('key', name)),
+          th('', 'Attributes'),
+          th({ 'aria-label': 'Actions' }),
+        ),
+      ),
       Array.from(collections, ([pk, members]) =>
         tbody(
           '',
@@ -58,7 +72,10 @@ function collectionTable(table, index, items, edit) {
               i === 0 && collectionCell(pk, members.length),
               sort && td('', valueView(attribute(item, sort), 60)),
               td('', attributes(item, keys, keyNames(table))),
-              td('narrow', action('Edit', () => edit(keyOf(table, item)), { class: 'link' })),
+              td(
+                'narrow',
+                action('Edit', () => edit(keyOf(table, item)), { class: 'link' }),
+              ),
             ),
           ),
         ),
@@ -92,7 +109,12 @@ export function Collections({ table, parameters }) {
     div('row', segments('Table or index', { value: index, set }, sourceOptions(indexesOf(table)))),
     loaded(result, ({ Items = [] }) =>
       Items.length === 0
-        ? empty('No items', index ? 'An index contains only the items that have its key attributes.' : 'Nothing was found here.')
+        ? empty(
+            'No items',
+            index
+              ? 'An index contains only the items that have its key attributes.'
+              : 'Nothing was found here.',
+          )
         : collectionTable(table, index, Items, edit),
     ),
     (start || more) &&

@@ -21,13 +21,17 @@ const PRICE_FIELDS = [
   ['utilizationPercent', 'Peak utilization in %'],
 ];
 
-const DEFAULT_TEXTS = Object.fromEntries(PRICE_FIELDS.map(([name]) => [name, String(DEFAULT_PRICES[name])]));
+const DEFAULT_TEXTS = Object.fromEntries(
+  PRICE_FIELDS.map(([name]) => [name, String(DEFAULT_PRICES[name])]),
+);
 const DOLLARS = new Intl.NumberFormat('en-US', { style: 'currency', currency: 'USD' });
 
 /** @param {Api} api @param {Table} table @param {import('../api/metrics.js').Range} range */
 async function readUsage(api, table, range) {
   const indexes = ['', ...(table.GlobalSecondaryIndexes ?? []).map((index) => index.IndexName)];
-  const rows = indexes.flatMap((index) => /** @type {const} */ (['Read', 'Write']).map((access) => ({ index, access })));
+  const rows = indexes.flatMap((index) =>
+    /** @type {const} */ (['Read', 'Write']).map((access) => ({ index, access })),
+  );
   const metrics = rows.map(({ index, access }) => ({
     name: `Consumed${access}CapacityUnits`,
     statistic: 'Sum',
@@ -45,7 +49,10 @@ async function readUsage(api, table, range) {
 /** @param {Table} table @param {Awaited<ReturnType<typeof readUsage>>} usage @param {typeof DEFAULT_PRICES} prices */
 function estimate(table, usage, prices) {
   const rows = usage.map((row) => ({ ...row, ...monthlyCost(row, row.access, prices) }));
-  const size = indexesOf(table).reduce((sum, index) => sum + (index.IndexSizeBytes ?? 0), table.TableSizeBytes ?? 0);
+  const size = indexesOf(table).reduce(
+    (sum, index) => sum + (index.IndexSizeBytes ?? 0),
+    table.TableSizeBytes ?? 0,
+  );
   return [
     figures([
       ['On demand, per month', DOLLARS.format(total(rows.map((row) => row.onDemand)))],
@@ -72,8 +79,15 @@ function estimate(table, usage, prices) {
 export function Cost({ table, parameters }) {
   const api = useApi();
   const range = rangeNamed(parameters.get('range'));
-  const usage = useLoad(() => readUsage(api, table, range), [range], () => 15_000);
-  const [texts, setTexts] = useState(() => ({ ...DEFAULT_TEXTS, ...stored('localStorage', 'prices', DEFAULT_TEXTS) }));
+  const usage = useLoad(
+    () => readUsage(api, table, range),
+    [range],
+    () => 15_000,
+  );
+  const [texts, setTexts] = useState(() => ({
+    ...DEFAULT_TEXTS,
+    ...stored('localStorage', 'prices', DEFAULT_TEXTS),
+  }));
   /** @param {typeof texts} changed */
   function set(changed) {
     store('localStorage', 'prices', changed);
@@ -89,12 +103,23 @@ export function Cost({ table, parameters }) {
     div('row', rangeField(parameters)),
     isValid
       ? loaded(usage, (data) => estimate(table, data, prices))
-      : errorBox(new Error('Prices must be numbers of at least 0, and the utilization above 0 and at most 100.')),
+      : errorBox(
+          new Error(
+            'Prices must be numbers of at least 0, and the utilization above 0 and at most 100.',
+          ),
+        ),
     card(
       'Prices in US dollars',
       action('Reset', () => set(DEFAULT_TEXTS)),
-      div('row fill', PRICE_FIELDS.map(([name, title]) => textField(title, binder(texts, set)(name), { inputMode: 'decimal', size: 8 }))),
-      note("The defaults are for us-east-1 and may be out of date; enter those of AWS's price list. This browser remembers them."),
+      div(
+        'row fill',
+        PRICE_FIELDS.map(([name, title]) =>
+          textField(title, binder(texts, set)(name), { inputMode: 'decimal', size: 8 }),
+        ),
+      ),
+      note(
+        "The defaults are for us-east-1 and may be out of date; enter those of AWS's price list. This browser remembers them.",
+      ),
     ),
   ];
 }

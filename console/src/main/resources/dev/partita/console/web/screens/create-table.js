@@ -13,7 +13,14 @@ import { BILLING_MODES, EMPTY_INDEX, EMPTY_KEYS, NAME, STREAM_VIEWS } from './ta
 import { indexFields, indexOf, keyFields, keysOf, schemaOf } from './table-fields.js';
 import { throughputFields, throughputOf } from './table-fields.js';
 
-const EMPTY_TABLE = { name: '', ...EMPTY_KEYS, billing: 'PAY_PER_REQUEST', read: '5', write: '5', stream: '' };
+const EMPTY_TABLE = {
+  name: '',
+  ...EMPTY_KEYS,
+  billing: 'PAY_PER_REQUEST',
+  read: '5',
+  write: '5',
+  stream: '',
+};
 
 /** @typedef {typeof EMPTY_INDEX & {isLocal: boolean}} IndexDraft */
 
@@ -33,7 +40,9 @@ function requestOf(table, drafts) {
     ProvisionedThroughput,
     GlobalSecondaryIndexes: global.length > 0 ? global : undefined,
     LocalSecondaryIndexes: local.length > 0 ? local : undefined,
-    StreamSpecification: table.stream ? { StreamEnabled: true, StreamViewType: table.stream } : undefined,
+    StreamSpecification: table.stream
+      ? { StreamEnabled: true, StreamViewType: table.stream }
+      : undefined,
   };
 }
 
@@ -67,7 +76,10 @@ export function CreateTable({ close }) {
       card(
         index.isLocal ? 'Local index' : 'Global index',
         action('Remove', () => setIndexes(indexes.toSpliced(i, 1))),
-        indexFields(binder(index, (changed) => setIndexes(indexes.with(i, changed))), index.isLocal),
+        indexFields(
+          binder(index, (changed) => setIndexes(indexes.with(i, changed))),
+          index.isLocal,
+        ),
       ),
     ),
     div(

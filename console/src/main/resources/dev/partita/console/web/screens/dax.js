@@ -11,7 +11,11 @@ import { card, empty, figures, heading, loaded } from '../ui/layout.js';
 
 const CACHES = ['Item', 'Query', 'Scan'];
 const METRICS = CACHES.flatMap((cache) =>
-  ['Hits', 'Misses'].map((outcome) => ({ name: `${cache}Cache${outcome}`, statistic: 'Sum', dimensions: {} })),
+  ['Hits', 'Misses'].map((outcome) => ({
+    name: `${cache}Cache${outcome}`,
+    statistic: 'Sum',
+    dimensions: {},
+  })),
 );
 
 /** @param {number} hits @param {number} misses */
@@ -21,13 +25,22 @@ const percent = (hits, misses) => (hits + misses > 0 ? (100 * hits) / (hits + mi
 export function Dax({ parameters }) {
   const api = useApi();
   const range = rangeNamed(parameters.get('range'));
-  const metrics = useLoad(() => readMetrics(api, 'AWS/DAX', METRICS, range), [range], () => 15_000);
+  const metrics = useLoad(
+    () => readMetrics(api, 'AWS/DAX', METRICS, range),
+    [range],
+    () => 15_000,
+  );
   return [
     heading('DAX', rangeField(parameters)),
     loaded(metrics, ({ times, series }) => {
       const reads = total(series.map(total));
       if (reads === 0) {
-        return empty('No DAX reads in this time range', 'Start the server with ', code('', '--dax'), ' and read through a DAX client.');
+        return empty(
+          'No DAX reads in this time range',
+          'Start the server with ',
+          code('', '--dax'),
+          ' and read through a DAX client.',
+        );
       }
       const caches = CACHES.map((label, i) => {
         const [hits, misses] = series.slice(2 * i);
@@ -35,9 +48,15 @@ export function Dax({ parameters }) {
         return { label, values, rate: percent(total(hits), total(misses)) };
       });
       /** @type {[string, string][]} */
-      const rates = caches.map(({ label, rate }) => [`${label} cache hit rate`, rate === null ? '–' : `${number(rate)}%`]);
+      const rates = caches.map(({ label, rate }) => [
+        `${label} cache hit rate`,
+        rate === null ? '–' : `${number(rate)}%`,
+      ]);
       const title = 'Hit rate in %';
-      return [figures([...rates, ['Cache lookups', number(reads)]]), card(title, null, h(Chart, { title, times, lines: caches }))];
+      return [
+        figures([...rates, ['Cache lookups', number(reads)]]),
+        card(title, null, h(Chart, { title, times, lines: caches })),
+      ];
     }),
   ];
 }

@@ -12,7 +12,8 @@ const SPLIT_COLOR = '#5b63e6';
 /** @typedef {{time: number, partitions: PartitionHeat[]}} Column */
 
 /** @param {PartitionHeat} partition */
-export const throttles = (partition) => Object.values(partition.Throttled).reduce((sum, count) => sum + count, 0);
+export const throttles = (partition) =>
+  Object.values(partition.Throttled).reduce((sum, count) => sum + count, 0);
 
 /** @param {PartitionHeat} partition */
 export const hashLabel = (partition) => partition.FirstHash.slice(0, 6);
@@ -59,7 +60,10 @@ function draw(element, columns, share, selected) {
       const y = Math.round(starts[p] * height);
       const cellHeight = Math.max(1, Math.round((starts[p + 1] ?? rows.length) * height) - y - gap);
       const level = share(partition);
-      context.fillStyle = level > 0 ? `hsl(${48 - 26 * level} 96% ${58 - 6 * level}% / ${0.22 + 0.78 * level})` : '#8882';
+      context.fillStyle =
+        level > 0
+          ? `hsl(${48 - 26 * level} 96% ${58 - 6 * level}% / ${0.22 + 0.78 * level})`
+          : '#8882';
       context.fillRect(x, y, w, cellHeight);
       if (throttles(partition) > 0) {
         const bar = Math.max(1, Math.min(7 * scale, cellHeight / 3));
@@ -96,7 +100,10 @@ export function HeatMap({ columns, units, selected, select }) {
   const count = Math.max(COLUMNS_MIN, columns.length);
   /** @param {MouseEvent} event */
   function onClick(event) {
-    const column = Math.floor((event.offsetX / (ref.current?.clientWidth ?? 1)) * count) - count + columns.length;
+    const column =
+      Math.floor((event.offsetX / (ref.current?.clientWidth ?? 1)) * count) -
+      count +
+      columns.length;
     if (column >= 0 && column < columns.length) select(column);
   }
   const step = Math.ceil(last.partitions.length / LABELS_MAX);
@@ -104,7 +111,10 @@ export function HeatMap({ columns, units, selected, select }) {
   const label = `Heat map of ${last.partitions.length} partitions; the table below has the figures`;
   return div(
     'heat-map',
-    div('hashes', last.partitions.map((partition, row) => div('', row % step === 0 && hashLabel(partition)))),
+    div(
+      'hashes',
+      last.partitions.map((partition, row) => div('', row % step === 0 && hashLabel(partition))),
+    ),
     canvas({ ref, onClick, role: 'img', 'aria-label': label, style: { height: `${height}px` } }),
     div(
       'row between note',

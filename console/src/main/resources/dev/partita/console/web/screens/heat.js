@@ -16,7 +16,8 @@ const PARTITION_ROWS_MAX = 20;
 /** @typedef {{time: number, heat: TableHeat}} Sample */
 
 /** @param {TableHeat} heat @param {string} index @returns {ResourceHeat | undefined} */
-const resourceOf = (heat, index) => (index ? heat.GlobalIndexes.find((i) => i.IndexName === index) : heat);
+const resourceOf = (heat, index) =>
+  index ? heat.GlobalIndexes.find((i) => i.IndexName === index) : heat;
 
 /** @param {PartitionHeat} partition */
 const allUnits = (partition) => partition.ReadUnits + partition.WriteUnits;
@@ -31,12 +32,22 @@ const partitionListing = (partitions) =>
     ['Reads/s', (p) => number(p.ReadUnits), 'number'],
     [
       'Throttled/s',
-      (p) => span({ class: throttles(p) > 0 ? 'alert' : '', title: Object.keys(p.Throttled).join(', ') }, number(throttles(p))),
+      (p) =>
+        span(
+          { class: throttles(p) > 0 ? 'alert' : '', title: Object.keys(p.Throttled).join(', ') },
+          number(throttles(p)),
+        ),
       'number',
     ],
     [
       'Hottest keys (units/s)',
-      (p) => div('row', p.HottestKeys.map((key) => span('', span('value', shortened(key.Key, 60)), ' ', span('note', number(key.Units))))),
+      (p) =>
+        div(
+          'row',
+          p.HottestKeys.map((key) =>
+            span('', span('value', shortened(key.Key, 60)), ' ', span('note', number(key.Units))),
+          ),
+        ),
     ],
   ]);
 
@@ -55,7 +66,8 @@ function History({ samples, index, access }) {
   /** @param {number} column */
   const select = (column) => pin(columns[column].time);
   /** @param {PartitionHeat} p */
-  const units = (p) => (access === 'reads' ? 0 : p.WriteUnits) + (access === 'writes' ? 0 : p.ReadUnits);
+  const units = (p) =>
+    (access === 'reads' ? 0 : p.WriteUnits) + (access === 'writes' ? 0 : p.ReadUnits);
   return [
     figures([
       ['Write units/s', number(resource.WriteUnits)],
@@ -86,7 +98,8 @@ function History({ samples, index, access }) {
     note(
       `Busiest partitions at ${timeOfDay(shown.time)}. A partition serves up to ${number(heat.PartitionWriteUnitsMax)} write`,
       ` and ${number(heat.PartitionReadUnitsMax)} read units per second.`,
-      split && ` Last split: ${time(Date.parse(split.Time) / 1000)}, to ${counted(split.Partitions, 'partition')}.`,
+      split &&
+        ` Last split: ${time(Date.parse(split.Time) / 1000)}, to ${counted(split.Partitions, 'partition')}.`,
     ),
   ];
 }
@@ -108,13 +121,16 @@ export function Heat({ table, parameters }) {
   return [
     div(
       'row',
-      table.GlobalSecondaryIndexes && segments('Table or index', index, sourceOptions(table.GlobalSecondaryIndexes)),
+      table.GlobalSecondaryIndexes &&
+        segments('Table or index', index, sourceOptions(table.GlobalSecondaryIndexes)),
       segments('Access', access, [
         ['', 'Reads and writes'],
         ['writes', 'Writes'],
         ['reads', 'Reads'],
       ]),
     ),
-    loaded(samples, (data) => h(History, { samples: data, index: index.value, access: access.value })),
+    loaded(samples, (data) =>
+      h(History, { samples: data, index: index.value, access: access.value }),
+    ),
   ];
 }

@@ -9,12 +9,22 @@ import { bytes, number, words } from '../ui/format.js';
 import { useApi, useDialog, useForm } from '../ui/hooks.js';
 import { badge, empty, listing } from '../ui/layout.js';
 import { href } from '../ui/route.js';
-import { EMPTY_INDEX, indexFields, indexOf, keysOf, throughputFields, throughputOf } from './table-fields.js';
+import {
+  EMPTY_INDEX,
+  indexFields,
+  indexOf,
+  keysOf,
+  throughputFields,
+  throughputOf,
+} from './table-fields.js';
 
 /** @param {{table: Table, update: (members: object) => Promise<void>, close: () => void}} properties */
 function CreateIndex({ table, update, close }) {
   const { values, bind } = useForm({ ...EMPTY_INDEX, read: '5', write: '5' });
-  const existing = table.AttributeDefinitions.map((key) => ({ name: key.AttributeName, type: key.AttributeType }));
+  const existing = table.AttributeDefinitions.map((key) => ({
+    name: key.AttributeName,
+    type: key.AttributeType,
+  }));
   const ProvisionedThroughput = isOnDemand(table) ? undefined : throughputOf(values);
   const submit = () =>
     update({
@@ -49,18 +59,43 @@ export function Indexes({ table, changed }) {
     });
   const indexes = indexesOf(table);
   return [
-    div('row end', action('Create index', () => open(h(CreateIndex, { table, update, close })), { class: 'primary' })),
+    div(
+      'row end',
+      action('Create index', () => open(h(CreateIndex, { table, update, close })), {
+        class: 'primary',
+      }),
+    ),
     indexes.length === 0
       ? empty('No indexes', 'A global index lets you query the items by other attributes.')
       : listing(indexes, [
-          ['Name', ({ IndexName }) => a({ class: 'name', href: href(['tables', TableName, 'items'], { index: IndexName }) }, IndexName)],
+          [
+            'Name',
+            ({ IndexName }) =>
+              a(
+                { class: 'name', href: href(['tables', TableName, 'items'], { index: IndexName }) },
+                IndexName,
+              ),
+          ],
           ['Kind', (index) => (isGlobal(index) ? 'Global' : 'Local')],
-          ['Status', (index) => badge(index.Backfilling ? 'BACKFILLING' : (index.IndexStatus ?? 'ACTIVE'))],
+          [
+            'Status',
+            (index) => badge(index.Backfilling ? 'BACKFILLING' : (index.IndexStatus ?? 'ACTIVE')),
+          ],
           ['Key', (index) => keySchemaText(table, index)],
-          ['Projection', ({ Projection }) => Projection.NonKeyAttributes?.join(', ') ?? words(Projection.ProjectionType)],
+          [
+            'Projection',
+            ({ Projection }) =>
+              Projection.NonKeyAttributes?.join(', ') ?? words(Projection.ProjectionType),
+          ],
           ['Items', (index) => number(index.ItemCount), 'number'],
           ['Size', (index) => bytes(index.IndexSizeBytes), 'number'],
-          ['', (index) => isGlobal(index) && action('Delete', () => open(remove(index)), { class: 'link alert' }), 'narrow'],
+          [
+            '',
+            (index) =>
+              isGlobal(index) &&
+              action('Delete', () => open(remove(index)), { class: 'link alert' }),
+            'narrow',
+          ],
         ]),
     element,
   ];

@@ -48,7 +48,12 @@ function Editor({ table, before, saved, reload, close }) {
     });
   /** @param {string} format */
   const convert = (format) =>
-    run(() => set({ text: itemText(parseItem(text, typed), format === 'typed', keys), typed: format === 'typed' }));
+    run(() =>
+      set({
+        text: itemText(parseItem(text, typed), format === 'typed', keys),
+        typed: format === 'typed',
+      }),
+    );
   return form(
     { class: 'stack', onSubmit: submitting(() => save(before)) },
     div(
@@ -66,7 +71,11 @@ function Editor({ table, before, saved, reload, close }) {
       onInput: (event) => set({ text: event.currentTarget.value, typed }),
       onKeyDown: submitOnControlEnter,
     }),
-    !typed && note('Sets and binary values:', PLAIN_SYNTAX.map((example) => [' ', code('', example)])),
+    !typed &&
+      note(
+        'Sets and binary values:',
+        PLAIN_SYNTAX.map((example) => [' ', code('', example)]),
+      ),
     errorBox(error),
     div(
       'row end',
@@ -92,7 +101,9 @@ export function ItemEditor({ table, item, saved, close }) {
   return h(
     Dialog,
     { title: item ? 'Edit item' : 'Create item', close, wide: true },
-    loaded(current, (before) => h(Editor, { table, before, saved, close, reload: () => setReloads(reloads + 1) })),
+    loaded(current, (before) =>
+      h(Editor, { table, before, saved, close, reload: () => setReloads(reloads + 1) }),
+    ),
     current.data === undefined && div('row end', action('Cancel', close)),
   );
 }

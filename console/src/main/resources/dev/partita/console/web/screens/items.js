@@ -34,8 +34,14 @@ async function* allPages(api, { operation, request }) {
 
 /** @param {Page} page */
 function emptyPage(page) {
-  if (page.LastEvaluatedKey) return empty('No matches on this page', 'More items remain: continue with the next page.');
-  return empty('No items', page.ScannedCount ? 'The filters rejected every item that was read.' : 'Nothing was found here.');
+  if (page.LastEvaluatedKey)
+    return empty('No matches on this page', 'More items remain: continue with the next page.');
+  return empty(
+    'No items',
+    page.ScannedCount
+      ? 'The filters rejected every item that was read.'
+      : 'Nothing was found here.',
+  );
 }
 
 /**
@@ -71,16 +77,25 @@ function Result({ table, read, page, keys, refresh }) {
       close,
     });
   const command = () =>
-    h(TextDialog, { title: 'AWS CLI command', text: cliCommand(read.operation, read.request, api.region), close });
+    h(TextDialog, {
+      title: 'AWS CLI command',
+      text: cliCommand(read.operation, read.request, api.region),
+      close,
+    });
   const units = counted(page.ConsumedCapacity?.CapacityUnits ?? 0, 'read unit');
   return [
     div(
       'row between',
-      span({ role: 'status' }, `${number(items.length)} returned of ${number(page.ScannedCount)} read · ${units}`),
+      span(
+        { role: 'status' },
+        `${number(items.length)} returned of ${number(page.ScannedCount)} read · ${units}`,
+      ),
       div(
         'row',
         selected.length > 0 &&
-          action(`Delete ${counted(selected.length, 'item')}`, () => open(remove()), { class: 'danger' }),
+          action(`Delete ${counted(selected.length, 'item')}`, () => open(remove()), {
+            class: 'danger',
+          }),
         action('Download', () => open(download())),
         action('Copy as CLI', () => open(command())),
         action('Create item', () => edit()),
@@ -108,7 +123,8 @@ export function Items({ table, parameters, changed }) {
   /** The address of the page before each visited page. */
   const previous = useRef(/** @type {Map<string, string>} */ (new Map())).current;
   /** @param {import('../data/query.js').Search} wanted @param {Item} [from] */
-  const address = (wanted, from) => href(['tables', table.TableName, 'items'], parametersOf(wanted, from));
+  const address = (wanted, from) =>
+    href(['tables', table.TableName, 'items'], parametersOf(wanted, from));
   /** @param {import('../data/query.js').Search} wanted */
   function run(wanted) {
     if (!start && parametersOf(wanted).toString() === query) setRuns(runs + 1);

@@ -19,12 +19,18 @@ const PAGE_SIZE = 100;
 const STATEMENT_LENGTH_MAX = 8192;
 
 /** The first keyword, after comments. @param {string} statement */
-const verbOf = (statement) => statement.replace(/\/\*.*?\*\/|--[^\n]*/gs, ' ').match(/[a-z]+/i)?.[0].toUpperCase();
+const verbOf = (statement) =>
+  statement
+    .replace(/\/\*.*?\*\/|--[^\n]*/gs, ' ')
+    .match(/[a-z]+/i)?.[0]
+    .toUpperCase();
 
 /** The history of a signed-in user ends with the tab. @param {Api} api */
 function useHistory(api) {
   const area = api.credentials ? 'sessionStorage' : 'localStorage';
-  const [statements, setStatements] = useState(() => stored(area, 'history', /** @type {string[]} */ ([])));
+  const [statements, setStatements] = useState(() =>
+    stored(area, 'history', /** @type {string[]} */ ([])),
+  );
   /** @param {string[]} changed */
   function set(changed) {
     store(area, 'history', changed);
@@ -49,17 +55,32 @@ function Result({ request, page, next }) {
   return [
     div(
       'row between',
-      span({ role: 'status' }, `${isSelect ? `${number(items.length)} returned` : 'Statement executed'} · ${units}`),
+      span(
+        { role: 'status' },
+        `${isSelect ? `${number(items.length)} returned` : 'Statement executed'} · ${units}`,
+      ),
       div(
         'row',
-        items.length > 0 && action('Download', () => open(h(DownloadDialog, { name: 'result', items, keys: [], close }))),
-        action('Copy as CLI', () => show('AWS CLI command', cliCommand('ExecuteStatement', request, api.region))),
+        items.length > 0 &&
+          action('Download', () =>
+            open(h(DownloadDialog, { name: 'result', items, keys: [], close })),
+          ),
+        action('Copy as CLI', () =>
+          show('AWS CLI command', cliCommand('ExecuteStatement', request, api.region)),
+        ),
         page.NextToken && action('Next page', next),
       ),
     ),
     items.length > 0
-      ? itemGrid(items, [], { verb: 'View', open: (item) => show('Item', itemText(item, false, [])) })
-      : isSelect && empty('No items', page.NextToken ? 'More items remain: continue with the next page.' : 'Nothing matches.'),
+      ? itemGrid(items, [], {
+          verb: 'View',
+          open: (item) => show('Item', itemText(item, false, [])),
+        })
+      : isSelect &&
+        empty(
+          'No items',
+          page.NextToken ? 'More items remain: continue with the next page.' : 'Nothing matches.',
+        ),
     element,
   ];
 }
@@ -68,7 +89,9 @@ export function PartiQl() {
   const api = useApi();
   const history = useHistory(api);
   const [text, setText] = useState('');
-  const [result, setResult] = useState(/** @type {{request: Execution, page: Page} | null} */ (null));
+  const [result, setResult] = useState(
+    /** @type {{request: Execution, page: Page} | null} */ (null),
+  );
   const { busy, error, run } = useAction();
   const { element, open, close } = useDialog();
   /** @param {Execution} request */
@@ -81,9 +104,14 @@ export function PartiQl() {
     const verb = verbOf(Statement);
     const start = () =>
       run(() => {
-        if (Statement.length > STATEMENT_LENGTH_MAX) throw new Error('A statement has at most 8,192 characters.');
+        if (Statement.length > STATEMENT_LENGTH_MAX)
+          throw new Error('A statement has at most 8,192 characters.');
         history.add(Statement);
-        return execute({ Statement, Limit: verb === 'SELECT' ? PAGE_SIZE : undefined, ReturnConsumedCapacity: 'TOTAL' });
+        return execute({
+          Statement,
+          Limit: verb === 'SELECT' ? PAGE_SIZE : undefined,
+          ReturnConsumedCapacity: 'TOTAL',
+        });
       });
     if (verb !== 'DELETE') return start();
     const question = { title: 'Run this DELETE?', text: shortened(Statement, 500), verb: 'Delete' };
@@ -103,11 +131,18 @@ export function PartiQl() {
         onInput: (event) => setText(event.currentTarget.value),
         onKeyDown: submitOnControlEnter,
       }),
-      div('row', button({ class: 'primary', 'aria-busy': busy }, 'Run'), span('note', 'Ctrl+Enter')),
+      div(
+        'row',
+        button({ class: 'primary', 'aria-busy': busy }, 'Run'),
+        span('note', 'Ctrl+Enter'),
+      ),
     ),
     errorBox(error),
     result &&
-      h(Result, { ...result, next: () => run(() => execute({ ...result.request, NextToken: result.page.NextToken })) }),
+      h(Result, {
+        ...result,
+        next: () => run(() => execute({ ...result.request, NextToken: result.page.NextToken })),
+      }),
     card(
       'History',
       history.statements.length > 0 && action('Clear', history.clear),
@@ -116,7 +151,12 @@ export function PartiQl() {
         : ul(
             'history',
             history.statements.map((statement) =>
-              li('', action(shortened(statement, 200), () => setText(statement), { class: 'link value' })),
+              li(
+                '',
+                action(shortened(statement, 200), () => setText(statement), {
+                  class: 'link value',
+                }),
+              ),
             ),
           ),
     ),

@@ -9,7 +9,9 @@ import { href } from '../ui/route.js';
 
 /** @param {RegionStatus} status */
 function linksView({ Region, Links, Tables }) {
-  const rows = Tables.flatMap(({ TableName, Replicas }) => Replicas.map((replica) => ({ TableName, ...replica })));
+  const rows = Tables.flatMap(({ TableName, Replicas }) =>
+    Replicas.map((replica) => ({ TableName, ...replica })),
+  );
   return [
     div(
       'columns narrow-columns',
@@ -17,7 +19,12 @@ function linksView({ Region, Links, Tables }) {
         card(
           `${Region} → ${link.Region}`,
           badge(link.Connected ? 'CONNECTED' : 'DISCONNECTED'),
-          facts([['Its clock', `${duration(Math.abs(link.ClockAheadMillis) / 1000)} ${link.ClockAheadMillis < 0 ? 'behind' : 'ahead'}`]]),
+          facts([
+            [
+              'Its clock',
+              `${duration(Math.abs(link.ClockAheadMillis) / 1000)} ${link.ClockAheadMillis < 0 ? 'behind' : 'ahead'}`,
+            ],
+          ]),
           link.Detail && div('note', link.Detail),
         ),
       ),
@@ -26,7 +33,11 @@ function linksView({ Region, Links, Tables }) {
     rows.length === 0
       ? empty('No global tables', "Add a replica on a table's Replicas tab.")
       : listing(rows, [
-          ['Table', ({ TableName }) => a({ class: 'name', href: href(['tables', TableName, 'replicas']) }, TableName)],
+          [
+            'Table',
+            ({ TableName }) =>
+              a({ class: 'name', href: href(['tables', TableName, 'replicas']) }, TableName),
+          ],
           ['To region', (row) => row.Region],
           ['State', (row) => [badge(row.State), row.Error && div('note', row.Error)]],
           ['Lag', (row) => duration(row.LagMillis / 1000), 'number'],
@@ -39,13 +50,22 @@ function linksView({ Region, Links, Tables }) {
 
 export function Regions() {
   const api = useApi();
-  const state = useLoad(() => ifServed(api.admin('regions')), [], (status) => (status ? 2000 : 60_000));
+  const state = useLoad(
+    () => ifServed(api.admin('regions')),
+    [],
+    (status) => (status ? 2000 : 60_000),
+  );
   return [
     heading('Regions'),
     loaded(state, (status) =>
       status
         ? linksView(status)
-        : empty('This server has one region', 'To try global tables, start it with ', code('', '--regions us-east-1,eu-west-1'), '.'),
+        : empty(
+            'This server has one region',
+            'To try global tables, start it with ',
+            code('', '--regions us-east-1,eu-west-1'),
+            '.',
+          ),
     ),
   ];
 }

@@ -16,11 +16,18 @@ function RegionForm({ candidates, update, close }) {
   const { values, bind } = useForm({ region: candidates[0] ?? '' });
   return h(
     FormDialog,
-    { title: 'Add replica', verb: 'Add', submit: () => update({ Create: { RegionName: values.region } }), close },
+    {
+      title: 'Add replica',
+      verb: 'Add',
+      submit: () => update({ Create: { RegionName: values.region } }),
+      close,
+    },
     candidates.length > 0
       ? selectField('Replica region', bind('region'), candidates)
       : textField('Replica region', bind('region'), { required: true }),
-    note('The items are copied to that region. Afterwards both regions accept writes, and the last writer wins.'),
+    note(
+      'The items are copied to that region. Afterwards both regions accept writes, and the last writer wins.',
+    ),
   );
 }
 
@@ -28,10 +35,16 @@ function RegionForm({ candidates, update, close }) {
 function AddReplica(properties) {
   const api = useApi();
   // Users without access to the admin API type the region's name.
-  const links = useLoad(async () => (await ifServed(api.admin('regions')).catch(() => null))?.Links ?? [], []);
+  const links = useLoad(
+    async () => (await ifServed(api.admin('regions')).catch(() => null))?.Links ?? [],
+    [],
+  );
   const taken = properties.table.Replicas?.map((replica) => replica.RegionName) ?? [];
   return loaded(links, (all) =>
-    h(RegionForm, { ...properties, candidates: all.map((link) => link.Region).filter((name) => !taken.includes(name)) }),
+    h(RegionForm, {
+      ...properties,
+      candidates: all.map((link) => link.Region).filter((name) => !taken.includes(name)),
+    }),
   );
 }
 
@@ -41,7 +54,8 @@ export function Replicas({ table, changed }) {
   const { element, open, close } = useDialog();
   const { TableName, Replicas: replicas = [] } = table;
   /** @param {object} change */
-  const update = (change) => api.call('UpdateTable', { TableName, ReplicaUpdates: [change] }).then(changed);
+  const update = (change) =>
+    api.call('UpdateTable', { TableName, ReplicaUpdates: [change] }).then(changed);
   /** @param {string} RegionName */
   const remove = (RegionName) =>
     h(Confirmation, {
@@ -56,17 +70,24 @@ export function Replicas({ table, changed }) {
     div(
       'row end',
       replicas.length > 0 && a({ href: href(['regions']) }, 'Replication lag'),
-      action('Add replica', () => open(h(AddReplica, { table, update, close })), { class: 'primary' }),
+      action('Add replica', () => open(h(AddReplica, { table, update, close })), {
+        class: 'primary',
+      }),
     ),
     replicas.length === 0
-      ? empty('No replicas', 'A replica in another region makes this a global table. The server needs --regions or a link to that region.')
+      ? empty(
+          'No replicas',
+          'A replica in another region makes this a global table. The server needs --regions or a link to that region.',
+        )
       : listing(replicas, [
           ['Region', (replica) => replica.RegionName],
           ['Status', (replica) => badge(replica.ReplicaStatus ?? 'ACTIVE')],
           ['Details', (replica) => replica.ReplicaStatusDescription],
           [
             '',
-            ({ RegionName }) => RegionName !== api.region && action('Delete', () => open(remove(RegionName)), { class: 'link alert' }),
+            ({ RegionName }) =>
+              RegionName !== api.region &&
+              action('Delete', () => open(remove(RegionName)), { class: 'link alert' }),
             'narrow',
           ],
         ]),

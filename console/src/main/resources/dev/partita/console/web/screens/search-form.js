@@ -1,8 +1,21 @@
 // The form for a query or scan.
 
-import { EMPTY_FILTER, FILTERS_MAX, FILTER_OPERATORS, KEY_OPERATORS, UNARY_OPERATORS } from '../data/query.js';
+import {
+  EMPTY_FILTER,
+  FILTERS_MAX,
+  FILTER_OPERATORS,
+  KEY_OPERATORS,
+  UNARY_OPERATORS,
+} from '../data/query.js';
 import { indexesOf, keyNames, keyType, sourceOptions } from '../data/schema.js';
-import { action, countField, segments, selectField, submitting, textField } from '../ui/controls.js';
+import {
+  action,
+  countField,
+  segments,
+  selectField,
+  submitting,
+  textField,
+} from '../ui/controls.js';
 import { button, div, form } from '../ui/dom.js';
 import { binder, useForm } from '../ui/hooks.js';
 
@@ -18,7 +31,10 @@ function keyRow(table, search, bind) {
   const isBetween = search.op === 'between';
   return div(
     'row fill',
-    textField(`Partition key ${partition}`, bind('pk'), { required: true, placeholder: hint(partition) }),
+    textField(`Partition key ${partition}`, bind('pk'), {
+      required: true,
+      placeholder: hint(partition),
+    }),
     sort && [
       selectField('Condition', bind('op'), KEY_OPERATORS),
       textField(`Sort key ${sort}`, bind('sk'), { placeholder: `${hint(sort)}, optional` }),
@@ -36,7 +52,10 @@ function filterRow(filter, change, remove) {
   const bind = binder(filter, change);
   return div(
     'row fill',
-    textField('Attribute', bind('path'), { required: true, placeholder: 'name, map.name or list[0]' }),
+    textField('Attribute', bind('path'), {
+      required: true,
+      placeholder: 'name, map.name or list[0]',
+    }),
     selectField('Operator', bind('op'), FILTER_OPERATORS),
     !UNARY_OPERATORS.includes(filter.op) && [
       selectField('Type', bind('type'), [
@@ -81,12 +100,18 @@ export function SearchForm({ table, initial, run }) {
     ),
     values.mode === 'query' && keyRow(table, values, bind),
     filters.map((filter, i) =>
-      filterRow(filter, (changed) => setFilters(filters.with(i, changed)), () => setFilters(filters.toSpliced(i, 1))),
+      filterRow(
+        filter,
+        (changed) => setFilters(filters.with(i, changed)),
+        () => setFilters(filters.toSpliced(i, 1)),
+      ),
     ),
     div(
       'row',
       button('primary', 'Run'),
-      action('Add filter', () => setFilters([...filters, EMPTY_FILTER]), { disabled: filters.length >= FILTERS_MAX }),
+      action('Add filter', () => setFilters([...filters, EMPTY_FILTER]), {
+        disabled: filters.length >= FILTERS_MAX,
+      }),
     ),
   );
 }

@@ -36,7 +36,9 @@ function Capacity({ table, update }) {
       : facts([
           ['Mode', 'Provisioned'],
           provisioned('Table', table.ProvisionedThroughput),
-          ...(table.GlobalSecondaryIndexes ?? []).map((i) => provisioned(`Index ${i.IndexName}`, i.ProvisionedThroughput)),
+          ...(table.GlobalSecondaryIndexes ?? []).map((i) =>
+            provisioned(`Index ${i.IndexName}`, i.ProvisionedThroughput),
+          ),
         ]),
     element,
   );
@@ -45,7 +47,8 @@ function Capacity({ table, update }) {
 /** @param {Section & {close: () => void}} properties */
 function EnableStream({ update, close }) {
   const { values, bind } = useForm({ view: STREAM_VIEWS[0][0] });
-  const submit = () => update({ StreamSpecification: { StreamEnabled: true, StreamViewType: values.view } });
+  const submit = () =>
+    update({ StreamSpecification: { StreamEnabled: true, StreamViewType: values.view } });
   return h(
     FormDialog,
     { title: 'Enable stream', verb: 'Enable', submit, close },
@@ -84,9 +87,17 @@ function EnableTimeToLive({ set, close }) {
   const { values, bind } = useForm({ name: '' });
   return h(
     FormDialog,
-    { title: 'Enable time to live', verb: 'Enable', destructive: true, submit: () => set(values.name, true), close },
+    {
+      title: 'Enable time to live',
+      verb: 'Enable',
+      destructive: true,
+      submit: () => set(values.name, true),
+      close,
+    },
     textField('Attribute', bind('name'), { required: true }),
-    note('Items are deleted once the time in this attribute, in seconds since 1970, has passed. This includes existing items.'),
+    note(
+      'Items are deleted once the time in this attribute, in seconds since 1970, has passed. This includes existing items.',
+    ),
   );
 }
 
@@ -101,7 +112,9 @@ function TimeToLive({ table: { TableName } }) {
   );
   /** @param {string} AttributeName @param {boolean} Enabled */
   const set = (AttributeName, Enabled) =>
-    api.call('UpdateTimeToLive', { TableName, TimeToLiveSpecification: { AttributeName, Enabled } }).then(state.reload);
+    api
+      .call('UpdateTimeToLive', { TableName, TimeToLiveSpecification: { AttributeName, Enabled } })
+      .then(state.reload);
   const disable = h(Confirmation, {
     title: 'Disable time to live?',
     text: 'Expired items are no longer deleted.',
@@ -114,7 +127,8 @@ function TimeToLive({ table: { TableName } }) {
     'Time to live',
     [
       status === 'ENABLED' && action('Disable time to live', () => open(disable)),
-      status === 'DISABLED' && action('Enable time to live', () => open(h(EnableTimeToLive, { set, close }))),
+      status === 'DISABLED' &&
+        action('Enable time to live', () => open(h(EnableTimeToLive, { set, close }))),
     ],
     loaded(state, (description) =>
       facts([
@@ -143,7 +157,9 @@ function Deletion({ table, update }) {
   return card(
     'Deletion',
     [
-      action(isProtected ? 'Remove protection' : 'Protect', () => run(() => update({ DeletionProtectionEnabled: !isProtected }))),
+      action(isProtected ? 'Remove protection' : 'Protect', () =>
+        run(() => update({ DeletionProtectionEnabled: !isProtected })),
+      ),
       action('Delete table', () => open(confirmation), { class: 'danger', disabled: isProtected }),
     ],
     facts([['Deletion protection', badge(isProtected ? 'ENABLED' : 'DISABLED')]]),
@@ -156,7 +172,8 @@ function Deletion({ table, update }) {
 export function Settings({ table, changed }) {
   const api = useApi();
   /** @param {object} members */
-  const update = (members) => api.call('UpdateTable', { TableName: table.TableName, ...members }).then(changed);
+  const update = (members) =>
+    api.call('UpdateTable', { TableName: table.TableName, ...members }).then(changed);
   return div(
     'columns',
     card(
@@ -168,6 +185,8 @@ export function Settings({ table, changed }) {
         ['ARN', span('value', table.TableArn)],
       ]),
     ),
-    [Capacity, StreamSettings, TimeToLive, Deletion].map((section) => h(section, { table, update })),
+    [Capacity, StreamSettings, TimeToLive, Deletion].map((section) =>
+      h(section, { table, update }),
+    ),
   );
 }

@@ -59,7 +59,11 @@ function regionField(value, regions, path) {
   if (regions) return selectField('Region', { value, set }, [...new Set([...regions, value])]);
   return field(
     'Region',
-    input({ key: value, defaultValue: value, onChange: (event) => set(event.currentTarget.value.trim()) }),
+    input({
+      key: value,
+      defaultValue: value,
+      onChange: (event) => set(event.currentTarget.value.trim()),
+    }),
   );
 }
 
@@ -73,7 +77,9 @@ function Screen(route) {
   const [section = 'tables', table] = route.path;
   if (section === 'tables' && table) return h(TableScreen, route);
   const screen = SCREENS.find(([path]) => path === section)?.[2];
-  return screen ? h(screen, route) : empty('No such page', a({ href: href(['tables']) }, 'Show the tables'));
+  return screen
+    ? h(screen, route)
+    : empty('No such page', a({ href: href(['tables']) }, 'Show the tables'));
 }
 
 /** @param {{session: import('../api/session.js').Session, signOut: () => void}} properties */
@@ -108,7 +114,11 @@ export function Shell({ session, signOut }) {
     main(
       { ref: content, tabIndex: -1, class: 'stack' },
       REGION.test(region)
-        ? h(ApiContext.Provider, { value: api }, h(Screen, { key: `${region}/${section}/${table}`, ...route }))
+        ? h(
+            ApiContext.Provider,
+            { value: api },
+            h(Screen, { key: `${region}/${section}/${table}`, ...route }),
+          )
         : errorBox(new Error(`Invalid region name: ${region}`)),
     ),
   );

@@ -22,7 +22,11 @@ export function SignIn({ done }) {
     done(await signIn({ id, secret, token }, values.region));
   }
   const fields = [
-    textField('Access key ID', bind('id'), { required: true, autofocus: true, pattern: '\\s*\\w+\\s*' }),
+    textField('Access key ID', bind('id'), {
+      required: true,
+      autofocus: true,
+      pattern: '\\s*\\w+\\s*',
+    }),
     textField('Secret access key', bind('secret'), { required: true, type: 'password' }),
     textField('Session token (optional)', bind('token'), { type: 'password', pattern: '[ -~]*' }),
     textField('Region', bind('region'), { required: true, pattern: '[a-z0-9\\-]+' }),

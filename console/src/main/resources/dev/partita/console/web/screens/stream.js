@@ -6,7 +6,19 @@ import { Tail } from '../api/tail.js';
 import { keyNames, keyText } from '../data/schema.js';
 import { attribute, orderedEntries, sameValue } from '../data/values.js';
 import { action, parameter, segments } from '../ui/controls.js';
-import { a, details, div, span, summary, tableElement, tbody, td, th, thead, tr } from '../ui/dom.js';
+import {
+  a,
+  details,
+  div,
+  span,
+  summary,
+  tableElement,
+  tbody,
+  td,
+  th,
+  thead,
+  tr,
+} from '../ui/dom.js';
 import { counted, shortened, time } from '../ui/format.js';
 import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { valueView } from '../ui/item-grid.js';
@@ -41,11 +53,16 @@ function recordView(table, record, showAll) {
       span('note', record.userIdentity && 'by time to live, ', time(ApproximateCreationDateTime)),
     ),
     rows.length > 0 &&
-      tableElement('images', thead('', tr('', th('', 'Attribute'), th('', 'Old image'), th('', 'New image'))), tbody('', rows)),
+      tableElement(
+        'images',
+        thead('', tr('', th('', 'Attribute'), th('', 'Old image'), th('', 'New image'))),
+        tbody('', rows),
+      ),
     div(
       'row',
       action('Show the whole record', showAll, { class: 'link' }),
-      names.length > rows.length && span('note', counted(names.length - rows.length, 'more attribute')),
+      names.length > rows.length &&
+        span('note', counted(names.length - rows.length, 'more attribute')),
     ),
   );
 }
@@ -56,7 +73,11 @@ function LiveTail({ table, arn, from }) {
   const { element, open, close } = useDialog();
   const [frozen, freeze] = useState(/** @type {StreamRecord[] | null} */ (null));
   const state = useMemo(
-    () => ({ tail: new Tail(api, arn, from.value !== 'start'), newest: /** @type {StreamRecord[]} */ ([]), seen: 0 }),
+    () => ({
+      tail: new Tail(api, arn, from.value !== 'start'),
+      newest: /** @type {StreamRecord[]} */ ([]),
+      seen: 0,
+    }),
     [],
   );
   const live = useLoad(
@@ -64,7 +85,10 @@ function LiveTail({ table, arn, from }) {
       await state.tail.poll((records) => {
         state.seen += records.length;
         state.newest = [...records.toReversed(), ...state.newest]
-          .toSorted((x, y) => y.dynamodb.ApproximateCreationDateTime - x.dynamodb.ApproximateCreationDateTime)
+          .toSorted(
+            (x, y) =>
+              y.dynamodb.ApproximateCreationDateTime - x.dynamodb.ApproximateCreationDateTime,
+          )
           .slice(0, RECORDS_MAX);
       });
       return state.newest;
@@ -78,7 +102,9 @@ function LiveTail({ table, arn, from }) {
     () =>
       records?.map((record) =>
         recordView(table, record, () =>
-          open(h(TextDialog, { title: 'Stream record', text: JSON.stringify(record, null, 2), close })),
+          open(
+            h(TextDialog, { title: 'Stream record', text: JSON.stringify(record, null, 2), close }),
+          ),
         ),
       ),
     [records],
@@ -97,7 +123,11 @@ function LiveTail({ table, arn, from }) {
         action(frozen ? 'Resume' : 'Pause', () => freeze(frozen ? null : state.newest)),
       ),
     ),
-    loaded(live, () => (views?.length ? views : empty('Waiting for changes', 'Writes to the table appear here as they happen.'))),
+    loaded(live, () =>
+      views?.length
+        ? views
+        : empty('Waiting for changes', 'Writes to the table appear here as they happen.'),
+    ),
     element,
   ];
 }
@@ -106,7 +136,12 @@ function LiveTail({ table, arn, from }) {
 export function Stream({ table, parameters }) {
   const arn = table.LatestStreamArn;
   if (!arn || !table.StreamSpecification?.StreamEnabled) {
-    return empty('The stream is off', 'Enable it in the ', a({ href: href(['tables', table.TableName, 'settings']) }, 'settings'), '.');
+    return empty(
+      'The stream is off',
+      'Enable it in the ',
+      a({ href: href(['tables', table.TableName, 'settings']) }, 'settings'),
+      '.',
+    );
   }
   const from = parameter(parameters, 'from');
   return h(LiveTail, { key: `${arn} ${from.value}`, table, arn, from });

@@ -6,7 +6,11 @@ import { div } from '../ui/dom.js';
 
 /** @typedef {import('../ui/hooks.js').Binding} Binding */
 
-export const NAME = { required: true, pattern: '[\\w.\\-]{3,255}', title: '3 to 255 letters, digits, _ . or -' };
+export const NAME = {
+  required: true,
+  pattern: '[\\w.\\-]{3,255}',
+  title: '3 to 255 letters, digits, _ . or -',
+};
 
 /** @type {[string, string][]} */
 export const BILLING_MODES = [
@@ -39,7 +43,11 @@ export const keyFields = (title, name, type, required) =>
 
 /** @param {Binding} read @param {Binding} write */
 export const throughputFields = (read, write, prefix = '') =>
-  div('row fill', countField(`${prefix}Read units`, read), countField(`${prefix}Write units`, write));
+  div(
+    'row fill',
+    countField(`${prefix}Read units`, read),
+    countField(`${prefix}Write units`, write),
+  );
 
 /** @param {{read: string, write: string}} values */
 export const throughputOf = ({ read, write }) => ({
@@ -77,6 +85,8 @@ export const indexOf = (values) => ({
   Projection: {
     ProjectionType: values.projection,
     NonKeyAttributes:
-      values.projection === 'INCLUDE' ? values.included.split(',').map((name) => name.trim()) : undefined,
+      values.projection === 'INCLUDE'
+        ? values.included.split(',').map((name) => name.trim())
+        : undefined,
   },
 });

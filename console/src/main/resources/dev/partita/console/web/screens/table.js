@@ -75,19 +75,32 @@ export function TableScreen({ path: [, TableName, selected = 'items'], parameter
   }
   return loaded(description, (table) =>
     table === null
-      ? empty(`There is no table ${TableName} in ${api.region}`, a({ href: href(['tables']) }, 'Show the tables'))
+      ? empty(
+          `There is no table ${TableName} in ${api.region}`,
+          a({ href: href(['tables']) }, 'Show the tables'),
+        )
       : [
           heading(
             [TableName, badge(table.TableStatus)],
             span(
               'note',
-              [keySchemaText(table, table), counted(table.ItemCount ?? 0, 'item'), bytes(table.TableSizeBytes)].join(' · '),
+              [
+                keySchemaText(table, table),
+                counted(table.ItemCount ?? 0, 'item'),
+                bytes(table.TableSizeBytes),
+              ].join(' · '),
             ),
           ),
           nav(
             { class: 'tabs', 'aria-label': 'Table' },
             TABS.map(([path, title]) =>
-              a({ href: href(['tables', TableName, path]), 'aria-current': path === selected ? 'page' : undefined }, title),
+              a(
+                {
+                  href: href(['tables', TableName, path]),
+                  'aria-current': path === selected ? 'page' : undefined,
+                },
+                title,
+              ),
             ),
           ),
           content(table),

@@ -49,7 +49,10 @@ function TablePage({ names }) {
   return loaded(tables, (rows) =>
     listing(rows, [
       ['Name', ({ name }) => a({ class: 'name', href: href(['tables', name]) }, name)],
-      ['Status', ({ table }) => (table ? badge(table.TableStatus) : span('note', 'Not accessible'))],
+      [
+        'Status',
+        ({ table }) => (table ? badge(table.TableStatus) : span('note', 'Not accessible')),
+      ],
       ['Key', ({ table }) => table && keySchemaText(table, table)],
       ['Capacity', ({ table }) => table && (isOnDemand(table) ? 'On demand' : 'Provisioned')],
       ['Indexes', ({ table }) => table && indexesOf(table).length, 'number'],
@@ -61,16 +64,26 @@ function TablePage({ names }) {
 
 export function Tables() {
   const api = useApi();
-  const names = useLoad(() => tableNames(api), [], () => 5000);
+  const names = useLoad(
+    () => tableNames(api),
+    [],
+    () => 5000,
+  );
   const [{ filter, first }, setView] = useState({ filter: '', first: 0 });
   const dialog = useDialog();
-  const matching = names.data?.filter((name) => name.toLowerCase().includes(filter.toLowerCase())) ?? [];
+  const matching =
+    names.data?.filter((name) => name.toLowerCase().includes(filter.toLowerCase())) ?? [];
   const start = first < matching.length ? first : 0;
   const end = Math.min(matching.length, start + PAGE_SIZE);
   /** @param {string[]} all */
   function content(all) {
     if (all.length === 0) {
-      return empty('No tables yet', 'Create one, or run ', code('', 'partita demo'), ' for an example.');
+      return empty(
+        'No tables yet',
+        'Create one, or run ',
+        code('', 'partita demo'),
+        ' for an example.',
+      );
     }
     if (matching.length === 0) return empty('No matching tables', `No name contains "${filter}".`);
     return [
@@ -79,17 +92,24 @@ export function Tables() {
         div(
           'row end',
           span('note', `${start + 1}–${end} of ${number(matching.length)}`),
-          action('Previous', () => setView({ filter, first: start - PAGE_SIZE }), { disabled: start === 0 }),
-          action('Next', () => setView({ filter, first: end }), { disabled: end === matching.length }),
+          action('Previous', () => setView({ filter, first: start - PAGE_SIZE }), {
+            disabled: start === 0,
+          }),
+          action('Next', () => setView({ filter, first: end }), {
+            disabled: end === matching.length,
+          }),
         ),
     ];
   }
   // Opening by name also works for users who may not list tables.
-  const open = () => filter && go(['tables', matching.includes(filter) ? filter : (matching[0] ?? filter)]);
+  const open = () =>
+    filter && go(['tables', matching.includes(filter) ? filter : (matching[0] ?? filter)]);
   return [
     heading(
       'Tables',
-      action('Create table', () => dialog.open(h(CreateTable, { close: dialog.close })), { class: 'primary' }),
+      action('Create table', () => dialog.open(h(CreateTable, { close: dialog.close })), {
+        class: 'primary',
+      }),
     ),
     form(
       { class: 'row', onSubmit: submitting(open) },

@@ -6,7 +6,16 @@ import { div } from './dom.js';
 import { number, time } from './format.js';
 
 // These colors have enough contrast on the light and on the dark background.
-const COLORS = ['#6670f0', '#e08600', '#14a37f', '#d9488f', '#2b9fd6', '#9a6bdb', '#8a9422', '#c9603c'];
+const COLORS = [
+  '#6670f0',
+  '#e08600',
+  '#14a37f',
+  '#d9488f',
+  '#2b9fd6',
+  '#9a6bdb',
+  '#8a9422',
+  '#c9603c',
+];
 const TEXT = '#7d8596';
 const GRID = { stroke: '#8882', width: 1 };
 const HEIGHT = 200;
@@ -21,7 +30,13 @@ const options = (lines, width) => ({
   scales: { y: { range: (_plot, _min, max) => [0, max > 0 ? max * 1.1 : 1] } },
   axes: [
     { stroke: TEXT, grid: GRID, ticks: GRID, space: 70 },
-    { stroke: TEXT, grid: GRID, ticks: GRID, size: 60, values: (_plot, ticks) => ticks.map(number) },
+    {
+      stroke: TEXT,
+      grid: GRID,
+      ticks: GRID,
+      size: 60,
+      values: (_plot, ticks) => ticks.map(number),
+    },
   ],
   series: [
     { label: 'Time', value: (_plot, value) => (value === null ? '–' : time(value)) },
@@ -47,7 +62,8 @@ export function Chart({ title, times, lines }) {
     const data = /** @type {uPlot.AlignedData} */ ([times, ...lines.map((line) => line.values)]);
     const plot = new uPlot(options(lines, element.clientWidth), data, element);
     const observer = new ResizeObserver(() => {
-      if (plot.width !== element.clientWidth) plot.setSize({ width: element.clientWidth, height: HEIGHT });
+      if (plot.width !== element.clientWidth)
+        plot.setSize({ width: element.clientWidth, height: HEIGHT });
     });
     observer.observe(element);
     return () => {

@@ -30,7 +30,9 @@ export function duration(seconds) {
 /** Local time as 2026-01-31T12:00:00.000. @param {number} seconds since 1970 */
 export function localIso(seconds) {
   const millis = Math.round(seconds * 1000);
-  return new Date(millis - new Date(millis).getTimezoneOffset() * 60_000).toISOString().slice(0, -1);
+  return new Date(millis - new Date(millis).getTimezoneOffset() * 60_000)
+    .toISOString()
+    .slice(0, -1);
 }
 
 /** @param {number | undefined} seconds since 1970 */
@@ -41,7 +43,8 @@ export const time = (seconds) =>
 export const timeOfDay = (seconds) => localIso(seconds).slice(11, 19);
 
 /** @param {string} text @param {number} length */
-export const shortened = (text, length) => (text.length > length ? `${text.slice(0, length)}…` : text);
+export const shortened = (text, length) =>
+  text.length > length ? `${text.slice(0, length)}…` : text;
 
 /** Turns a constant such as NEW_IMAGE into "New image". @param {string} constant */
 export const words = (constant) =>

@@ -46,7 +46,11 @@ export function useLoad(load, inputs, refreshMillis) {
         if (refreshMillis) timer = setTimeout(run, refreshMillis(data));
       } catch (thrown) {
         if (!isCurrent) return;
-        setState((old) => ({ key, data: old.key === key ? old.data : undefined, error: asError(thrown) }));
+        setState((old) => ({
+          key,
+          data: old.key === key ? old.data : undefined,
+          error: asError(thrown),
+        }));
         const isPermanent = thrown instanceof ApiError && thrown.status < 500;
         if (refreshMillis && !isPermanent) timer = setTimeout(run, RETRY_MILLIS);
       }
@@ -70,7 +74,9 @@ export function useLoad(load, inputs, refreshMillis) {
 /** Runs one action at a time and keeps its error. */
 export function useAction() {
   const running = useRef(false);
-  const [state, setState] = useState(/** @type {{busy: boolean, error?: Error}} */ ({ busy: false }));
+  const [state, setState] = useState(
+    /** @type {{busy: boolean, error?: Error}} */ ({ busy: false }),
+  );
   /** @param {() => unknown} action */
   async function run(action) {
     if (running.current) return;

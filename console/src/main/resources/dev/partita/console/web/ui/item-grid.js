@@ -13,7 +13,10 @@ const COLUMNS_MAX = 40;
 export function valueView(value, lengthMax = 100) {
   if (!value) return null;
   const type = typeOf(value);
-  return span({ class: `value type-${type}`, title: type }, shortened(valueText(value), lengthMax) || '""');
+  return span(
+    { class: `value type-${type}`, title: type },
+    shortened(valueText(value), lengthMax) || '""',
+  );
 }
 
 /** @typedef {{selected: Item[], select: (items: Item[]) => void}} Selection */
@@ -38,19 +41,25 @@ export function itemGrid(items, keys, { verb, open, selection }) {
     '',
     selection && th('narrow', checkbox(items, selection, 'Select all')),
     th({ class: 'narrow', 'aria-label': 'Actions' }),
-    columns.map((name) => th({ class: keys.includes(name) ? 'key' : '', scope: 'col' }, shortened(name, 60))),
+    columns.map((name) =>
+      th({ class: keys.includes(name) ? 'key' : '', scope: 'col' }, shortened(name, 60)),
+    ),
   );
   const rows = items.map((item, row) =>
     tr(
       selection?.selected.includes(item) ? 'selected' : '',
       selection && td('narrow', checkbox([item], selection, `Select row ${row + 1}`)),
-      td('narrow', action(verb, () => open(item), { class: 'link' })),
+      td(
+        'narrow',
+        action(verb, () => open(item), { class: 'link' }),
+      ),
       columns.map((name) => td('', valueView(attribute(item, name)))),
     ),
   );
   const hidden = all.length - columns.length;
   return [
     div('scroll', tableElement('items', thead('', head), tbody('', rows))),
-    hidden > 0 && note(`${counted(hidden, 'more attribute')} not shown. Open an item to see all of it.`),
+    hidden > 0 &&
+      note(`${counted(hidden, 'more attribute')} not shown. Open an item to see all of it.`),
   ];
 }

@@ -7,7 +7,8 @@ import { tableElement, tbody, td, th, thead, tr } from './dom.js';
 import { words } from './format.js';
 
 /** @param {Children} title @param {Children[]} actions */
-export const heading = (title, ...actions) => header('heading', h1('', title), div('row', ...actions));
+export const heading = (title, ...actions) =>
+  header('heading', h1('', title), div('row', ...actions));
 
 /** @param {string} title @param {Children} actions @param {Children[]} content */
 export const card = (title, actions, ...content) =>
@@ -24,7 +25,11 @@ export const errorBox = (error, retry) =>
   error &&
   div(
     { class: 'notice bad', role: 'alert' },
-    span('', error instanceof ApiError && error.type && strong('', `${error.type}: `), error.message),
+    span(
+      '',
+      error instanceof ApiError && error.type && strong('', `${error.type}: `),
+      error.message,
+    ),
     retry && action('Retry', retry),
   );
 
@@ -39,7 +44,9 @@ export const loaded = ({ data, error, reload }, render) =>
   div(
     'stack',
     errorBox(error, reload),
-    data === undefined ? !error && div({ class: 'loading', role: 'status' }, 'Loading…') : render(data),
+    data === undefined
+      ? !error && div({ class: 'loading', role: 'status' }, 'Loading…')
+      : render(data),
   );
 
 const GOOD = /^(ACTIVE|AVAILABLE|ENABLED|OK|HEALTHY|STREAMING|CONNECTED|INSERT|LEADER|MEMBER)$/i;
@@ -49,16 +56,25 @@ const NEUTRAL = /^(DISABLED|FOLLOWER|INSUFFICIENT_DATA)$/i;
 /** A state, colored by its meaning. @param {string} state */
 export function badge(state) {
   const tone = [GOOD, BAD, NEUTRAL].findIndex((states) => states.test(state));
-  return span(`badge ${['good', 'bad', ''][tone] ?? 'warning'}`, state === 'OK' ? state : words(state));
+  return span(
+    `badge ${['good', 'bad', ''][tone] ?? 'warning'}`,
+    state === 'OK' ? state : words(state),
+  );
 }
 
 /** @param {[string, Children][]} entries */
 export const facts = (entries) =>
-  dl('facts', entries.map(([name, value]) => div({ key: name }, dt('', name), dd('', value))));
+  dl(
+    'facts',
+    entries.map(([name, value]) => div({ key: name }, dt('', name), dd('', value))),
+  );
 
 /** Large figures in a row. @param {[string, Children][]} entries */
 export const figures = (entries) =>
-  dl('figures', entries.map(([name, value]) => div({ key: name }, dt('', name), dd('', value))));
+  dl(
+    'figures',
+    entries.map(([name, value]) => div({ key: name }, dt('', name), dd('', value))),
+  );
 
 /**
  * @template T
@@ -75,7 +91,21 @@ export const listing = (rows, columns) =>
     'scroll',
     tableElement(
       '',
-      thead('', tr('', columns.map(([title, , style]) => th({ class: style, scope: 'col' }, title)))),
-      tbody('', rows.map((row) => tr('', columns.map(([, cell, style]) => td(style ?? '', cell(row)))))),
+      thead(
+        '',
+        tr(
+          '',
+          columns.map(([title, , style]) => th({ class: style, scope: 'col' }, title)),
+        ),
+      ),
+      tbody(
+        '',
+        rows.map((row) =>
+          tr(
+            '',
+            columns.map(([, cell, style]) => td(style ?? '', cell(row))),
+          ),
+        ),
+      ),
     ),
   );

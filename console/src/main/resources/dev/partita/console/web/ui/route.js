@@ -7,7 +7,10 @@ import { useEffect, useState } from 'preact/hooks';
 /** @returns {Route} */
 function current() {
   const [path, ...query] = location.hash.slice(1).split('?');
-  return { path: path.split('/').filter(Boolean), parameters: new URLSearchParams(query.join('?')) };
+  return {
+    path: path.split('/').filter(Boolean),
+    parameters: new URLSearchParams(query.join('?')),
+  };
 }
 
 /** Renders again whenever the address changes. */
