@@ -36,8 +36,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.CreateTableRequest;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
+import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 import software.amazon.awssdk.services.dynamodb.model.ReplicationGroupUpdate;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
@@ -67,12 +70,14 @@ class LinkedClusterTest {
   void theLinkUsesAnyNodeAndSurvivesTheLossOfEach() throws Exception {
     startAll();
     client(SINGLE)
-        .createTable(table ->
-            table
+        .createTable(
+            CreateTableRequest.builder()
                 .tableName(TABLE)
                 .billingMode("PAY_PER_REQUEST")
-                .keySchema(key -> key.attributeName("k").keyType("HASH"))
-                .attributeDefinitions(key -> key.attributeName("k").attributeType("S")));
+                .keySchema(KeySchemaElement.builder().attributeName("k").keyType("HASH").build())
+                .attributeDefinitions(
+                    AttributeDefinition.builder().attributeName("k").attributeType("S").build())
+                .build());
     awaitActive(SINGLE);
     ReplicationGroupUpdate create =
         ReplicationGroupUpdate.builder().create(replica -> replica.regionName(EU)).build();
