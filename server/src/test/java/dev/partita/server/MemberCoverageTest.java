@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.protocol.binding.RequestBindings;
 import dev.partita.protocol.shape.ApiModel;
+import dev.partita.protocol.shape.Shape;
 import dev.partita.protocol.shape.StructureShape;
 import java.util.List;
 import java.util.Objects;
@@ -40,9 +41,9 @@ class MemberCoverageTest {
                       message.toString().contains("Partita does not support " + member.name())),
               place + ": " + message);
         } else if (MemberRequests.hasOneValue(path.getLast().shape())) {
+          String value = ((Shape.Enumeration) path.getLast().shape()).printed().getFirst();
           assertTrue(
-              first.requestOrMessage().toString().contains("type=CHILD_SHARDS"),
-              place + " is dropped");
+              first.requestOrMessage().toString().contains("=" + value), place + " is dropped");
         } else {
           assertTrue(
               !first.requestOrMessage().equals(second.requestOrMessage()), place + " is dropped");

@@ -5,7 +5,6 @@ import static dev.partita.conformance.regions.SdkGlobalTable.EU;
 import static dev.partita.conformance.regions.SdkGlobalTable.US;
 import static dev.partita.conformance.regions.SdkGlobalTable.creation;
 import static dev.partita.conformance.regions.SdkGlobalTable.deletion;
-import static dev.partita.conformance.regions.SdkGlobalTable.disassociation;
 import static dev.partita.conformance.regions.SdkGlobalTable.hash;
 import static dev.partita.conformance.regions.SdkGlobalTable.inUse;
 import static dev.partita.conformance.regions.SdkGlobalTable.invalid;
@@ -192,21 +191,21 @@ class ReplicaMembershipTest {
     invalid(
         "Replica cannot be disassociated because it has disassociation protection enabled. Set"
             + " DisassociationProtectionEnabled to false first.",
-        () -> table.send(AP, disassociation(AP)));
+        () -> table.disassociate(AP, AP));
     invalid(
         "Disassociate must be sent to the region of the replica: ap-south-1",
-        () -> table.send(US, disassociation(AP)));
-    table.update(AP, r -> r.disassociationProtectionEnabled(false));
-    assertFalse(table.describe(AP).disassociationProtectionEnabled());
-    assertTrue(table.describe(US).disassociationProtectionEnabled());
+        () -> table.disassociate(US, AP));
+    table.unprotect(AP);
+    assertFalse(table.isProtected(AP));
+    assertTrue(table.isProtected(US));
     regions.cut(AP, EU);
     IntStream.range(0, 20).forEach(number -> table.put(AP, "before-" + number));
     invalid(
         "Replica cannot be disassociated while it is cut off from region eu-west-1",
-        () -> table.send(AP, disassociation(AP)));
+        () -> table.disassociate(AP, AP));
     Set<String> before = table.ids(AP);
     regions.heal();
-    table.send(AP, disassociation(AP));
+    table.disassociate(AP, AP);
     AtomicInteger number = new AtomicInteger();
     Patience.await(
         "the replica has left",
@@ -248,10 +247,9 @@ class ReplicaMembershipTest {
 
   /** The link is cut after the request has checked it, while the acceptance is on its way. */
   private static void cutWhileDisassociating(SdkGlobalTable table) {
-    table.update(AP, r -> r.disassociationProtectionEnabled(false));
+    table.unprotect(AP);
     regions.delay(US, AP, DELAY_MILLIS);
-    CompletableFuture<?> request =
-        CompletableFuture.runAsync(() -> table.send(AP, disassociation(AP)));
+    CompletableFuture<?> request = CompletableFuture.runAsync(() -> table.disassociate(AP, AP));
     table.await(US, t -> t.tableStatus() == TableStatus.UPDATING || request.isDone());
     regions.cut(AP, EU);
     assertEquals(TableStatus.ACTIVE, table.describe(AP).tableStatus(), "the cut came too late");

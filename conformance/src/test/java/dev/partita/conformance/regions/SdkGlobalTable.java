@@ -3,6 +3,7 @@ package dev.partita.conformance.regions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.conformance.Patience;
 import java.util.HashSet;
 import java.util.Map;
@@ -11,13 +12,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.function.Executable;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
 import software.amazon.awssdk.services.dynamodb.model.CreateReplicationGroupMemberAction;
 import software.amazon.awssdk.services.dynamodb.model.CreateTableRequest;
-import software.amazon.awssdk.services.dynamodb.model.DisassociationMode;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 import software.amazon.awssdk.services.dynamodb.model.KeyType;
@@ -104,11 +105,37 @@ record SdkGlobalTable(TestRegions regions, String name) {
     return ReplicationGroupUpdate.builder().delete(action -> action.regionName(region)).build();
   }
 
-  static ReplicationGroupUpdate disassociation(String region) {
-    return ReplicationGroupUpdate.builder()
-        .disassociate(action ->
-            action.regionName(region).disassociationMode(DisassociationMode.WAIT_FOR_REPLICATION))
-        .build();
+  /** Sends JSON, because the SDK of the tests does not know Disassociate. */
+  void disassociate(String asked, String region) {
+    call(
+        asked,
+        "UpdateTable",
+        ",'ReplicaUpdates':[{'Disassociate':{'RegionName':'%s',".formatted(region)
+            + "'DisassociationMode':'WAIT_FOR_REPLICATION'}}]");
+  }
+
+  void unprotect(String region) {
+    call(region, "UpdateTable", ",'DisassociationProtectionEnabled':false");
+  }
+
+  boolean isProtected(String region) {
+    return call(region, "DescribeTable", "")
+        .at("/Table/DisassociationProtectionEnabled")
+        .asBoolean();
+  }
+
+  private JsonNode call(String region, String operation, String members) {
+    String json = ("{'TableName':'" + name + "'" + members + "}").replace('\'', '"');
+    JsonNode response = regions.call(region, operation, json);
+    if (response.has("__type")) {
+      AwsErrorDetails details =
+          AwsErrorDetails.builder()
+              .errorCode(response.get("__type").asText().replaceAll(".*#", ""))
+              .errorMessage(response.path("message").asText())
+              .build();
+      throw DynamoDbException.builder().awsErrorDetails(details).build();
+    }
+    return response;
   }
 
   /** Adds a replica and waits until all members are at rest. */
