@@ -62,11 +62,10 @@ final class Chromium implements AutoCloseable {
       command.add("--no-sandbox"); // Otherwise the browser refuses to start.
     }
     command.add("about:blank");
-    process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    // A killed browser leaves temporary files behind.
+    builder.environment().put("TMPDIR", profile.getParent().toString());
+    process = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     try {
       socket =
           http.newWebSocketBuilder()
