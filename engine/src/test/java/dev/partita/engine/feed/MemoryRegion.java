@@ -83,7 +83,7 @@ public final class MemoryRegion {
   MemoryRegion(int member) {
     this.member = member;
     for (int skipped = 0; skipped < member; skipped++) {
-      var _ = node.catalog().ids().takeTable();
+      node.create("other" + skipped, 1, DerivedData.NONE);
     }
     DerivedData derived =
         DerivedData.NONE
@@ -158,7 +158,7 @@ public final class MemoryRegion {
     TableDescriptor before = table();
     PartitionPlacement parent = before.partitions().get(place);
     Bytes cut = Bytes.wrap(Objects.requireNonNull(before.partitionMap().middle(place)));
-    PartitionId firstChild = new PartitionId(node.catalog().ids().takePartitions(2));
+    PartitionId firstChild = node.newPartitions(2);
     TableDescriptor after =
         before.withPartitionMap(
             before

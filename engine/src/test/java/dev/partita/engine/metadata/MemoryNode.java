@@ -189,6 +189,11 @@ public final class MemoryNode {
     }
   }
 
+  /** Reserves consecutive partition ids and returns the first. */
+  public PartitionId newPartitions(int count) {
+    return new PartitionId(catalog.ids().takePartitions(count));
+  }
+
   /** Stores a table and tells the groups nothing. */
   public void put(TableDescriptor table) {
     try {
