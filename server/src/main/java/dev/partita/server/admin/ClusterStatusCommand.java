@@ -20,7 +20,8 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     this.parts = parts;
     this.status = status;
     this.control = control;
-    control.answerWith(() -> AdminJson.write(status.status()));
+    control.answerWith(
+        () -> AdminJson.write(status.status()), () -> AdminJson.write(status.brief()));
   }
 
   @Override

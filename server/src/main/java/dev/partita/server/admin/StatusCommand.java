@@ -30,6 +30,13 @@ final class StatusCommand implements AdminCommand.Action {
 
   /** The state of this node. */
   Map<String, Object> status() {
+    Map<String, Object> status = brief();
+    status.put("Tables", parts.catalog().tables().values().stream().map(this::of).toList());
+    return status;
+  }
+
+  /** The same without the tables. */
+  Map<String, Object> brief() {
     long now = parts.clock().wallMillis();
     Map<String, Object> status = new LinkedHashMap<>();
     status.put("Region", parts.identity().region());
@@ -53,7 +60,6 @@ final class StatusCommand implements AdminCommand.Action {
       parts.groups().all().forEach(group -> groups.add(ofCluster(group, place)));
       status.put("Groups", groups);
     }
-    status.put("Tables", parts.catalog().tables().values().stream().map(this::of).toList());
     return status;
   }
 

@@ -40,11 +40,6 @@ public final class NodeControl {
 
   private static final int KIND = PeerMessage.MEMBERSHIP_CHANGE.kind();
 
-  private static final int STATUS_KIND = PeerMessage.NODE_STATUS.kind();
-
-  private static final int STATUS_BYTES_MAX = 4 << 20;
-  private static final int STATUS_TIMEOUT_MILLIS = 2_000;
-
   /** Together they outlast a change of the metadata leader. */
   private static final int RETRIES_MAX = 20;
 
@@ -61,6 +56,7 @@ public final class NodeControl {
   private final Transport transport;
   private final Predicate<NodeId> isReachable;
   private final Finalization finalization;
+  private final StatusExchange statuses;
 
   /**
    * Answers other nodes from now on.
@@ -76,6 +72,7 @@ public final class NodeControl {
       Transport transport,
       Predicate<NodeId> isReachable) {
     this.finalization = new Finalization(here, formats, directory, catalog, transport);
+    this.statuses = new StatusExchange(transport);
     this.catalog = catalog;
     this.transport = transport;
     this.isReachable = isReachable;
@@ -91,18 +88,17 @@ public final class NodeControl {
    * @param end called once, with JSON; with null if the node does not answer
    */
   public void ask(NodeId node, Consumer<byte @Nullable []> end) {
-    transport.send(
-        node,
-        new Transport.Request(STATUS_KIND, new byte[0], STATUS_BYTES_MAX, STATUS_TIMEOUT_MILLIS),
-        reply -> end.accept(reply instanceof Transport.Reply.Answer(byte[] body) ? body : null));
+    statuses.ask(node, end);
   }
 
   /** Has other nodes get this one's status from {@code source}. */
   public void answerWith(Supplier<byte[]> source) {
-    // Figures of replicas that do not lead are read from the disk.
-    transport.receive(
-        STATUS_KIND,
-        (_, _, responder) -> Thread.startVirtualThread(() -> responder.answer(source.get())));
+    answerWith(source, source);
+  }
+
+  /** The same, with a {@code brief} status for when the full one takes too long. */
+  public void answerWith(Supplier<byte[]> full, Supplier<byte[]> brief) {
+    statuses.answerWith(full, brief);
   }
 
   private static byte[] answer(@Nullable String refusal) {
