@@ -5,6 +5,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import javax.net.ssl.SSLException;
@@ -64,6 +66,14 @@ final class TlsHandshake extends ChannelDuplexHandler {
     if (!connection.decoder().isPaused()) {
       context.read();
     }
+  }
+
+  /** A client that does not read would not get TLS's closing message, so the engine is skipped. */
+  @Override
+  public void close(ChannelHandlerContext context, ChannelPromise promise) {
+    ChannelOutboundBuffer unsent = context.channel().unsafe().outboundBuffer();
+    boolean isStuck = unsent != null && unsent.totalPendingWriteBytes() > 0;
+    var _ = (isStuck ? context.pipeline().firstContext() : context).close(promise);
   }
 
   /** Invalid records are the client's error, like a broken connection. */

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class TlsServerTest {
   }
 
   @Test
+  @Tag("slow")
   void aRenewalNeedsNoRestartAndABadOneChangesNothing() throws Exception {
     start(HttpServerConfiguration.builder(), TestServer::echo);
     try (WireClient open = connect()) {
@@ -173,6 +175,7 @@ class TlsServerTest {
   }
 
   @Test
+  @Tag("slow")
   void aReaderThatStopsHoldsLittleAndIsCutOff() throws Exception {
     AtomicInteger produced = new AtomicInteger();
     start(
@@ -192,6 +195,7 @@ class TlsServerTest {
   }
 
   @Test
+  @Tag("slow")
   void nothingIsReadWhileTooManyRequestsWait() throws Exception {
     List<Responder> waiting = new CopyOnWriteArrayList<>();
     start(
