@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class PlainEvaluator {
   private static final Pattern PIECE = Pattern.compile("\\$\\{([^},]+)(?:, '([^']*)')?}|.");
-  private static final Pattern LITERAL_PIECE = Pattern.compile(".");
+  private static final Pattern LITERAL_PIECE = Pattern.compile("(?s).");
   private static final List<String> SETS = List.of("dynamodb:leadingkeys", "dynamodb:attributes");
 
   record Clause(
@@ -130,7 +130,7 @@ final class PlainEvaluator {
     if (clause.prefix.equals("ForAnyValue:")) {
       return values.stream().anyMatch(value -> passes(clause, value, variables));
     }
-    return values.isEmpty() || SETS.contains(key)
+    return (values.isEmpty() || SETS.contains(key))
         ? negated
         : passes(clause, values.getFirst(), variables);
   }

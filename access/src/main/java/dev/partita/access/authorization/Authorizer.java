@@ -70,7 +70,7 @@ public final class Authorizer {
   private @Nullable List<String> globalKey(Requester requester, String key) {
     String value =
         switch (key) {
-          case "aws:sourceip" -> requester.sourceIp();
+          case "aws:sourceip" -> withoutZone(requester.sourceIp());
           case "aws:useragent" -> requester.userAgent();
           case "aws:securetransport" -> String.valueOf(requester.secure());
           case "aws:currenttime" -> Instant.ofEpochSecond(clock.wallMillis() / 1000).toString();
@@ -81,5 +81,10 @@ public final class Authorizer {
           default -> null;
         };
     return value == null ? null : List.of(value);
+  }
+
+  /** A link-local IPv6 address may end in a zone, which no range in a policy has. */
+  private static @Nullable String withoutZone(@Nullable String address) {
+    return address == null ? null : address.split("%", 2)[0];
   }
 }

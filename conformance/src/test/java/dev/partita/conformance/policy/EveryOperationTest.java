@@ -78,7 +78,7 @@ class EveryOperationTest {
       Scan||%TABLE|%NAMED
       StartBulkPutItems||%TABLE|%NAMED,'ClientToken':'token',\
       'InputS3Configuration':{'S3Bucket':'bucket','InputFormat':'ION'},\
-      'OutputS3Configuration':{'S3Bucket':'bucket','OutputType':''}
+      'OutputS3Configuration':{'S3Bucket':'bucket','OutputType':['ERROR']}
       TagResource||%TABLE|'ResourceArn':'%TABLE','Tags':[{'Key':'a','Value':'b'}]
       TransactGetItems|GetItem|%TABLE|'TransactItems':[{'Get':{%NAMED,'Key':%PK}}]
       TransactWriteItems|ConditionCheckItem|%TABLE|'TransactItems':[{'ConditionCheck':\
