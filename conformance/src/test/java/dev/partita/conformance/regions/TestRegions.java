@@ -11,7 +11,6 @@ import dev.partita.peer.certificate.CertificateName;
 import dev.partita.peer.certificate.Pem;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
-import dev.partita.server.NodeConfiguration.Builder;
 import dev.partita.server.region.LinkSettings;
 import dev.partita.server.region.RegionSettings;
 import dev.partita.storage.Durability;
@@ -92,8 +91,9 @@ public final class TestRegions implements AutoCloseable {
   }
 
   /** As above, with other settings, such as a data directory. */
-  public static TestRegions start(UnaryOperator<Builder> settings, String... regions) {
-    Builder builder =
+  public static TestRegions start(
+      UnaryOperator<NodeConfiguration.Builder> settings, String... regions) {
+    NodeConfiguration.Builder builder =
         builder(regions[0], freePorts(1).getFirst())
             .regions(RegionSettings.inProcess(List.of(regions)));
     Server server = new Server(settings.apply(builder).build(), Clock.SYSTEM);
@@ -110,7 +110,7 @@ public final class TestRegions implements AutoCloseable {
   /** As above, with settings and a clock for each region. Returns when all are connected. */
   public static TestRegions linked(
       Path directory,
-      BiFunction<String, Builder, Builder> settings,
+      BiFunction<String, NodeConfiguration.Builder, NodeConfiguration.Builder> settings,
       Function<String, Clock> clocks,
       String... regions) {
     Path certificates = certificates(directory.resolve("certificates"), regions);
@@ -125,7 +125,7 @@ public final class TestRegions implements AutoCloseable {
           }
         }
         String region = regions[own];
-        Builder builder =
+        NodeConfiguration.Builder builder =
             builder(region, ports.get(regions.length + own))
                 .dataDirectory(directory.resolve(region))
                 .regions(
@@ -142,7 +142,7 @@ public final class TestRegions implements AutoCloseable {
     }
   }
 
-  private static Builder builder(String region, int port) {
+  private static NodeConfiguration.Builder builder(String region, int port) {
     return NodeConfiguration.builder()
         .port(port)
         .region(region)
