@@ -64,7 +64,7 @@ public final class IamCommand {
   @SuppressWarnings("UnusedVariable") // set by the parser
   private boolean help;
 
-  private enum Mode {
+  enum Mode {
     OPEN,
     WARN,
     REQUIRED
