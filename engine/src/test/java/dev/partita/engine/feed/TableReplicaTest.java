@@ -142,6 +142,7 @@ class TableReplicaTest {
     second.delete(1);
     assertEquals(report(0, 1, 0), second.merge(put));
 
+    advance(1);
     second.replica().collectTombstones(second.feed().close(0).closed());
     assertEquals(List.of(), second.scan());
     second.split(0);
