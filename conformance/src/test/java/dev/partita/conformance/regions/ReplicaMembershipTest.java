@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexUpdate;
 import software.amazon.awssdk.services.dynamodb.model.IndexStatus;
@@ -64,6 +65,22 @@ class ReplicaMembershipTest {
     regions.close();
   }
 
+  /** The clients do not retry, so each first uses up its connection to the old server. */
+  private static void restart() {
+    regions.restart(US);
+    for (String region : regions.regions()) {
+      Patience.await(
+          "a new connection",
+          () -> {
+            try {
+              return regions.client(region).listTables().hasTableNames();
+            } catch (SdkClientException closed) {
+              return false;
+            }
+          });
+    }
+  }
+
   private static String remove(String at, String region, SdkGlobalTable table) {
     String request = "{\"Region\": \"%s\", \"TableName\": \"%s\"}".formatted(region, table.name());
     return TestRegions.parse(regions.post(at, "regions/remove", request)).path("Tables").toString();
@@ -84,7 +101,7 @@ class ReplicaMembershipTest {
         "Create/Update/Delete of replica is not allowed while the replica is being added to table"
             + " with name: resumed in region ap-south-1",
         () -> table.send(AP, deletion(EU)));
-    regions.restart(US);
+    restart();
     table.awaitMembers(US, EU, AP);
     assertEquals(Set.of("delayed"), table.ids(AP));
 
@@ -93,7 +110,7 @@ class ReplicaMembershipTest {
     table.send(US, deletion(AP));
     table.await(AP, t -> t.tableStatus() == TableStatus.DELETING);
     assertEquals(ReplicaStatus.DELETING, table.replica(US, AP).replicaStatus());
-    regions.restart(US);
+    restart();
     table.awaitMembers(US, EU);
     assertEquals(Set.of("delayed", "last"), table.ids(EU));
     table.awaitGone(AP);
@@ -233,28 +250,31 @@ class ReplicaMembershipTest {
               return SdkGlobalTable.of(regions, "staying" + attempts.incrementAndGet(), US, EU, AP);
             },
             ReplicaMembershipTest::cutWhileDisassociating);
+    table.put(AP, "kept");
+    regions.heal();
+    table.awaitMembers(US, EU, AP);
+    table.awaitIds(EU, table.ids(AP));
+  }
+
+  /** The link passes the request's check, but is cut before the last writes have crossed it. */
+  private static void cutWhileDisassociating(SdkGlobalTable table) {
+    table.unprotect(AP);
+    regions.delay(AP, EU, DELAY_MILLIS);
+    CompletableFuture<?> request = CompletableFuture.runAsync(() -> table.disassociate(AP, AP));
+    Patience.await(
+        "the disassociation begins",
+        () -> {
+          table.put(AP, "busy");
+          return table.describe(AP).tableStatus() == TableStatus.UPDATING || request.isDone();
+        });
+    regions.cut(AP, EU);
+    request.join();
     Patience.await(
         "the disassociation ends",
         () -> {
           table.shiftClock("6m");
           return table.describe(AP).tableStatus() == TableStatus.ACTIVE;
         });
-    table.put(AP, "kept");
-    regions.heal();
-    table.awaitMembers(US, EU, AP);
-    table.awaitIds(EU, Set.of("kept"));
-  }
-
-  /** The link is cut after the request has checked it, while the acceptance is on its way. */
-  private static void cutWhileDisassociating(SdkGlobalTable table) {
-    table.unprotect(AP);
-    regions.delay(US, AP, DELAY_MILLIS);
-    CompletableFuture<?> request = CompletableFuture.runAsync(() -> table.disassociate(AP, AP));
-    table.await(US, t -> t.tableStatus() == TableStatus.UPDATING || request.isDone());
-    regions.cut(AP, EU);
-    assertEquals(TableStatus.ACTIVE, table.describe(AP).tableStatus(), "the cut came too late");
-    regions.restore(US, AP);
-    request.join();
-    assertEquals(ReplicaStatus.UPDATING, table.replica(US, AP).replicaStatus());
+    assertEquals(Set.of(US, EU), table.replicas(AP));
   }
 }

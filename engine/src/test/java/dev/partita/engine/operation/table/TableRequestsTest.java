@@ -178,7 +178,7 @@ class TableRequestsTest {
         "tableClass=STANDARD, deletionProtectionEnabled=true,"
             + " warmThroughput=WarmThroughput[readUnitsPerSecond=3, writeUnitsPerSecond=4],"
             + " onDemandThroughput=OnDemandThroughput[maxReadRequestUnits=5,"
-            + " maxWriteRequestUnits=6]]";
+            + " maxWriteRequestUnits=6]";
     String definitions =
         "tableName=abc, attributeDefinitions=[AttributeDefinition[attributeName=p,"
             + " attributeType=B]], ";
@@ -196,7 +196,8 @@ class TableRequestsTest {
             + "streamSpecification=null, "
             + encryption
             + ", tags=[Tag[key=k, value=v]], "
-            + rest);
+            + rest
+            + ", resourcePolicy=null]");
     becomes(
         "UpdateTable",
         "{" + settings + "}",
@@ -206,7 +207,8 @@ class TableRequestsTest {
             + "globalSecondaryIndexUpdates=null, streamSpecification=null, "
             + encryption
             + ", "
-            + rest);
+            + rest
+            + ", replicaUpdates=null, disassociationProtectionEnabled=null]");
     String table = "{'TableName':'arn:aws:dynamodb:ddblocal:0:table/abc'}";
     becomes("DescribeTable", table, "abc");
     becomes("DeleteTable", table, "abc");
