@@ -80,7 +80,7 @@ final class LinkedProcesses implements AutoCloseable {
     settings.put("PARTITA_LINK_CERTIFICATES", certificates.toString());
     settings.put("PARTITA_TEST_CONTROLS", "true");
     // Small enough that a long outage overflows it.
-    settings.put("PARTITA_CHANGE_BACKLOG_MAX", "4M");
+    settings.put("PARTITA_CHANGE_BACKLOG_MAX", "1M");
     return settings;
   }
 

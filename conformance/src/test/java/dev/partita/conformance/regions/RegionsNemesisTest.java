@@ -172,6 +172,12 @@ class RegionsNemesisTest {
             List.of("'cut'", "'paused'", "'delayed','Delay':'50ms'", "'up'").get(random.nextInt(4));
         setLink(node, others.get(random.nextInt(others.size())), state);
       }
+      if (fault % 3 == 1) {
+        // Ages the streams, whose records would otherwise keep a large backlog from overflowing.
+        int aged = random.nextInt(servers.size());
+        RawClient.Answer answer = servers.admin(aged, "test-controls/shift-clock", "{'By':'25h'}");
+        assertTrue(answer.status() == 200 || answer.status() == 503, answer.text());
+      }
       long goal = acknowledged.get() + WRITES_PER_FAULT;
       Patience.await("writes go on", () -> acknowledged.get() >= goal);
     }

@@ -78,12 +78,15 @@ class ReplicationOutageTest {
     regions.stop(EU);
     table.delete(US, "deleted");
     Map<String, String> expected = new TreeMap<>();
-    for (int turn = 0; table.status(US, EU).path("Resyncs").asInt() == 0; turn++) {
-      assertTrue(turn < 20_000, "the backlog never overflowed");
-      expected.put("large" + turn % 8, turn + "x".repeat(300_000));
-      table.put(US, "large" + turn % 8, expected.get("large" + turn % 8));
-      Patience.pause();
+    for (int turn = 0; turn < 24; turn++) {
+      expected.put("large" + turn % 4, turn + "x".repeat(300_000));
+      table.put(US, "large" + turn % 4, expected.get("large" + turn % 4));
     }
+    // Records that the table's stream retains stay available to the sender too.
+    table.awaitStatus(US, EU, "State", "FAILING");
+    assertEquals(0, table.status(US, EU).path("Resyncs").asInt());
+    regions.post(US, "test-controls/shift-clock", "{\"By\":\"25h\"}");
+    table.awaitStatus(US, EU, "Resyncs", "1");
     // The pending scan must be stored, because the changes that it replaces are gone.
     regions.restart(US);
     regions.restart(EU);
