@@ -7,10 +7,13 @@ import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
 import dev.partita.conformance.Patience;
 import dev.partita.server.access.AccessSettings;
+import dev.partita.server.access.AdministratorReset;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.testing.FreePorts;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +67,7 @@ class ClosedClusterTest {
   }
 
   @Test
-  void theModeAndRevocationsHoldOnEveryNode() {
+  void theModeAndRevocationsHoldOnEveryNode() throws IOException {
     IntStream.range(0, NODES)
         .mapToObj(node ->
             CompletableFuture.supplyAsync(() -> start(node, null), Thread::startVirtualThread))
@@ -100,9 +103,15 @@ class ClosedClusterTest {
     awaitEverywhere(key, 400);
 
     nodes.removeLast().close();
+    Files.delete(directory.resolve("n2/access.key"));
+    AwsCredentials reset = ClosedServer.read(AdministratorReset.run(directory.resolve("n2")));
     nodes.add(start(2, AuthMode.OPEN));
     Patience.await("the restarted node", () -> nodes.getLast().listTables().status() != 503);
     nodes.getLast().listTables().expect(400, MISSING);
+    awaitEverywhere(reset, 200);
+    Patience.await("the new credentials", () -> first.administrator().equals(reset));
+    first.iam("enable-key", Map.of("AccessKeyId", key.accessKeyId()));
+    awaitEverywhere(key, 200);
 
     nodes.removeLast().close();
     nodes.removeLast().close();
