@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /** A server that requires signatures, and its users. JSON is written with single quotes. */
@@ -49,9 +50,16 @@ final class Account implements AutoCloseable {
 
     /** The body of the response, also of an error. */
     JsonNode call(String operation, String json) {
-      HttpResponse<String> response = server.call(credentials, operation, quoted(json));
+      // A cluster answers 503 during an election, without having done anything.
+      AtomicReference<HttpResponse<String>> response = new AtomicReference<>();
+      Patience.await(
+          operation,
+          () -> {
+            response.set(server.call(credentials, operation, quoted(json)));
+            return response.get().statusCode() != 503;
+          });
       try {
-        return JSON.readTree(response.body());
+        return JSON.readTree(response.get().body());
       } catch (IOException malformed) {
         throw new UncheckedIOException(malformed);
       }
