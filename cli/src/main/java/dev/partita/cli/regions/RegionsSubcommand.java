@@ -8,7 +8,6 @@ import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URLEncoder;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -16,19 +15,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The options and error handling that all region commands share. */
 abstract class RegionsSubcommand implements Callable<Integer> {
   @Mixin private final AdminOptions server;
   @Spec private @Nullable CommandSpec spec;
-
-  @Option(
-      names = "--region",
-      paramLabel = "NAME",
-      description = "The region to ask, if the server has several.")
-  @Nullable String region;
 
   private @Nullable AdminClient client;
 
@@ -40,15 +32,11 @@ abstract class RegionsSubcommand implements Callable<Integer> {
   abstract int run(PrintWriter out) throws IOException;
 
   JsonTree get(String path) throws IOException {
-    return JsonTree.parse(client().get(inRegion(path)).getBytes(UTF_8));
+    return JsonTree.parse(client().get(path).getBytes(UTF_8));
   }
 
   JsonTree post(String path, Map<String, ?> parameters) throws IOException {
-    return JsonTree.parse(client().post(inRegion(path), parameters).getBytes(UTF_8));
-  }
-
-  private String inRegion(String path) {
-    return region == null ? path : path + "?region=" + URLEncoder.encode(region, UTF_8);
+    return JsonTree.parse(client().post(path, parameters).getBytes(UTF_8));
   }
 
   private AdminClient client() throws IOException {
