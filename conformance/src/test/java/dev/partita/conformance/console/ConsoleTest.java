@@ -16,25 +16,32 @@ import java.io.Reader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /** Uses every screen of the console in one browser. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleTest {
   private final int daxPort = FreePorts.first(1);
   private Chromium browser;
   private Page page;
   private ServerProcess server;
   private RawClient client;
+  private CompletableFuture<ServerCluster> startingCluster;
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
@@ -49,6 +56,11 @@ class ConsoleTest {
     page = new Page(browser, directory.resolve("downloads"));
     assertTrue(server.awaitReady(), () -> server.output().toString());
     client = new RawClient(server.address());
+    // The cluster starts while the other tests wait for their servers.
+    Path nodes = Files.createDirectory(directory.resolve("cluster"));
+    startingCluster =
+        CompletableFuture.supplyAsync(
+            () -> ServerCluster.start(3, nodes, "--auth=required"), Thread::startVirtualThread);
   }
 
   @AfterEach
@@ -62,6 +74,9 @@ class ConsoleTest {
       if (started != null) {
         started.close();
       }
+    }
+    if (startingCluster != null) {
+      startingCluster.join().close();
     }
   }
 
@@ -164,13 +179,22 @@ class ConsoleTest {
     }
   }
 
+  @Test
+  void explainsWhyItCannotStartUnderAnUnknownName() {
+    page.visit(URI.create("http://" + Chromium.REMOTE_HOST + ":" + server.address().getPort()));
+    Patience.await(
+        "the page has loaded",
+        () -> page.evaluate("document.readyState").asText().equals("complete"));
+    page.see("start the server with --cors");
+  }
+
   private Page signIn(String id, String secret) {
     return page.fill("Access key ID", id).fill("Secret access key", secret).click("Sign in");
   }
 
   @Test
   void aUserHasOnlyTheirOwnPermissions() throws Exception {
-    try (ClosedServer closed = ClosedServer.start()) {
+    try (ClosedServer closed = ClosedServer.start(node -> node.allowedOrigins(List.of("*")))) {
       URI address = closed.endpoint();
       page.open(URI.create("http://" + Chromium.REMOTE_HOST + ":" + address.getPort()));
       page.see("only over HTTPS or on localhost").screenshot("insecure").open(address);
@@ -194,33 +218,33 @@ class ConsoleTest {
   }
 
   @Test
-  void worksOnAClusterWithAccessControl(@TempDir Path directory) throws IOException {
-    try (ServerCluster cluster = ServerCluster.start(3, directory, "--auth=required")) {
-      Path file = cluster.dataDirectory(0).resolve("administrator.credentials");
-      Patience.await("the first key exists", () -> Files.exists(file));
-      Properties key = new Properties();
-      try (Reader reader = Files.newBufferedReader(file)) {
-        key.load(reader);
-      }
-      String id = key.getProperty("aws_access_key_id");
-      page.open(cluster.nodes().getFirst().address()).inspect("sign-in");
-      signIn(id, "wrong").see("InvalidSignatureException");
-      signIn(id, key.getProperty("aws_secret_access_key")).click("Cluster").see("Healthy");
-      page.see("node2").see("Leader").see("repaired since").inspect("cluster");
-
-      ItemScreens items = new ItemScreens(page, "Clustered");
-      items.editEveryType();
-      items.showHostileText();
-      items.editLargeItem();
-      items.withOrders().runStatements();
-      for (String tab : "heat charts cost indexes backups replicas settings".split(" ", -1)) {
-        page.go("/tables/Clustered/" + tab).inspect("clustered-" + tab);
-      }
-      for (String screen : "tables backups alarms dax regions".split(" ", -1)) {
-        page.go("/" + screen).inspect("cluster-" + screen);
-      }
-      cluster.kill(2);
-      page.click("Cluster").see("node node2 does not respond").see("Down").screenshot("degraded");
+  @Order(Integer.MAX_VALUE)
+  void worksOnAClusterWithAccessControl() throws IOException {
+    ServerCluster cluster = startingCluster.join();
+    Path file = cluster.dataDirectory(0).resolve("administrator.credentials");
+    Patience.await("the first key exists", () -> Files.exists(file));
+    Properties key = new Properties();
+    try (Reader reader = Files.newBufferedReader(file)) {
+      key.load(reader);
     }
+    String id = key.getProperty("aws_access_key_id");
+    page.open(cluster.nodes().getFirst().address()).inspect("sign-in");
+    signIn(id, "wrong").see("InvalidSignatureException");
+    signIn(id, key.getProperty("aws_secret_access_key")).click("Cluster").see("Healthy");
+    page.see("node2").see("Leader").see("repaired since").inspect("cluster");
+
+    ItemScreens items = new ItemScreens(page, "Clustered");
+    items.editEveryType();
+    items.showHostileText();
+    items.editLargeItem();
+    items.withOrders().runStatements();
+    for (String tab : "heat charts cost indexes backups replicas settings".split(" ", -1)) {
+      page.go("/tables/Clustered/" + tab).inspect("clustered-" + tab);
+    }
+    for (String screen : "tables backups alarms dax regions".split(" ", -1)) {
+      page.go("/" + screen).inspect("cluster-" + screen);
+    }
+    cluster.kill(2);
+    page.click("Cluster").see("node node2 does not respond").see("Down").screenshot("degraded");
   }
 }

@@ -49,10 +49,14 @@ final class Page {
     }
   }
 
-  /** Loads the console of a server. */
+  /** Loads the console of a server, and waits until it has started. */
   Page open(URI server) {
+    return visit(server).step("settled");
+  }
+
+  Page visit(URI server) {
     browser.send("Page.navigate", Map.of("url", server.resolve("/console/").toString()));
-    return step("settled");
+    return this;
   }
 
   /** Loads the current address anew. */

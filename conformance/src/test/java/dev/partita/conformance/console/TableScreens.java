@@ -85,9 +85,6 @@ final class TableScreens {
     page.click("Backups").see("No backups").click("Create backup").fill("Backup name", "nightly");
     page.submit("Create").see("Available").click("Enable recovery").submit("Enable");
     page.see("Latest restorable time").inspect("backups");
-    String latest =
-        "/ContinuousBackupsDescription/PointInTimeRecoveryDescription/LatestRestorableDateTime";
-    String request = "{'TableName':'" + table + "'}";
     put("second");
     double chosen = (System.currentTimeMillis() + 1) / 1000.0;
     String local =
@@ -97,9 +94,8 @@ final class TableScreens {
     page.see("1 returned of 1 read").see("first");
     put("third");
 
-    Patience.await(
-        "the chosen time is restorable",
-        () -> page.call("DescribeContinuousBackups", request).at(latest).asDouble() > chosen);
+    page.go("/tables/" + table + "/backups").click("Restore to a time");
+    page.fill("New table name", table + "-now").submit("Restore").see("3 returned of 3 read");
     page.go("/tables/" + table + "/backups").click("Restore to a time");
     page.fill("New table name", table + "-then").fill("Restore to", "chosen");
     // The field drops trailing zeros.

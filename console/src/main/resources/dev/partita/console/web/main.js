@@ -31,4 +31,6 @@ function App() {
 }
 
 applyStoredTheme();
-render(h(App, null), /** @type {HTMLElement} */ (document.getElementById('app')));
+const root = /** @type {HTMLElement} */ (document.getElementById('app'));
+root.replaceChildren();
+render(h(App, null), root);

@@ -1,7 +1,7 @@
 // The dialog that creates or changes an item, as plain or typed JSON.
 
 import { h } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { createItem, updateItem } from '../data/edit.js';
 import { keyNames, keyOf, keyType } from '../data/schema.js';
 import { itemText, parseItem } from '../data/values.js';
@@ -38,6 +38,11 @@ function Editor({ table, before, saved, reload, close }) {
     typed: false,
   }));
   const { busy, error, run } = useAction();
+  const ref = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
+  useLayoutEffect(() => {
+    ref.current?.setSelectionRange(0, 0);
+    ref.current?.focus();
+  }, []);
   /** @param {Item | null} original */
   const save = (original) =>
     run(async () => {
@@ -64,6 +69,7 @@ function Editor({ table, before, saved, reload, close }) {
       ]),
     ),
     textarea({
+      ref,
       'aria-label': 'Item',
       rows: 18,
       spellcheck: false,

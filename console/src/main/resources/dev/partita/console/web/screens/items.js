@@ -127,8 +127,12 @@ export function Items({ table, parameters, changed }) {
     href(['tables', table.TableName, 'items'], parametersOf(wanted, from));
   /** @param {import('../data/query.js').Search} wanted */
   function run(wanted) {
-    if (!start && parametersOf(wanted).toString() === query) setRuns(runs + 1);
-    else location.hash = address(wanted);
+    if (!start && parametersOf(wanted).toString() === query) {
+      setRuns(runs + 1);
+      changed();
+    } else {
+      location.hash = address(wanted);
+    }
   }
   /** @param {Item | undefined} from */
   function next(from) {
@@ -142,7 +146,7 @@ export function Items({ table, parameters, changed }) {
   const back = previous.get(`${query} ${start}`);
   const more = result.data?.page.LastEvaluatedKey;
   return [
-    h(SearchForm, { key: query, table, initial: search, run }),
+    h(SearchForm, { table, initial: search, run }),
     loaded(result, (data) => h(Result, { table, ...data, refresh })),
     (start || more) &&
       div(

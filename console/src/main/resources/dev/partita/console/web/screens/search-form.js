@@ -1,5 +1,6 @@
 // The form for a query or scan.
 
+import { useLayoutEffect } from 'preact/hooks';
 import {
   EMPTY_FILTER,
   FILTERS_MAX,
@@ -75,6 +76,8 @@ function filterRow(filter, change, remove) {
 /** @param {{table: Table, initial: Search, run: (search: Search) => void}} properties */
 export function SearchForm({ table, initial, run }) {
   const { values, set, bind } = useForm(initial);
+  // Follows the address without remounting, which would drop the focus.
+  useLayoutEffect(() => set(initial), [JSON.stringify(initial)]);
   const { filters } = values;
   /** @param {Filter[]} changed */
   const setFilters = (changed) => set({ ...values, filters: changed });

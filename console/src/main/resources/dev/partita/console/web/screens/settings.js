@@ -5,7 +5,7 @@ import { isOnDemand, keySchemaText } from '../data/schema.js';
 import { action, selectField, textField } from '../ui/controls.js';
 import { Confirmation, FormDialog } from '../ui/dialog.js';
 import { div, span } from '../ui/dom.js';
-import { counted, number, time, words } from '../ui/format.js';
+import { number, time, words } from '../ui/format.js';
 import { useAction, useApi, useDialog, useForm, useLoad } from '../ui/hooks.js';
 import { badge, card, errorBox, facts, loaded, note } from '../ui/layout.js';
 import { go } from '../ui/route.js';
@@ -148,7 +148,7 @@ function Deletion({ table, update }) {
   const { TableName, DeletionProtectionEnabled: isProtected } = table;
   const confirmation = h(Confirmation, {
     title: `Delete table ${TableName}?`,
-    text: `The table in ${api.region} is deleted with its ${counted(table.ItemCount ?? 0, 'item')}. This cannot be undone.`,
+    text: `The table in ${api.region} is deleted with all its items. This cannot be undone.`,
     name: TableName,
     verb: 'Delete',
     submit: () => api.call('DeleteTable', { TableName }).then(() => go(['tables'])),

@@ -1,6 +1,7 @@
 // One table: its heading and tabs.
 
 import { h } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { isError } from '../api/client.js';
 import { keySchemaText } from '../data/schema.js';
 import { a, nav, span } from '../ui/dom.js';
@@ -64,6 +65,10 @@ export function TableScreen({ path: [, TableName, selected = 'items'], parameter
     [TableName],
     (table) => (isChanging(table) ? 500 : 5000),
   );
+  // Keeps the item count in the heading in step with the tab's content.
+  useEffect(() => {
+    if (description.data) description.reload();
+  }, [parameters]);
   /** @param {Table} table */
   function content(table) {
     const tab = TABS.find(([path]) => path === selected)?.[2];

@@ -49,11 +49,14 @@ export function FormDialog({ title, verb, submit, close, wide, destructive, disa
     form(
       { class: 'stack', onSubmit },
       children,
-      errorBox(error),
       div(
-        'row end',
-        action('Cancel', close),
-        button({ class: destructive ? 'danger' : 'primary', disabled, 'aria-busy': busy }, verb),
+        'dialog-footer stack',
+        errorBox(error),
+        div(
+          'row end',
+          action('Cancel', close),
+          button({ class: destructive ? 'danger' : 'primary', disabled, 'aria-busy': busy }, verb),
+        ),
       ),
     ),
   );
