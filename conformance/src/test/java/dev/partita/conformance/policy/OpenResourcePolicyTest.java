@@ -53,7 +53,8 @@ class OpenResourcePolicyTest {
     String refusal =
         "Resource policies need format 5: upgrade all nodes and run partita cluster finalize";
     try (Node node = Node.start(older);
-        RawClient client = new RawClient(URI.create("http://127.0.0.1:" + node.address().getPort()))) {
+        RawClient client =
+            new RawClient(URI.create("http://127.0.0.1:" + node.address().getPort()))) {
       String with = Account.creation("orders", "S", "'ResourcePolicy':'{}'");
       assertEquals(refusal, client.post("CreateTable", Account.quoted(with)).message());
       String without = Account.creation("orders", "S");
