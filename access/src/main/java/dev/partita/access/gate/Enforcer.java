@@ -64,11 +64,10 @@ public final class Enforcer implements Enforcement {
     if (!state.isKnown()) {
       throw new ApiException(new ApiError(ErrorType.SERVICE_UNAVAILABLE, Gate.STALE));
     }
-    String forwarded = context.verifiedCaller();
     String why = "Request is missing Authentication Token";
     try {
-      if (forwarded != null) {
-        return authenticator.forwarded(forwarded);
+      if (context instanceof RequestContext.Verified forwarded) {
+        return authenticator.forwarded(forwarded.verifiedCaller());
       }
     } catch (AuthenticationException revoked) {
       why = String.valueOf(revoked.getMessage());

@@ -21,7 +21,7 @@ public record VerifiedContext(
     String region,
     @Nullable Supplier<String> id,
     @Nullable String host)
-    implements RequestContext {
+    implements RequestContext.Verified {
   /** The caller with its policies. */
   public Principal principal() {
     return requester.principal();

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 public record KeyPair(String id, String secret) {
   private static final Pattern FILE =
       Pattern.compile(
-          "\\[default]\naws_access_key_id = (AKIA[A-Z2-7]{16})\n"
-              + "aws_secret_access_key = ([A-Za-z0-9+/]{40})\n");
+          "\\[default]\\naws_access_key_id = (AKIA[A-Z2-7]{16})\\n"
+              + "aws_secret_access_key = ([A-Za-z0-9+/]{40})\\n");
 
   /** A new lasting key. */
   public static KeyPair random() {

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.access.identity.AuthMode;
+import dev.partita.base.Formats;
 import dev.partita.server.DirectorySalvage;
+import dev.partita.server.NodeConfiguration;
 import dev.partita.server.access.AccessSettings;
 import dev.partita.server.access.AdministratorReset;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -91,7 +95,8 @@ class StoredModeTest {
       server.iamCall("set-mode", mode).header("content-type", "text/plain").expect(403, "");
       String rebound =
           server.iamCall("status", Map.of()).head().replace("127.0.0.1", "evil.example");
-      try (Socket socket = new Socket("127.0.0.1", server.endpoint().getPort())) {
+      try (Socket socket =
+          new Socket(InetAddress.getLoopbackAddress(), server.endpoint().getPort())) {
         socket.getOutputStream().write((rebound + "\r\n{}").getBytes(StandardCharsets.UTF_8));
         assertEquals(
             "HTTP/1.1 403",
@@ -140,6 +145,15 @@ class StoredModeTest {
     try (ClosedServer server = start(data(), null, null)) {
       assertEquals(first, server.administrator());
     }
+  }
+
+  @Test
+  void anOlderFormatRefusesAccessControl() {
+    UnaryOperator<NodeConfiguration.Builder> older =
+        each -> each.dataDirectory(data()).formats(new Formats(2, 4));
+    String error =
+        assertThrows(UncheckedIOException.class, () -> ClosedServer.start(older)).getMessage();
+    assertTrue(error.contains("needs format 5"), error);
   }
 
   @Test

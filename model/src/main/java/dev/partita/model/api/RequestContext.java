@@ -22,17 +22,15 @@ public interface RequestContext {
   /** The HTTP host, with its port if any, that the client called; null if it is unknown. */
   @Nullable String endpoint();
 
-  /**
-   * The verified identity and origin of the caller, in a form that another node of the cluster can
-   * resolve; null if no signature was verified. It contains no secret.
-   */
-  default @Nullable String verifiedCaller() {
-    return null;
+  /** The context of a request whose signature is verified. */
+  interface Verified extends RequestContext {
+    /** The caller and its origin, in a form that another node can resolve. It has no secret. */
+    String verifiedCaller();
   }
 
   /** The context of a verified request that another node forwarded. */
   record Forwarded(Caller caller, @Nullable String region, String verifiedCaller)
-      implements RequestContext {
+      implements Verified {
     @Override
     public @Nullable String requestId() {
       return null;

@@ -264,13 +264,15 @@ final class IdentityCommands {
     }
     while (!replies.isEmpty() && !state.identities().isReadableWith(ring)) {
       CompletableFuture.anyOf(replies.toArray(new CompletableFuture<?>[0])).join();
-      for (CompletableFuture<Transport.Reply> reply : List.copyOf(replies)) {
-        if (reply.isDone()
-            && replies.remove(reply)
-            && reply.join() instanceof Transport.Reply.Answer(byte[] answer)) {
+      List<CompletableFuture<Transport.Reply>> pending = new ArrayList<>();
+      for (CompletableFuture<Transport.Reply> reply : replies) {
+        if (!reply.isDone()) {
+          pending.add(reply);
+        } else if (reply.join() instanceof Transport.Reply.Answer(byte[] answer)) {
           ring.merge(FieldReader.ofRecord(answer).text(2));
         }
       }
+      replies = pending;
     }
   }
 

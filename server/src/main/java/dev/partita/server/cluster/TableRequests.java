@@ -147,9 +147,12 @@ public final class TableRequests implements WireHandler {
     return write(out -> {
       writeText(out, request.target());
       writeText(out, request.contentType());
-      String verified = context.verifiedCaller();
       String caller = WireAuthorization.forPeer(context);
-      writeText(out, verified == null ? caller : VERIFIED + verified + " " + caller);
+      writeText(
+          out,
+          context instanceof RequestContext.Verified verified
+              ? VERIFIED + verified.verifiedCaller() + " " + caller
+              : caller);
       out.write(request.body());
     });
   }
