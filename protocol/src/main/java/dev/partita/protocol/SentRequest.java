@@ -45,9 +45,4 @@ public record SentRequest(
   public @Nullable String endpoint() {
     return context.endpoint();
   }
-
-  @Override
-  public @Nullable String verifiedCaller() {
-    return context.verifiedCaller();
-  }
 }
