@@ -143,6 +143,7 @@ public final class ProgramClasses {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xshare:dump",
+                "--enable-native-access=ALL-UNNAMED",
                 "-XX:SharedClassListFile=" + classes,
                 "-XX:SharedArchiveFile=" + ARCHIVE,
                 "-cp",
