@@ -274,10 +274,14 @@ final class AnsweringConnection extends Connection {
     if (from != null) {
       here().visitors().leave(from);
       LOGGER.debug("{} has disconnected: {}", from, why);
-    } else if (!here().connections().isClosing()
-        && (here().regions() == null || !why.equals(textOfItsEnd()))) {
-      // A region that hangs up logs the reason itself.
+    } else if (!here().connections().isClosing() && !isRegionHangingUp(why)) {
       here().notices().say(subject(), ": " + why);
     }
+  }
+
+  /** Such a region logs the reason itself, and so does this node's own connection to it. */
+  private boolean isRegionHangingUp(String why) {
+    return here().regions() != null
+        && (why.equals(textOfItsEnd()) || why.equals(Failures.OWN_REFUSED));
   }
 }

@@ -19,6 +19,8 @@ final class Failures {
   /** The node is down, or not there yet. */
   static final String NOTHING_LISTENS = "connection refused";
 
+  static final String OWN_REFUSED = "it does not accept the certificate of this node";
+
   private Failures() {}
 
   /** Whether the other side, or what lies between, has just ended the connection. */
@@ -38,8 +40,7 @@ final class Failures {
       case ConnectTimeoutException _ -> "no answer";
       case ConnectException _ -> NOTHING_LISTENS;
       case NotSslRecordException _ -> "it does not speak TLS";
-      case SSLException ssl when CERTIFICATE_ALERT.matcher(ssl.getMessage()).find() ->
-          "it does not accept the certificate of this node";
+      case SSLException ssl when CERTIFICATE_ALERT.matcher(ssl.getMessage()).find() -> OWN_REFUSED;
       case SSLException ssl -> "TLS failed: " + ssl.getMessage();
       case IOException io -> "connection lost: " + io.getMessage();
       default -> "the connection failed: " + cause;

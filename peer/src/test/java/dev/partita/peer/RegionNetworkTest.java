@@ -151,7 +151,8 @@ class RegionNetworkTest {
     RegionNetwork eu = start(1, EU, 2, foreign, US, 0);
     RegionNetwork us = start(0, US, 1, EU, 1);
     assertRefused(0, "its certificate is not signed by the authority of the regions", us, EU);
-    assertInstanceOf(Reply.NotReached.class, send(eu, US, 1));
+    assertRefused(1, "its certificate is not signed by the authority of the regions", eu, US);
+    assertEquals(0, lines(0, "Link from") + lines(1, "Link from"), log::toString);
   }
 
   @Test

@@ -63,7 +63,9 @@ class LinkedClusterTest {
   @AfterEach
   void stop() {
     clients.values().forEach(DynamoDbClient::close);
-    nodes.values().parallelStream().forEach(Node::close);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      nodes.values().forEach(node -> threads.execute(node::close));
+    }
   }
 
   @Test
@@ -99,7 +101,25 @@ class LinkedClusterTest {
       int survivor = (lost + 1) % SINGLE;
       replicate("in" + lost, SINGLE, survivor);
       replicate("out" + lost, survivor, SINGLE);
-      start(lost);
+      if (lost < SINGLE - 1) {
+        start(lost);
+      }
+    }
+
+    // One of the two running nodes is a follower, which forwards the command.
+    for (int node : List.of(0, 1)) {
+      Patience.await("a removal", () -> removesRegion(node));
+    }
+    await(
+        "a regional table",
+        () -> !client(SINGLE).describeTable(table -> table.tableName(TABLE)).table().hasReplicas());
+  }
+
+  private boolean removesRegion(int node) {
+    try {
+      return parse(admin(node).post("regions/remove", Map.of("Region", US))).has("Tables");
+    } catch (IOException noLeaderYet) {
+      return false;
     }
   }
 
