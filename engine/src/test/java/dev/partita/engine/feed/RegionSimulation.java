@@ -121,7 +121,7 @@ final class RegionSimulation {
       } else if (choice < 80) {
         replicate(any(links));
       } else if (choice < 87) {
-        long millis = 1 + random.nextInt(300);
+        long millis = 1L + random.nextInt(300);
         regions.forEach(region -> region.advance(millis));
       } else if (choice < 92) {
         collect(any(regions));
