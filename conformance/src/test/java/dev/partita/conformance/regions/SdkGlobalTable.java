@@ -217,7 +217,9 @@ record SdkGlobalTable(TestRegions regions, String name) {
   }
 
   void shiftClock(String by) {
-    regions.post(US, "test-controls/shift-clock", "{\"By\": \"" + by + "\"}");
+    for (String region : regions.regions()) {
+      regions.post(region, "test-controls/shift-clock", "{\"By\": \"" + by + "\"}");
+    }
   }
 
   static void refused(String code, String message, Executable call) {
