@@ -94,8 +94,13 @@ record Fixture(int format, Scenario scenario) {
   }
 
   void save(Map<String, byte[]> files, Instant time, JsonNode dump) throws IOException {
-    Files.createDirectories(directory(format));
-    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive()))) {
+    save(archive(), files, time, dump);
+  }
+
+  static void save(Path archive, Map<String, byte[]> files, Instant time, JsonNode dump)
+      throws IOException {
+    Files.createDirectories(archive.getParent());
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
         zip.putNextEntry(new ZipEntry(file.getKey()));
         zip.write(file.getValue());
@@ -114,7 +119,11 @@ record Fixture(int format, Scenario scenario) {
   record Extracted(Program program, Instant time, JsonNode dump) {}
 
   Extracted extract(Path root) throws IOException {
-    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive()))) {
+    return extract(archive(), root);
+  }
+
+  static Extracted extract(Path archive, Path root) throws IOException {
+    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         if (entry.isDirectory()) {
           Files.createDirectories(root.resolve(entry.getName()));

@@ -29,6 +29,9 @@ class FixtureGenerator {
     for (Fixture fixture : Fixture.of(format).toList()) {
       generate(fixture, program, directory.resolve(fixture.scenario().name()));
     }
+    if (format >= RegionsFixture.FIRST_FORMAT) {
+      new RegionsFixture(format).generate(program, directory.resolve("regions"));
+    }
     try (Deployment server = Deployment.server(directory.resolve("server"), 2)) {
       Files.write(HttpSurface.file(format, server), HttpSurface.of(program, server));
     }

@@ -3,9 +3,11 @@ package dev.partita.conformance.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +39,14 @@ class ReleasedDataTest {
   @MethodSource("otherFixtures")
   void opensEveryOtherFixture(Fixture fixture) throws IOException {
     open(fixture);
+  }
+
+  @Tag("slow")
+  @Test
+  void opensClosedRegionsWithUndeliveredWrites() throws IOException {
+    for (int format : Fixture.formats().filter(f -> f >= RegionsFixture.FIRST_FORMAT).toArray()) {
+      new RegionsFixture(format).check(Files.createDirectory(directory.resolve("" + format)));
+    }
   }
 
   private void open(Fixture fixture) throws IOException {
