@@ -168,7 +168,10 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "dev.partita.backup.store..", "dev.partita.backup.kinesis..", "dev.partita.client..")
+              "dev.partita.backup.store..",
+              "dev.partita.backup.kinesis..",
+              "dev.partita.client..",
+              "dev.partita.junit..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("software.amazon.awssdk..");

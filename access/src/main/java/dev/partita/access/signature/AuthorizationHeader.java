@@ -142,7 +142,8 @@ public record AuthorizationHeader(
     throw new AuthenticationException(
         Kind.INCOMPLETE,
         missing.isEmpty()
-            ? "Partita does not accept signatures in the query string. Use the Authorization header."
+            ? "Partita does not accept signatures in the query string."
+                + " Use the Authorization header."
             : missing + "Re-examine the query-string parameters.");
   }
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "remove",
     description = {
-      "Removes a lost region from global tables, without its consent. Run it at a surviving region.",
+      "Removes a lost region from global tables. Run it at a surviving region.",
       "Writes that the lost region had not replicated are lost."
     })
 final class RemoveCommand extends RegionsSubcommand {

@@ -55,7 +55,8 @@ final class MonitoringScreens {
     return page.evaluate(
             """
             ((c) => new Uint32Array(c.getContext('2d').getImageData(0, 0, c.width, c.height)
-              .data.buffer).filter((pixel) => pixel === %d).length)(document.querySelector('canvas'))
+              .data.buffer).filter((pixel) => pixel === %d).length)(
+              document.querySelector('canvas'))
             """
                 .formatted(0xFF000000L | ((long) blue << 16) | ((long) green << 8) | red))
         .asInt();

@@ -8,7 +8,7 @@ import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
 import dev.partita.server.access.IdentityCommands.Result;
-import dev.partita.server.admin.AdminAccess;
+import dev.partita.server.origin.AdminAccess;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

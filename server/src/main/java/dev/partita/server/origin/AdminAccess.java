@@ -1,4 +1,4 @@
-package dev.partita.server.admin;
+package dev.partita.server.origin;
 
 import dev.partita.http.HostName;
 import dev.partita.http.HttpRequest;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdminAccess {
   /** A header that shows that a request is intended for this endpoint. */
-  static final String MEANT_HEADER = "X-Partita-Admin";
+  public static final String MEANT_HEADER = "X-Partita-Admin";
 
   private static final String JSON = "application/json";
 
