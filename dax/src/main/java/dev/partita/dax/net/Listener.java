@@ -90,7 +90,8 @@ public final class Listener implements AutoCloseable {
   /** Serves TLS with these PEM files, also after they change. Call this before {@link #bind}. */
   public void secure(Path certificate, Path key) throws IOException {
     try {
-      tls = ServerTls.start(new TlsFiles(certificate, key), Clock.SYSTEM);
+      // An expired DAX certificate must not keep the whole node from starting.
+      tls = ServerTls.startWithAnyDates(new TlsFiles(certificate, key), Clock.SYSTEM);
     } catch (IOException e) {
       throw new IOException("failed to load the DAX certificate or key: " + e.getMessage(), e);
     }

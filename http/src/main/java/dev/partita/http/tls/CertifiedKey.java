@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A certificate chain and the private key of its first certificate. */
 record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
@@ -18,7 +19,7 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
    *
    * @throws IOException with the name of the file and the reason
    */
-  static CertifiedKey parse(TlsFiles files, String certificates, String key, Instant now)
+  static CertifiedKey parse(TlsFiles files, String certificates, String key, @Nullable Instant now)
       throws IOException {
     List<X509Certificate> chain;
     try {
@@ -50,7 +51,11 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     return chain;
   }
 
-  private static void checkDates(X509Certificate certificate, Instant now) throws IOException {
+  private static void checkDates(X509Certificate certificate, @Nullable Instant now)
+      throws IOException {
+    if (now == null) {
+      return;
+    }
     Instant begin = certificate.getNotBefore().toInstant();
     Instant end = certificate.getNotAfter().toInstant();
     if (now.isBefore(begin)) {

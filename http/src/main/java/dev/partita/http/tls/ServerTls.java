@@ -65,10 +65,11 @@ public final class ServerTls implements AutoCloseable {
     }
   }
 
-  private ServerTls(TlsFiles files, Clock clock) throws IOException {
+  private ServerTls(TlsFiles files, Clock clock, boolean checksDates) throws IOException {
     this.files = files;
     this.clock = clock;
-    this.loaded = load(files, read(files.certificate()), read(files.key()), clock);
+    this.loaded =
+        load(files, read(files.certificate()), read(files.key()), checksDates ? now() : null);
     this.poller = Thread.ofPlatform().name("tls-reload").daemon().unstarted(this::poll);
   }
 
@@ -80,8 +81,18 @@ public final class ServerTls implements AutoCloseable {
    *     key does not match it
    */
   public static ServerTls start(TlsFiles files, Clock clock) throws TlsException {
+    return start(files, clock, /* checksDates= */ true);
+  }
+
+  /** Like {@link #start}, but serves a first certificate that is expired or not yet valid. */
+  public static ServerTls startWithAnyDates(TlsFiles files, Clock clock) throws TlsException {
+    return start(files, clock, /* checksDates= */ false);
+  }
+
+  private static ServerTls start(TlsFiles files, Clock clock, boolean checksDates)
+      throws TlsException {
     try {
-      ServerTls tls = new ServerTls(files, clock);
+      ServerTls tls = new ServerTls(files, clock, checksDates);
       tls.poller.start();
       return tls;
     } catch (IOException unusable) {
@@ -126,7 +137,7 @@ public final class ServerTls implements AutoCloseable {
       String certificates = read(files.certificate());
       String key = read(files.key());
       if (!certificates.equals(loaded.certificates()) || !key.equals(loaded.key())) {
-        loaded = load(files, certificates, key, clock);
+        loaded = load(files, certificates, key, now());
       }
       problem = null;
     } catch (IOException | RuntimeException unusable) {
@@ -149,10 +160,13 @@ public final class ServerTls implements AutoCloseable {
     }
   }
 
-  private static Loaded load(TlsFiles files, String certificates, String key, Clock clock)
+  private Instant now() {
+    return Instant.ofEpochMilli(clock.wallMillis());
+  }
+
+  private static Loaded load(TlsFiles files, String certificates, String key, @Nullable Instant now)
       throws IOException {
-    CertifiedKey pair =
-        CertifiedKey.parse(files, certificates, key, Instant.ofEpochMilli(clock.wallMillis()));
+    CertifiedKey pair = CertifiedKey.parse(files, certificates, key, now);
     // Netty's binding to BoringSSL has no EdDSA keys.
     boolean isNative =
         List.of("RSA", "EC").contains(pair.key().getAlgorithm()) && OpenSsl.isAvailable();

@@ -76,6 +76,14 @@ class ServerTlsTest {
   }
 
   @Test
+  void anExpiredCertificateIsServedOnRequest() throws IOException {
+    now = Instant.parse("2121-01-01T00:00:00Z");
+    try (ServerTls tls = ServerTls.startWithAnyDates(files, clock)) {
+      assertEquals(-366, tls.daysLeft(), 0.001);
+    }
+  }
+
+  @Test
   void aBadRenewalIsReportedUntilItIsRepaired() throws IOException {
     try (ServerTls tls = ServerTls.start(files, clock)) {
       assertEquals(10, tls.daysLeft(), 0.001);
