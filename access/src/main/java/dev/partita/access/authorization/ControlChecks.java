@@ -9,6 +9,8 @@ import dev.partita.protocol.SentMembers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,12 @@ final class ControlChecks {
   /** A restore needs these on the new table. */
   private static final List<String> RESTORE_ACTIONS =
       List.of("Scan", "Query", "GetItem", "PutItem", "UpdateItem", "DeleteItem", "BatchWriteItem");
+
+  /** What a restore reads: a backup, or an archive at a time as partita backup restore names it. */
+  private static final Pattern RESTORE_SOURCE =
+      Pattern.compile(
+          "arn:[^:/]+:dynamodb:(?<region>[^:/]+):[^:/]+:table/(?<table>[\\w.-]+)"
+              + "/(?:backup/(?<backup>[^/]+)|archive/(?<archive>[^/]+)/\\d+)");
 
   private final Resources resources;
   private final String operation;
@@ -83,7 +91,7 @@ final class ControlChecks {
       }
       case "DeleteBackup", "DescribeBackup" -> own(backup());
       case "RestoreTableFromBackup" -> {
-        own(backup());
+        restoreSource();
         restoreTarget();
       }
       case "RestoreTableToPointInTime" -> restoreToPointInTime();
@@ -157,6 +165,31 @@ final class ControlChecks {
     own(Resource.bare("arn:aws:dynamodb::" + account + ":global-table/" + name));
     if (!operation.startsWith("Describe")) {
       own(resources.table(name, null));
+    }
+  }
+
+  /**
+   * Regions share the object store, so the ARN's region counts here. The operation restores only an
+   * archive whose table has exactly this ARN.
+   */
+  private void restoreSource() {
+    String text = members.text("BackupArn");
+    Matcher source = RESTORE_SOURCE.matcher(text == null ? "" : text);
+    if (!source.matches()) {
+      throw ApiException.validation("Invalid Backup ARN");
+    }
+    checks.sent(source.group());
+    String name = source.group("table");
+    ServerIdentity own = resources.identity();
+    ServerIdentity origin = new ServerIdentity(source.group("region"), own.accountId());
+    String archive = source.group("archive");
+    String id = archive == null ? source.group("backup") : archive;
+    own(Resource.bare(origin.tableArn(name) + "/backup/" + id));
+    if (archive != null) {
+      // The archive may be one for point-in-time recovery.
+      checks.add(
+          "RestoreTableToPointInTime",
+          origin.equals(own) ? resources.table(name, null) : Resource.bare(origin.tableArn(name)));
     }
   }
 

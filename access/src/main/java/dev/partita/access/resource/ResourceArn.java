@@ -32,7 +32,7 @@ public record ResourceArn(
           ? new ResourceArn(parts[ACCOUNT], path, null, steps[0], steps[1])
           : null;
     }
-    if (!isTableName(steps[1])) {
+    if (steps.length == 1 || !isTableName(steps[1])) {
       return null;
     }
     if (steps.length == 2) {

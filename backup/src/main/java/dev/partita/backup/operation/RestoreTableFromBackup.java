@@ -10,7 +10,9 @@ import dev.partita.backup.restore.RestoreOverrides;
 import dev.partita.backup.restore.Restores;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.model.api.AnswerMembers;
+import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiResponse;
+import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.StreamSpecification;
 import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
@@ -19,7 +21,12 @@ import java.io.IOException;
 
 /** RestoreTableFromBackup. */
 public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFromBackup.Request> {
-  record Request(String arn, RestoreOverrides overrides) {}
+  /** If {@code isAuthorized}, policies were applied to the table and region in {@code arn}. */
+  record Request(String arn, RestoreOverrides overrides, boolean isAuthorized) {
+    boolean mayRead(Manifest archive) {
+      return !isAuthorized || arn.startsWith(archive.table().arn() + "/");
+    }
+  }
 
   public RestoreTableFromBackup(BackupHost host) {
     super(host, "RestoreTableFromBackup");
@@ -29,7 +36,14 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
   public StructureBinding<Request> bind(Slots slots) {
     Slot<String> arn = slots.string("BackupArn");
     StructureBinding<RestoreOverrides> overrides = RestoreOverrides.bind(slots);
-    return input -> new Request(arn.require(input), overrides.bind(input));
+    return input ->
+        new Request(arn.require(input), overrides.bind(input), /* isAuthorized= */ false);
+  }
+
+  @Override
+  public void execute(RequestContext context, Request request, ApiCallback callback) {
+    boolean isAuthorized = context instanceof RequestContext.Verified;
+    execute(new Request(request.arn, request.overrides, isAuthorized), callback);
   }
 
   @Override
@@ -42,6 +56,9 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
 
   private static AnswerMembers restore(Request request, BackupService service) throws IOException {
     Manifest backup = BackupArn.parse(request.arn).find(service, /* inStore= */ true);
+    if (!request.mayRead(backup)) {
+      throw BackupArn.notFound(request.arn);
+    }
     return new Restores(service)
         .start(
             backup,
@@ -55,6 +72,7 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
       throws IOException {
     Manifest archive = service.archives().find(arn.archiveId());
     if (archive == null
+        || !request.mayRead(archive)
         || archive.state() == Manifest.State.DELETED
         || !archive.timeline().covers(arn.time())) {
       throw BackupArn.notFound(request.arn);

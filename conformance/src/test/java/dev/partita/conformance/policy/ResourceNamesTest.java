@@ -44,7 +44,11 @@ class ResourceNamesTest {
       user.denied("ListTagsOfResource", "{'ResourceArn':'" + spelling + "'}");
     }
     user.fails(INVALID, "Scan", "{'TableName':'" + arn + "/index/by-owner'}");
-    for (String odd : List.of(arn.replace(":table/", ":x:table/"), "arn:table/" + table)) {
+    for (String odd :
+        List.of(
+            arn.replace(":table/", ":x:table/"),
+            "arn:table/" + table,
+            TABLES.replace("table/", "table"))) {
       user.fails(INVALID, "ListTagsOfResource", "{'ResourceArn':'" + odd + "'}");
     }
   }
