@@ -149,6 +149,10 @@ public final class Authenticator {
 
   /** The same caller with its present policies; throws if it is revoked or expired. */
   public VerifiedContext refresh(VerifiedContext context) throws AuthenticationException {
+    String verifiedUnder = context.session().verifiedUnder;
+    if (verifiedUnder != null && !verifiedUnder.equals(temporaries().administratorKeyId)) {
+      throw unknownKey(); // A reset has replaced the session key.
+    }
     Requester before = context.requester();
     Principal principal = context.session().principal(state, account, clock.wallMillis());
     return new VerifiedContext(
@@ -238,6 +242,7 @@ public final class Authenticator {
       Temporaries present = temporaries();
       session = present.tokens.open(token, id);
       if (session != null) {
+        session.verifiedUnder = present.administratorKeyId;
         present.verified.put(id, new Key(present.tokens.secret(id), session, token));
         return session;
       }

@@ -29,6 +29,9 @@ public final class Session {
   private final long expiresMillis;
   private volatile @Nullable Resolved resolved;
 
+  /** The administrator's key id under which its token was verified; null without one. */
+  volatile @Nullable String verifiedUnder;
+
   /**
    * The role of a session.
    *

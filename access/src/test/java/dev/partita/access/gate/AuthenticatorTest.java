@@ -15,6 +15,7 @@ import dev.partita.access.identity.Identities;
 import dev.partita.access.identity.KeyPair;
 import dev.partita.access.identity.KeyRing;
 import dev.partita.access.identity.Members;
+import dev.partita.access.identity.SetupCommands;
 import dev.partita.access.signature.AuthenticationException;
 import dev.partita.access.signature.AuthenticationException.Kind;
 import dev.partita.access.signature.AuthorizationHeader;
@@ -104,7 +105,10 @@ class AuthenticatorTest {
   }
 
   private Map<String, Object> run(String name, String member, String value) throws Exception {
-    Command command = Command.all(_ -> 0).get(name);
+    return run(Command.all(_ -> 0).get(name), member, value);
+  }
+
+  private Map<String, Object> run(Command command, String member, String value) throws Exception {
     Edit edit = new Edit(identities, ring, "000000000000", now);
     Map<String, Object> result =
         command
@@ -319,6 +323,20 @@ class AuthenticatorTest {
     now += 600_000;
     refused(withToken, Kind.EXPIRED_TOKEN, "The security token included in the request is expired");
     assertFalse(mismatch(withToken.with("host", "other")).contains(token));
+  }
+
+  @Test
+  void aResetEndsTheSessionOfAnOpenConnection() throws Exception {
+    VerifiedContext lasting = verify(signed());
+    Session session = lasting.session().derive(null, now, 600);
+    SessionTokens tokens = authenticator.tokens();
+    KeyPair temporary = new KeyPair(session.accessKeyId(), tokens.secret(session.accessKeyId()));
+    Draft draft = new Draft().signed(temporary, SCOPE, NAMES);
+    VerifiedContext connected =
+        authenticator.refresh(verify(draft.with(AuthorizationHeader.TOKEN, tokens.token(session))));
+    run(SetupCommands.RESET, "Credentials", KeyPair.random().asCredentialsFile());
+    assertThrows(AuthenticationException.class, () -> authenticator.refresh(connected));
+    assertEquals(lasting.principal().arn(), authenticator.refresh(lasting).principal().arn());
   }
 
   @Test

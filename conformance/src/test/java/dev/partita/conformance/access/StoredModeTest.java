@@ -157,6 +157,20 @@ class StoredModeTest {
   }
 
   @Test
+  void theDirectoryOfAFurtherRegionIsAsClosedAsItsHome() throws IOException {
+    start(data(), AuthMode.REQUIRED, null).close();
+    Path region = data().resolve("regions/eu-west-1");
+    start(directory.resolve("other"), null, null).close();
+    Files.createDirectories(region.getParent());
+    Files.move(directory.resolve("other"), region);
+    String report = DirectorySalvage.run(region, directory.resolve("salvaged"), _ -> {});
+    assertTrue(report.contains("access control stays required"), report);
+    try (ClosedServer server = start(region, null, null)) {
+      server.listTables().expect(400, MISSING);
+    }
+  }
+
+  @Test
   void aSalvagedStoreStaysClosed() throws IOException {
     AwsCredentials before;
     try (ClosedServer server = start(data(), AuthMode.REQUIRED, null)) {

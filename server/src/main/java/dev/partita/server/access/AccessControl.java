@@ -67,6 +67,7 @@ public final class AccessControl implements AutoCloseable {
         || host.settings().keyFile() != null
         || !control.records.current().isEmpty()
         || Files.exists(host.directory().resolve(AccessFiles.MARKER))
+        || Files.exists(host.directory().resolve("../../" + AccessFiles.MARKER))
         || Files.exists(host.directory().resolve(AccessFiles.RESET))) {
       try {
         control.service().upkeep.start();

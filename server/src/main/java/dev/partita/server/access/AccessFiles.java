@@ -38,7 +38,8 @@ public final class AccessFiles {
     /** A damaged file counts as the strictest mode. */
     static Marker read(Path directory) throws IOException {
       if (!Files.exists(directory.resolve(MARKER))) {
-        return NONE;
+        Path home = homeOf(directory);
+        return home == null ? NONE : new Marker(read(home).mode(), "");
       }
       try {
         Matcher line = MARKER_LINE.matcher(ChecksummedFile.read(directory.resolve(MARKER)));
@@ -55,6 +56,12 @@ public final class AccessFiles {
           directory.resolve(MARKER),
           "version=1 mode=" + mode.text() + " administrator=" + administratorKeyId);
     }
+  }
+
+  /** The home region's directory if {@code directory} is its {@code regions/NAME}; else null. */
+  private static @Nullable Path homeOf(Path directory) {
+    Path regions = directory.toAbsolutePath().normalize().getParent();
+    return regions != null && regions.endsWith("regions") ? regions.getParent() : null;
   }
 
   /** The key of an offline reset that is not stored yet; null if there is none. */
