@@ -112,9 +112,10 @@ final class ItemScreens {
     page.click("Edit");
     replaceInEditor(DIGITS + ",", "1,");
     set("a", "b", "n", "{'N':'2'}");
+    page.press("Escape", 27, false);
     page.click("Save").see("changed or deleted after you opened it");
     assertEquals("2", get("a", "b").at("/n/N").asText());
-    page.click("Save as new item").see("already exists").click("Reload");
+    page.click("Save as new item").see("already exists").click("Discard edits and reload");
     replaceInEditor("\"sk\": \"b\"", "\"sk\": \"c\"");
     page.click("Save").see("The key of an item cannot be changed");
     page.submit("Save as new item").see("2 returned of 2 read");
@@ -133,7 +134,7 @@ final class ItemScreens {
 
   void showHostileText() throws IOException {
     set(MARKUP, "=1+1", MARKUP, "{'N':'-5'}");
-    set(MARKUP, "=1+1", "@name", "{'S':' +x,\\'y\\''}");
+    set(MARKUP, "=1+1", "@name", "{'S':' +x;=1,\\'y\\''}");
     for (String tab : new String[] {"stream?from=start", "collections", "items?read=strong"}) {
       page.go("/tables/" + table + "/" + tab).see(MARKUP).inspect(table + "-hostile");
       assertEquals(
@@ -142,7 +143,7 @@ final class ItemScreens {
     page.fill("Consistency", "strong").click("Query").fill("Partition key pk", MARKUP).click("Run");
     page.see("1 returned").click("Download").submit("Download");
     assertEquals(
-        "\"pk\",\"sk\",\"%s\",\"'@name\"\r\n\"%s\",\"'=1+1\",-5,\"' +x,\"\"y\"\"\"\r\n"
+        "\"pk\",\"sk\",\"%s\",\"'@name\"\r\n\"%s\",\"'=1+1\",-5,\"' +x;'=1,\"\"y\"\"\"\r\n"
             .formatted(MARKUP, MARKUP),
         page.downloaded(table + ".csv"));
   }

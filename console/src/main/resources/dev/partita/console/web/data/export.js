@@ -16,7 +16,9 @@ export function columnsOf(items, first) {
 /** A leading apostrophe stops spreadsheets from evaluating text as a formula. @param {string} text */
 function csvText(text) {
   const isFormula = /^[\t\r\n]|^[\s\p{C}]*[=+\-@＝＋－＠]/u.test(text);
-  return `"${isFormula ? "'" : ''}${text.replaceAll('"', '""')}"`;
+  // A spreadsheet that expects another separator ignores the quotes and starts a cell there.
+  const guarded = text.replace(/[;\t\r\n](?=[ "]*[=+\-@])/g, "$&'");
+  return `"${isFormula ? "'" : ''}${guarded.replaceAll('"', '""')}"`;
 }
 
 const CSV_CELLS_MAX = 20_000_000;

@@ -59,8 +59,13 @@ function Editor({ table, before, saved, reload, close }) {
         typed: format === 'typed',
       }),
     );
+  const isEdited = text !== useRef(text).current;
+  /** Escape would close the dialog and lose the edits. @param {KeyboardEvent} event */
+  function onKeyDown(event) {
+    if (event.key === 'Escape' && isEdited) event.preventDefault();
+  }
   return form(
-    { class: 'stack', onSubmit: submitting(() => save(before)) },
+    { class: 'stack', onSubmit: submitting(() => save(before)), onKeyDown },
     div(
       'row',
       segments('Format', { value: typed ? 'typed' : 'plain', set: convert }, [
@@ -86,7 +91,8 @@ function Editor({ table, before, saved, reload, close }) {
     div(
       'row end',
       action('Cancel', close),
-      before && [action('Reload', reload), action('Save as new item', () => save(null))],
+      before && action(isEdited ? 'Discard edits and reload' : 'Reload', reload),
+      before && action('Save as new item', () => save(null)),
       button({ class: 'primary', 'aria-busy': busy }, 'Save'),
     ),
   );

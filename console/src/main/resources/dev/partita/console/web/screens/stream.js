@@ -77,12 +77,15 @@ function LiveTail({ table, arn, from }) {
       tail: new Tail(api, arn, from.value !== 'start'),
       newest: /** @type {StreamRecord[]} */ ([]),
       seen: 0,
+      isBusy: false,
     }),
     [],
   );
   const live = useLoad(
     async () => {
+      state.isBusy = false;
       await state.tail.poll((records) => {
+        state.isBusy = true;
         state.seen += records.length;
         state.newest = [...records.toReversed(), ...state.newest]
           .toSorted(
@@ -94,7 +97,7 @@ function LiveTail({ table, arn, from }) {
       return state.newest;
     },
     [],
-    () => POLL_MILLIS,
+    () => (state.isBusy ? 0 : POLL_MILLIS),
   );
   const records = frozen ?? live.data;
   // Comparing large images on every poll would be slow.
