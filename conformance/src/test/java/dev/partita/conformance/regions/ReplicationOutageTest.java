@@ -172,6 +172,26 @@ class ReplicationOutageTest {
     Patience.await("the table is regional", () -> !table.describe(US).has("Replicas"));
   }
 
+  @Test
+  void aJoiningReplicaThatLosesItsDiskIsFilledFromTheStart() throws IOException {
+    ReplicatedTable joined = ReplicatedTable.regional(regions, "joined", US, "");
+    Map<String, String> expected = new TreeMap<>();
+    for (int index = 0; index < 30; index++) {
+      expected.put("item" + index, "x".repeat(300_000));
+      joined.put(US, "item" + index, expected.get("item" + index));
+    }
+    regions.delay(US, EU, 300);
+    joined.addReplica(US, EU);
+    Patience.await("a part is scanned", () -> joined.status(US, EU).path("SentItems").asInt() > 0);
+    regions.stop(EU);
+    Files.move(directory.resolve(EU), directory.resolve("lost"));
+    regions.restore(US, EU);
+    regions.restart(EU);
+
+    joined.awaitActive(US, EU);
+    assertEquals(expected.keySet(), joined.items(EU).keySet());
+  }
+
   private static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
