@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -22,6 +23,10 @@ import java.util.zip.ZipInputStream;
 final class ServerBundle {
   private static final String PREFIX = "server-";
   private static final Duration UNUSED_MAX = Duration.ofDays(7);
+
+  /** The names that this class creates. The cache may be a directory with other files. */
+  private static final Pattern OWN_NAME =
+      Pattern.compile(PREFIX + "[0-9a-f]{16}-(linux|macos|windows)-[\\w-]+");
 
   private ServerBundle() {}
 
@@ -33,7 +38,8 @@ final class ServerBundle {
     }
     Path directory = cache.resolve(PREFIX + version + "-" + platform());
     if (!Files.isDirectory(directory)) {
-      Path partial = Files.createTempDirectory(Files.createDirectories(cache), PREFIX);
+      Path partial =
+          Files.createTempDirectory(Files.createDirectories(cache), directory.getFileName() + "-");
       try {
         extract(partial);
         Files.move(partial, directory, StandardCopyOption.ATOMIC_MOVE);
@@ -90,14 +96,17 @@ final class ServerBundle {
     return stream;
   }
 
-  private static void deleteUnused(Path cache, Path used) {
+  /** Deletes the old servers in {@code cache}, including partly unpacked ones. */
+  static void deleteUnused(Path cache, Path used) {
     Instant now = Instant.now();
     try (DirectoryStream<Path> versions = Files.newDirectoryStream(cache, PREFIX + "*")) {
       Files.setLastModifiedTime(used, FileTime.from(now));
       for (Path version : versions) {
-        if (Files.getLastModifiedTime(version).toInstant().isBefore(now.minus(UNUSED_MAX))) {
+        String name = version.getFileName().toString();
+        if (OWN_NAME.matcher(name).matches()
+            && Files.getLastModifiedTime(version).toInstant().isBefore(now.minus(UNUSED_MAX))) {
           // Renamed first, so that an interrupted deletion is never taken for a whole server.
-          delete(Files.move(version, cache.resolve(PREFIX + "unused-" + System.nanoTime())));
+          delete(Files.move(version, cache.resolve(name + "-" + System.nanoTime())));
         }
       }
     } catch (IOException e) {
