@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.net.URLDecoder;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +46,20 @@ public final class SupervisedServer {
 
   private void start(List<String> words) {
     // Tests must not depend on the PARTITA_ variables of the developer's shell.
-    StartCommand command = new StartCommand(RunningServer.STARTER, Map.of(), stop::set, out, out);
+    AtomicBoolean hasStarted = new AtomicBoolean();
+    StopSignal signal =
+        action -> {
+          hasStarted.set(true);
+          stop.set(action);
+        };
+    StartCommand command = new StartCommand(RunningServer.STARTER, Map.of(), signal, out, out);
     Thread.ofPlatform()
         .name("start")
         .uncaughtExceptionHandler((_, failure) -> fail(failure))
         .start(() -> {
           int exitCode = command.run(words);
-          if (exitCode != 0) {
+          // --help succeeds without a server, and the parent would wait for it.
+          if (exitCode != 0 || !hasStarted.get()) {
             System.exit(exitCode);
           }
         });

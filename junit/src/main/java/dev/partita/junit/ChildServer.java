@@ -41,8 +41,25 @@ final class ChildServer {
 
   /** Replaces the database with an empty one and returns its URL. */
   synchronized URI restart(List<String> options) throws IOException, InterruptedException {
+    while (true) {
+      // A process that was killed a moment ago still looks alive, so only a new one is conclusive.
+      boolean isReused = child != null;
+      try {
+        return start(options);
+      } catch (IOException e) {
+        if (port != 0 && String.valueOf(e.getMessage()).contains(":" + port + " is in use")) {
+          port = 0; // Another program took it between two servers.
+        } else if (!isReused || e.getCause() instanceof TimeoutException) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Leaves no child if it fails. */
+  private URI start(List<String> options) throws IOException, InterruptedException {
     Child current = child;
-    if (current == null || !current.process.isAlive()) {
+    if (current == null) {
       current = new Child(command.create());
       child = current;
     }

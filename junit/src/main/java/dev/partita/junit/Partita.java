@@ -10,7 +10,7 @@ public final class Partita {
     this.endpoint = endpoint;
   }
 
-  /** The URL for clients. It is the same for all tests of a JVM. */
+  /** The URL for clients. It changes between tests only if another program takes the port. */
   public URI endpoint() {
     return endpoint;
   }

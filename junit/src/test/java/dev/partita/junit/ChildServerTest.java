@@ -2,11 +2,14 @@ package dev.partita.junit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
@@ -14,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChildServerTest {
-  /** A test JVM whose first start fails. It prints the URL of the next start. */
+  /** A test JVM whose starts fail in several ways. It prints the URL of the last start. */
   public static void main(String[] arguments) throws Exception {
     ServerClassPath.use();
     ChildServer server = new ChildServer(ServerCommand::create);
@@ -23,7 +26,15 @@ class ChildServerTest {
     assertTrue(failed.getMessage().contains("--no such"), failed.getMessage());
     URI first = server.restart(List.of());
     assertEquals(first, server.restart(List.of()));
-    System.out.println(first);
+    ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
+    assertEquals(first, server.restart(List.of()));
+    assertThrows(IOException.class, () -> server.restart(List.of("--help")));
+    InetAddress host = InetAddress.getByName(first.getHost());
+    try (ServerSocket other = new ServerSocket(first.getPort(), 1, host)) {
+      URI moved = server.restart(List.of());
+      assertNotEquals(other.getLocalPort(), moved.getPort());
+      System.out.println(moved);
+    }
     System.in.read();
   }
 
