@@ -96,7 +96,7 @@ final class RegionOptions {
     LinkSettings links = settings.links();
     out.println(
         links == null
-            ? "regions %s; clients of any other region get %s"
+            ? "regions %s; the home region is %s"
                 .formatted(String.join(", ", settings.served(home)), home)
             : "links %s to %s, on port %d"
                 .formatted(home, String.join(", ", links.regions()), links.listen().getPort()));

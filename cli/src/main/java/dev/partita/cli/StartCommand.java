@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import dev.partita.access.identity.AuthMode;
 import dev.partita.cli.text.Printable;
 import dev.partita.cli.transfer.InitDirectory;
 import dev.partita.http.tls.TlsException;
@@ -224,7 +225,10 @@ final class StartCommand {
       out.println("like  AWS: " + configuration.likeAws() + "; see docs/use/testing.md");
     }
     if (configuration.testControls()) {
-      out.println("test  controls are on: everyone who can reach the port can make requests fail");
+      out.println(
+          node.authMode() == AuthMode.REQUIRED
+              ? "test  controls are on: users whose policies allow them can make requests fail"
+              : "test  controls are on: everyone who can reach the port can make requests fail");
     }
     RegionOptions.greet(out, configuration);
     if (node.daxUrl() != null) {

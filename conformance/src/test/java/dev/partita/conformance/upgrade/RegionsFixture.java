@@ -39,7 +39,7 @@ record RegionsFixture(int format) {
       "{\\'Statement\\':{\\'Effect\\':\\'Deny\\',\\'Principal\\':\\'*\\',"
           + "\\'Action\\':\\'dynamodb:GetItem\\',\\'Resource\\':\\'*\\'}}";
 
-  private Path archive() {
+  Path archive() {
     return Fixture.directory(format).resolve("killed-closed-regions.zip");
   }
 

@@ -1,7 +1,9 @@
 package dev.partita.conformance.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.server.DirectorySalvage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +49,15 @@ class ReleasedDataTest {
     for (int format : Fixture.formats().filter(f -> f >= RegionsFixture.FIRST_FORMAT).toArray()) {
       new RegionsFixture(format).check(Files.createDirectory(directory.resolve("" + format)));
     }
+  }
+
+  @Tag("slow")
+  @Test
+  void salvageReportsThatAReplicaLeavesItsGlobalTable() throws IOException {
+    Fixture.extract(new RegionsFixture(RegionsFixture.FIRST_FORMAT).archive(), directory);
+    String report =
+        DirectorySalvage.run(directory.resolve("node0"), directory.resolve("salvaged"), _ -> {});
+    assertTrue(report.contains("table stock has left its global table"), report);
   }
 
   private void open(Fixture fixture) throws IOException {

@@ -125,6 +125,13 @@ public final class SalvagedTables implements WriteSetVisitor {
       withoutItems.add(table.tableId());
     } else {
       // Salvaged items get new versions, so a replica has to join its global table again.
+      ReplicationRecord replication = table.derived().replication();
+      if (replication != null && replication.isReplicated()) {
+        remarks.add(
+            "table "
+                + table.name()
+                + " has left its global table; run partita regions remove at another replica");
+      }
       tables.put(table.tableId(), table.withDerived(table.derived().withReplication(null)));
     }
   }
