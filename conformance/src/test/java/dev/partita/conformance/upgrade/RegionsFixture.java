@@ -78,7 +78,7 @@ record RegionsFixture(int format) {
     awaitItems(us, "copied", "deleted");
     admin.post(
         "test-controls/link",
-        "{'From':'us-east-1','To':'eu-west-1','State':'pause','BothWays':true}");
+        "{'From':'us-east-1','To':'eu-west-1','State':'paused','BothWays':true}");
     put(us, "deleted");
     put(us, "undelivered");
     eu.deleteItem(delete -> delete.tableName(TABLE).key(item("deleted")));
