@@ -87,8 +87,6 @@
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
     <test.tags>!slow</test.tags>
-    <!-- Whether the servers of black-box tests share a class data archive; only the slow tier repays building it. -->
-    <test.class-archive>false</test.class-archive>
     <!-- Quick tests end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- So that -Dtest=NAME works together with -am. -->
@@ -204,7 +202,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC -Dpartita.class-archive=${test.class-archive} ${test.jit} ${test.jvm.options}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC ${test.jit} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.forks}</forkCount>
           <properties>
@@ -326,18 +324,18 @@
     <!-- Both test tiers. -->
     <profile>
       <id>full</id>
-      <properties><test.tags/><test.jit/><test.class-archive>true</test.class-archive></properties>
+      <properties><test.tags/><test.jit/></properties>
     </profile>
     <!-- Only the tests that `mvn verify` leaves out. -->
     <profile>
       <id>slow</id>
-      <properties><test.tags>slow</test.tags><test.jit/><test.class-archive>true</test.class-archive></properties>
+      <properties><test.tags>slow</test.tags><test.jit/></properties>
     </profile>
     <!-- -Dtest=NAME runs that test once, whatever its tier. -->
     <profile>
       <id>selected-tests</id>
       <activation><property><name>test</name></property></activation>
-      <properties><test.tags/><test.jit/><test.class-archive>false</test.class-archive></properties>
+      <properties><test.tags/><test.jit/></properties>
     </profile>
     <!-- Tests the classes of the previous build without compiling. -->
     <profile>

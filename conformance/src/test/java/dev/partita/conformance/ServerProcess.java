@@ -112,9 +112,13 @@ public final class ServerProcess implements AutoCloseable {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:TieredStopAtLevel=1",
             "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow"));
-    command.addAll(ProgramClasses.options());
-    command.addAll(List.of(program, "start", "--port", "0"));
+            "--sun-misc-unsafe-memory-access=allow",
+            "-cp",
+            System.getProperty("java.class.path"),
+            program,
+            "start",
+            "--port",
+            "0"));
     command.addAll(List.of(options));
     if (!command.contains("--in-memory")) {
       command.addAll(List.of("--data", dataDirectory.toString()));

@@ -2,7 +2,6 @@ package dev.partita.conformance.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.conformance.ProgramClasses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,9 +32,10 @@ record Program(List<String> command) {
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow"));
-    command.addAll(ProgramClasses.options());
-    command.add("dev.partita.cli.PartitaCommand");
+            "--sun-misc-unsafe-memory-access=allow",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "dev.partita.cli.PartitaCommand"));
     return new Program(command);
   }
 
