@@ -35,6 +35,7 @@
     <module>access</module>
     <module>global</module>
     <module>console</module>
+    <module>cluster</module>
     <module>server</module>
     <module>client</module>
     <module>bench</module>
@@ -106,6 +107,7 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-peer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-monitoring</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId><version>${project.version}</version></dependency>

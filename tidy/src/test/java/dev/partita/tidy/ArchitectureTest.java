@@ -2,9 +2,11 @@ package dev.partita.tidy;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -28,6 +30,13 @@ import java.util.regex.Pattern;
 @AnalyzeClasses(packages = "dev.partita", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String ENGINE = "dev.partita.engine";
+
+  /** The packages of module {@code cluster}, which keep their released names. */
+  private static final DescribedPredicate<JavaClass> CLUSTER =
+      resideInAnyPackage(
+          "dev.partita.server.cluster..",
+          "dev.partita.server.health..",
+          "dev.partita.server.recovery..");
 
   /** Matches a row such as {@code | 2 | `metadata`, `transaction` | ... |}. */
   private static final Pattern FLOOR =
@@ -72,8 +81,10 @@ class ArchitectureTest {
           .definedBy("dev.partita.global..")
           .layer("console")
           .definedBy("dev.partita.console..")
+          .layer("cluster")
+          .definedBy(CLUSTER)
           .layer("server")
-          .definedBy("dev.partita.server..")
+          .definedBy(resideInAPackage("dev.partita.server..").and(not(CLUSTER)))
           .layer("client")
           .definedBy("dev.partita.client..")
           .layer("bench")
@@ -116,6 +127,11 @@ class ArchitectureTest {
           .mayOnlyAccessLayers("engine", "peer", "protocol", "model", "storage", "base")
           .whereLayer("console")
           .mayOnlyAccessLayers("http", "base")
+          .whereLayer("cluster")
+          .mayOnlyAccessLayers(
+              "engine", "peer", "protocol", "replication", "model", "storage", "base")
+          .whereLayer("cluster")
+          .mayOnlyBeAccessedByLayers("server", "cli")
           .whereLayer("client")
           .mayOnlyAccessLayers("base")
           .whereLayer("bench")
