@@ -3,20 +3,14 @@ package dev.partita.server.admin;
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.kinesis.KinesisDestinations;
-import dev.partita.model.api.ApiException;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The admin routes and metrics of backups. They wait for the object store on their own threads. */
 public final class BackupRoutes implements AutoCloseable {
-  private static final Logger LOGGER = LoggerFactory.getLogger(BackupRoutes.class);
   private static final int THREADS = 2;
   private static final int WAITING_MAX = 16;
 
@@ -64,33 +58,14 @@ public final class BackupRoutes implements AutoCloseable {
   }
 
   private AdminCommand route(String method, Report report, String... names) {
-    return new AdminCommand(
-        method,
-        List.of(names),
-        (parameters, reply) -> {
-          try {
-            threads.execute(() -> run(report, parameters, reply));
-          } catch (RejectedExecutionException full) {
-            reply.failed(503, "too many backup commands are waiting");
-          }
-        });
+    return new BlockingCommands("backup", threads)
+        .of(method, given -> report.of(reports(), given), names);
   }
 
-  private void run(Report report, AdminParameters parameters, AdminReply reply) {
-    try {
-      BackupService service = host.service();
-      service.stores().require();
-      reply.done(report.of(new BackupReports(service), parameters));
-    } catch (AdminException rejected) {
-      reply.failed(rejected.status(), String.valueOf(rejected.getMessage()));
-    } catch (ApiException rejected) {
-      reply.failed(rejected.error().type().status(), rejected.error().message());
-    } catch (IOException failed) {
-      reply.failed(503, String.valueOf(failed.getMessage()));
-    } catch (RuntimeException | LinkageError defect) {
-      LOGGER.error("A backup command failed", defect);
-      reply.failed(500, "internal error; see the server's log");
-    }
+  private BackupReports reports() throws IOException {
+    BackupService service = host.service();
+    service.stores().require();
+    return new BackupReports(service);
   }
 
   void writeMetrics(MetricsText text) {

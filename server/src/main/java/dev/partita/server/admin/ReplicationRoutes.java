@@ -6,7 +6,6 @@ import dev.partita.global.replication.ReplicaStatus;
 import dev.partita.global.replication.Replication;
 import dev.partita.global.replication.Verification;
 import dev.partita.model.AttributeValue;
-import dev.partita.model.api.ApiException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -15,28 +14,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The admin routes and metrics of global tables. They wait for other nodes on their own threads.
  */
 public final class ReplicationRoutes implements AutoCloseable {
-  private static final Logger LOGGER = LoggerFactory.getLogger(ReplicationRoutes.class);
   private static final int THREADS_MAX = 16;
   private static final long IDLE_SECONDS = 10;
 
   /** A hash, a length, and the longest partition and sort keys, in hexadecimal. */
   private static final int CURSOR_CHARACTERS_MAX = 8 << 10;
-
-  private interface Report {
-    Map<String, ?> of(AdminParameters parameters) throws IOException, AdminException;
-  }
 
   private final Replication replication;
   private final ThreadPoolExecutor threads =
@@ -54,36 +45,9 @@ public final class ReplicationRoutes implements AutoCloseable {
   }
 
   void addTo(Map<String, AdminCommand> commands) {
-    commands.put("regions", route("GET", _ -> status()));
-    commands.put("regions/verify", route("POST", this::verify, "TableName", "From"));
-  }
-
-  private AdminCommand route(String method, Report report, String... names) {
-    return new AdminCommand(
-        method,
-        List.of(names),
-        (parameters, reply) -> {
-          try {
-            threads.execute(() -> run(report, parameters, reply));
-          } catch (RejectedExecutionException full) {
-            reply.failed(503, "too many region commands are running");
-          }
-        });
-  }
-
-  private static void run(Report report, AdminParameters parameters, AdminReply reply) {
-    try {
-      reply.done(report.of(parameters));
-    } catch (AdminException rejected) {
-      reply.failed(rejected.status(), String.valueOf(rejected.getMessage()));
-    } catch (ApiException rejected) {
-      reply.failed(rejected.error().type().status(), rejected.error().message());
-    } catch (IOException failed) {
-      reply.failed(503, String.valueOf(failed.getMessage()));
-    } catch (RuntimeException defect) {
-      LOGGER.error("A region command failed", defect);
-      reply.failed(500, "internal error; see the server's log");
-    }
+    BlockingCommands blocking = new BlockingCommands("region", threads);
+    commands.put("regions", blocking.of("GET", _ -> status()));
+    commands.put("regions/verify", blocking.of("POST", this::verify, "TableName", "From"));
   }
 
   private Map<String, ?> status() throws IOException {

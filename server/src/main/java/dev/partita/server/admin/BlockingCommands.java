@@ -1,0 +1,54 @@
+package dev.partita.server.admin;
+
+import dev.partita.model.api.ApiException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates admin commands that wait for something, and so run on threads of their own.
+ *
+ * @param subject what the commands are about, such as {@code backup}
+ * @param threads rejects commands beyond its limit
+ */
+record BlockingCommands(String subject, Executor threads) {
+  private static final Logger LOGGER = LoggerFactory.getLogger(BlockingCommands.class);
+
+  /** Computes the response of a command. */
+  interface Report {
+    Map<String, ?> of(AdminParameters parameters) throws IOException, AdminException;
+  }
+
+  /** A command whose parameters have these {@code names}. */
+  AdminCommand of(String method, Report report, String... names) {
+    return new AdminCommand(
+        method,
+        List.of(names),
+        (parameters, reply) -> {
+          try {
+            threads.execute(() -> run(report, parameters, reply));
+          } catch (RejectedExecutionException full) {
+            reply.failed(503, "too many " + subject + " commands are waiting");
+          }
+        });
+  }
+
+  private void run(Report report, AdminParameters parameters, AdminReply reply) {
+    try {
+      reply.done(report.of(parameters));
+    } catch (AdminException rejected) {
+      reply.failed(rejected.status(), String.valueOf(rejected.getMessage()));
+    } catch (ApiException rejected) {
+      reply.failed(rejected.error().type().status(), rejected.error().message());
+    } catch (IOException failed) {
+      reply.failed(503, String.valueOf(failed.getMessage()));
+    } catch (RuntimeException | LinkageError defect) {
+      LOGGER.error("A {} command failed", subject, defect);
+      reply.failed(500, "internal error; see the server's log");
+    }
+  }
+}
