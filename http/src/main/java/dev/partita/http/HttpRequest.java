@@ -116,7 +116,10 @@ public final class HttpRequest {
     return body;
   }
 
-  /** The SHA-256 of a compressed body as it was sent; null if {@link #body()} was sent as it is. */
+  /**
+   * The SHA-256 of a compressed body as it was sent; null if {@link #body()} was sent as it is.
+   * Empty if the handler does not need it ({@code RequestHandler.needsSentBodyHash}).
+   */
   public byte @Nullable [] sentBodyHash() {
     return sentBodyHash;
   }
@@ -134,14 +137,6 @@ public final class HttpRequest {
   /** Sets {@link #verification()}. Call it before the request is passed to the next handler. */
   public void verified(Object result) {
     verification = result;
-  }
-
-  /** The same request, with the same verification, for another path and query. */
-  public HttpRequest withTarget(String next) {
-    HttpRequest copy =
-        new HttpRequest(method, next, headers, body, remoteAddress, id, secure, sentBodyHash);
-    copy.verification = verification;
-    return copy;
   }
 
   /** The client's address as text, without the port. */

@@ -12,7 +12,6 @@ import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
 import dev.partita.model.api.ApiError;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -181,19 +180,9 @@ public final class Gate {
       enforcer.record(context, context.requester(), action, "*", denial, !isRequired);
       return isRequired ? Refusals.denied(entrance, request, denial) : null;
     }
-    String region = entrance == Entrance.ADMIN ? adminRegion(request, context) : context.region();
+    String region = Objects.requireNonNullElse(RegionParameter.of(request), context.region());
     ApiError denial = authorizers.getOrDefault(region, homeAuthorizer).check(context, action, "*");
     return denial == null ? null : Refusals.denied(entrance, request, denial.message());
-  }
-
-  /** On the admin API, the first parameter {@code region} overrides the signature's region. */
-  private static String adminRegion(HttpRequest request, VerifiedContext context) {
-    String name = "region=";
-    return Arrays.stream(String.valueOf(request.query()).split("&", -1))
-        .filter(pair -> pair.startsWith(name))
-        .map(pair -> pair.substring(name.length()))
-        .findFirst()
-        .orElse(context.region());
   }
 
   private boolean failed(Entrance entrance, HttpRequest request, AuthenticationException failure) {

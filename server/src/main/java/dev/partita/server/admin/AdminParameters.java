@@ -1,5 +1,6 @@
 package dev.partita.server.admin;
 
+import dev.partita.access.gate.RegionParameter;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -44,7 +45,7 @@ public final class AdminParameters {
     }
     if (query != null && !query.isEmpty()) {
       for (String pair : query.split("&", -1)) {
-        if (pair.startsWith("region=")) {
+        if (RegionParameter.matches(pair)) {
           continue; // It has selected the region that runs the command.
         }
         int equals = pair.indexOf('=');

@@ -1,5 +1,6 @@
 package dev.partita.server.region;
 
+import dev.partita.access.gate.RegionParameter;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
@@ -11,7 +12,6 @@ import io.netty.util.AsciiString;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes each request to a region. The region of the signature selects it, and the home region gets
@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RegionSelector implements RequestHandler {
   private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
-  private static final String PARAMETER = "region=";
-  private static final String ADMIN_PATH = "/_partita/";
 
   private final SequencedMap<String, RequestHandler> regions;
   private final RequestHandler home;
@@ -34,7 +32,7 @@ public final class RegionSelector implements RequestHandler {
 
   @Override
   public void handle(HttpRequest request, Responder responder) {
-    String named = named(request);
+    String named = RegionParameter.of(request);
     RequestHandler region = named == null ? signedFor(request) : regions.get(named);
     if (region != null) {
       region.handle(request, responder);
@@ -57,23 +55,5 @@ public final class RegionSelector implements RequestHandler {
     }
     Credentials credentials = Credentials.parse(request.header(AUTHORIZATION));
     return credentials == null ? home : regions.getOrDefault(credentials.region(), home);
-  }
-
-  /** AWS APIs ignore the parameter: their callers are authorized for the signed region. */
-  private static @Nullable String named(HttpRequest request) {
-    String query = request.query();
-    if (query == null
-        || !(request.path().startsWith(ADMIN_PATH)
-            || (request.method().equals("GET")
-                && request.path().equals("/")
-                && request.header(HttpRequest.TARGET) == null))) {
-      return null;
-    }
-    for (String pair : query.split("&", -1)) {
-      if (pair.startsWith(PARAMETER)) {
-        return pair.substring(PARAMETER.length());
-      }
-    }
-    return null;
   }
 }

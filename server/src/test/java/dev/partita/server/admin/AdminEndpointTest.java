@@ -300,6 +300,19 @@ class AdminEndpointTest {
     assertTrue(answer.body().contains(expected), answer.body());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "region=us-east-1, 200",
+    "regi%6Fn=us%2Deast-1&region=us-east-1, 200",
+    "region=us-east-1&region=eu-west-1, 404",
+    "region=eu-west-1&regi%6Fn=us-east-1, 404",
+    "region=%zz, 404",
+    "region, 400"
+  })
+  void aCommandRunsOnlyInOneServedRegion(String query, int status) throws Exception {
+    assertEquals(status, send("GET", "/_partita/status?" + query, OWN_HOST, "").status());
+  }
+
   @Test
   void bodiesAreBounded() throws Exception {
     Answer answer = post("/_partita/check-index", " ".repeat((64 << 10) + 1));
