@@ -30,6 +30,7 @@ abstract class Connection extends ByteToMessageDecoder {
   private final Output output;
   private long heardNanos;
   private boolean active;
+  private boolean channelClosed;
 
   /** Why it closes when all is done; null if it goes on. */
   private @Nullable String endWhenDone;
@@ -145,7 +146,13 @@ abstract class Connection extends ByteToMessageDecoder {
 
   private void channelClosed() {
     here.connections().remove(this);
-    if (active) {
+    channelClosed = true;
+    reportClose();
+  }
+
+  /** The two events come in either order: a failed first write of TLS precedes channelActive. */
+  private void reportClose() {
+    if (active && channelClosed) {
       closed(end == null ? textOfItsEnd() : end);
     }
   }
@@ -154,7 +161,9 @@ abstract class Connection extends ByteToMessageDecoder {
   public final void channelActive(ChannelHandlerContext context) {
     active = true;
     heardNanos = here.clock().monotonicNanos();
-    if (here.connections().isClosing()) {
+    if (channelClosed) {
+      reportClose();
+    } else if (here.connections().isClosing()) {
       end(THIS_STOPS);
     } else if (channel.pipeline().get(SslHandler.class) == null) {
       opened();

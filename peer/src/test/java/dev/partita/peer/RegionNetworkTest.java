@@ -18,14 +18,19 @@ import dev.partita.peer.certificate.CertificateFiles;
 import dev.partita.peer.certificate.CertificateName;
 import dev.partita.testing.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -195,6 +200,30 @@ class RegionNetworkTest {
     assertInstanceOf(Reply.NotReached.class, send(twin, US, 1));
     assertRefused(0, "two regions are named eu-west-1, the one in --links and", twin, US);
     awaitAnswer(us, EU);
+  }
+
+  @Test
+  void aResetDuringTheHandshakeIsFollowedByAnotherAttempt() throws IOException {
+    CertificateFiles files = authority.issue(US.text());
+    Duration pause = Duration.ofMillis(2);
+    Duration patience = Duration.ofMinutes(2);
+    var limits =
+        new PeerConfiguration.Limits(
+            1, 128 << 20, 32 << 20, Duration.ofSeconds(1), patience, pause, patience);
+    var configuration =
+        new PeerConfiguration(CertificateName.REGIONS, US, "127.0.0.1", 0, versions, files, limits);
+    try (TestNodes nodes = new TestNodes();
+        ServerSocket peer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      peer.setSoTimeout((int) patience.toMillis());
+      nodes.start(configuration).know(EU, (InetSocketAddress) peer.getLocalSocketAddress());
+      // Some resets arrive after the connect and before the first write of TLS.
+      for (int attempt = 0; attempt < 300; attempt++) {
+        try (Socket accepted = peer.accept()) {
+          accepted.setSoLinger(true, 0);
+          LockSupport.parkNanos(attempt % 10 * 50_000L);
+        }
+      }
+    }
   }
 
   @Test
