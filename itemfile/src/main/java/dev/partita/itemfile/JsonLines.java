@@ -4,6 +4,7 @@ import dev.partita.model.Item;
 import dev.partita.protocol.encoding.ItemJson;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 
 /** Writes DynamoDB JSON. */
 final class JsonLines implements RecordWriter {
@@ -11,19 +12,28 @@ final class JsonLines implements RecordWriter {
 
   @Override
   public void item(OutputStream out, Item item) throws IOException {
-    json.startObject().member("Item", item).endObject().drainTo(out);
-    out.write('\n');
+    line(out, () -> json.member("Item", item));
   }
 
   @Override
   public void change(OutputStream out, Change change) throws IOException {
-    json.startObject()
-        .member("Metadata", change.metadata())
-        .member("Keys", change.keys())
-        .member("OldImage", change.oldImage())
-        .member("NewImage", change.newImage())
-        .endObject()
-        .drainTo(out);
+    line(
+        out,
+        () ->
+            json.member("Metadata", change.metadata())
+                .member("Keys", change.keys())
+                .member("OldImage", change.oldImage())
+                .member("NewImage", change.newImage()));
+  }
+
+  private void line(OutputStream out, Runnable members) throws IOException {
+    try {
+      json.streamTo(out).startObject();
+      members.run();
+      json.endObject().drainTo(out);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
     out.write('\n');
   }
 }

@@ -10,6 +10,15 @@ public final class ItemJson {
   private final JsonWriter json = new JsonWriter(1024);
   private final ItemWriter items = new ItemWriter(json);
 
+  /**
+   * Streams the next document to {@code out}, where {@link #drainTo} must finish it. An item of 400
+   * KB can take 18 MB as JSON. Until then, a failure to write is an {@code UncheckedIOException}.
+   */
+  public ItemJson streamTo(OutputStream out) {
+    json.spillTo(out);
+    return this;
+  }
+
   public ItemJson startObject() {
     json.startObject();
     return this;

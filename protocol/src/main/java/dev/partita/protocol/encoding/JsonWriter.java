@@ -2,6 +2,7 @@ package dev.partita.protocol.encoding;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -28,8 +29,11 @@ final class JsonWriter {
   private static final long QUOTES = 0x2222_2222_2222_2222L;
   private static final long BACKSLASHES = 0x5C5C_5C5C_5C5C_5C5CL;
 
+  private static final int SPILL_BYTES = 64 << 10;
+
   private byte[] bytes;
   private int size;
+  private @Nullable OutputStream spill;
 
   JsonWriter(int capacity) {
     bytes = new byte[capacity];
@@ -54,8 +58,14 @@ final class JsonWriter {
     return Arrays.copyOf(bytes, size);
   }
 
+  /** Until {@link #drainTo}, long text goes to {@code out} instead of growing the array. */
+  void spillTo(OutputStream out) {
+    spill = out;
+  }
+
   /** Writes the text so far to {@code out} and starts again. */
   void drainTo(OutputStream out) throws IOException {
+    spill = null;
     int length = size;
     size = 0;
     out.write(bytes, 0, length);
@@ -309,6 +319,24 @@ final class JsonWriter {
   }
 
   private void reserve(int more) {
+    if (bytes.length - size < more) {
+      makeRoom(more);
+    }
+  }
+
+  private void makeRoom(int more) {
+    if (spill != null && size >= SPILL_BYTES) {
+      // The last byte stays, because it decides about the next comma.
+      int length = size - 1;
+      try {
+        spill.write(bytes, 0, length);
+      } catch (IOException e) {
+        size = 0;
+        throw new UncheckedIOException(e);
+      }
+      bytes[0] = bytes[length];
+      size = 1;
+    }
     if (bytes.length - size < more) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
     }
