@@ -14,6 +14,8 @@
     <!-- Clients wait for servers, and servers for disks and clocks: meanwhile another JVM, with servers
          of its own, can use the machine. -->
     <test.forks>2</test.forks>
+    <!-- Clients mostly wait, so the optimizing compiler would only take processor time from the servers. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- The newest version that has all the artifacts used here: later ones lack dynamodb-enhanced. -->
     <aws-sdk.version>2.42.0</aws-sdk.version>
     <aws-sdk-v1.version>1.12.780</aws-sdk-v1.version>

@@ -52,13 +52,9 @@ public record CommandRun(int exitCode, String output) {
   static List<String> command() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of(
-            "-Xmx128m",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            "dev.partita.cli.PartitaCommand"));
+    command.add("-Xmx128m");
+    command.addAll(ProgramClasses.options());
+    command.add("dev.partita.cli.PartitaCommand");
     return command;
   }
 }

@@ -104,21 +104,9 @@ public final class ServerProcess implements AutoCloseable {
       String... options) {
     List<String> command = new ArrayList<>(shell);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of(
-            "-Xmx512m",
-            "-Xss512k",
-            "-XX:+UseSerialGC",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:TieredStopAtLevel=1",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-cp",
-            System.getProperty("java.class.path"),
-            program,
-            "start",
-            "--port",
-            "0"));
+    command.addAll(List.of("-Xmx512m", "-Xss512k", "-XX:+ExitOnOutOfMemoryError"));
+    command.addAll(ProgramClasses.options());
+    command.addAll(List.of(program, "start", "--port", "0"));
     command.addAll(List.of(options));
     if (!command.contains("--in-memory")) {
       command.addAll(List.of("--data", dataDirectory.toString()));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.Patience;
+import dev.partita.conformance.ProgramClasses;
 import dev.partita.conformance.ServerProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -36,9 +37,8 @@ final class DaxProcesses {
   static ServerProcess tier(ServerProcess server, int port, String... options) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"));
+    command.addAll(ProgramClasses.options());
     command.addAll(List.of("dev.partita.cli.PartitaCommand", "dax", "--port=" + port));
     command.add("--endpoint=" + server.address());
     command.addAll(List.of(options));

@@ -1,5 +1,6 @@
 package dev.partita.conformance.manual;
 
+import dev.partita.conformance.ProgramClasses;
 import dev.partita.conformance.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,8 +14,8 @@ import java.util.Map;
 final class Session implements AutoCloseable {
   private static final String DOCUMENTED_URL = "http://127.0.0.1:8000";
   private static final String JAVA =
-      "'%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' "
-          .formatted(System.getProperty("java.home"), System.getProperty("java.class.path"));
+      "'%s/bin/java' '%s' "
+          .formatted(System.getProperty("java.home"), String.join("' '", ProgramClasses.options()));
 
   private final Path directory;
   private final ServerProcess server;

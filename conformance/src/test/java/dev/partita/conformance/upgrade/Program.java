@@ -2,6 +2,7 @@ package dev.partita.conformance.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.conformance.ProgramClasses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,16 +27,9 @@ record Program(List<String> command) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of(jvmOptions));
-    command.addAll(
-        List.of(
-            "-Xmx512m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-cp",
-            System.getProperty("java.class.path"),
-            "dev.partita.cli.PartitaCommand"));
+    command.addAll(List.of("-Xmx512m"));
+    command.addAll(ProgramClasses.options());
+    command.add("dev.partita.cli.PartitaCommand");
     return new Program(command);
   }
 
