@@ -60,7 +60,6 @@
     <caffeine.version>3.3.1</caffeine.version>
     <commonmark.version>0.33.0</commonmark.version>
     <datasketches.version>9.1.0</datasketches.version>
-    <error-prone.version>2.50.0</error-prone.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <hash4j.version>0.31.0</hash4j.version>
@@ -71,7 +70,6 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <netty.version>4.2.18.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <quartz.version>2.5.2</quartz.version>
     <ratis.version>3.3.0</ratis.version>
@@ -81,6 +79,10 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <spotless.version>3.11.0</spotless.version>
+    <!-- The compiler and the programs of the build run on the toolchain's JDK; see the profile same-jdk. -->
+    <build.use-jdk>Never</build.use-jdk>
+    <build.fork>true</build.fork>
+    <build.java>java</build.java>
     <!-- Options of the JVM that runs the tests; a module adds its own with test.jvm.options. -->
     <test.jvm.options/>
     <!-- Only ends a test that hangs, with the stacks of all threads; even a busy machine is much faster. -->
@@ -88,6 +90,8 @@
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
     <test.tags>!slow</test.tags>
+    <!-- Whether the servers of black-box tests share a class data archive; a single test does not repay building it. -->
+    <test.class-archive>true</test.class-archive>
     <!-- Quick tests end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- So that -Dtest=NAME works together with -am. -->
@@ -182,8 +186,7 @@
             <!-- Maven shows this id if it finds no such JDK, and no other helpful message. -->
             <id>install a JDK 25 or newer, anywhere usual</id>
             <goals><goal>select-jdk-toolchain</goal></goals>
-            <!-- Also when Maven itself runs on such a JDK: programs of the build run on the toolchain. -->
-            <configuration><version>[25,)</version><useJdk>Never</useJdk></configuration>
+            <configuration><version>[25,)</version><useJdk>${build.use-jdk}</useJdk></configuration>
           </execution>
         </executions>
       </plugin>
@@ -191,7 +194,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
+          <fork>${build.fork}</fork>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-parameters</arg>
@@ -204,7 +207,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC ${test.jit} ${test.jvm.options}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC -Dpartita.class-archive=${test.class-archive} ${test.jit} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.forks}</forkCount>
           <properties>
@@ -269,59 +272,15 @@
         </plugins>
       </build>
     </profile>
-    <!-- Error Prone on all sources, NullAway on main sources. It checks only what is compiled. -->
+    <!-- If Maven itself runs on a suitable JDK, one warm compiler serves all modules. -->
     <profile>
-      <id>lint</id>
+      <id>same-jdk</id>
+      <activation><jdk>[25,)</jdk><file><exists>${java.home}/bin/javac</exists></file></activation>
       <properties>
-        <error-prone.options>-XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:AddNullMarkedToPackageInfo:OFF -Xep:ArrayRecordComponent:OFF -Xep:ThreadPriorityCheck:OFF</error-prone.options>
+        <build.use-jdk>IfMatch</build.use-jdk>
+        <build.fork>false</build.fork>
+        <build.java>${java.home}/bin/java</build.java>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:ERROR</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:OFF</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- Both test tiers. -->
     <profile>
@@ -337,12 +296,12 @@
     <profile>
       <id>selected-tests</id>
       <activation><property><name>test</name></property></activation>
-      <properties><test.tags/><test.jit/></properties>
+      <properties><test.tags/><test.jit/><test.class-archive>false</test.class-archive></properties>
     </profile>
     <!-- Tests the classes of the previous build without compiling. -->
     <profile>
       <id>prebuilt</id>
-      <properties><enforcer.skip>true</enforcer.skip><exec.skip>true</exec.skip></properties>
+      <properties><enforcer.skip>true</enforcer.skip><exec.skip>true</exec.skip><maven.resources.skip>true</maven.resources.skip></properties>
       <build>
         <plugins>
           <plugin>

@@ -53,6 +53,8 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <!-- Only a compiler of its own honours the first of these options. -->
+          <fork>true</fork>
           <compilerArgs combine.children="append">
             <!-- Signals have no other API than sun.misc.Signal, of which javac warns with a warning
                  that cannot be suppressed, unless it compiles against the JDK it runs on. -->

@@ -31,8 +31,7 @@
             <phase>compile</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <!-- The JDK of the toolchain, not the one that runs Maven. -->
-              <executable>java</executable>
+              <executable>${build.java}</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
