@@ -209,6 +209,8 @@
         <configuration>
           <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC -Dpartita.class-archive=${test.class-archive} ${test.jit} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <!-- The same on every file system, so that a long class is never left to run alone at the end. -->
+          <runOrder>alphabetical</runOrder>
           <forkCount>${test.forks}</forkCount>
           <properties>
             <configurationParameters>
