@@ -90,8 +90,8 @@
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
     <test.tags>!slow</test.tags>
-    <!-- Whether the servers of black-box tests share a class data archive; a single test does not repay building it. -->
-    <test.class-archive>true</test.class-archive>
+    <!-- Whether the servers of black-box tests share a class data archive; only the slow tier repays building it. -->
+    <test.class-archive>false</test.class-archive>
     <!-- Quick tests end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- So that -Dtest=NAME works together with -am. -->
@@ -287,12 +287,12 @@
     <!-- Both test tiers. -->
     <profile>
       <id>full</id>
-      <properties><test.tags/><test.jit/></properties>
+      <properties><test.tags/><test.jit/><test.class-archive>true</test.class-archive></properties>
     </profile>
     <!-- Only the tests that `mvn verify` leaves out. -->
     <profile>
       <id>slow</id>
-      <properties><test.tags>slow</test.tags><test.jit/></properties>
+      <properties><test.tags>slow</test.tags><test.jit/><test.class-archive>true</test.class-archive></properties>
     </profile>
     <!-- -Dtest=NAME runs that test once, whatever its tier. -->
     <profile>

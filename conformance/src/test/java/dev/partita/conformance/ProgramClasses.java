@@ -71,17 +71,11 @@ public final class ProgramClasses {
     return Stream.concat(JVM.stream(), Stream.of(more)).toList();
   }
 
-  /** A module's jar stands for its classes, so that both tiers use one archive. */
-  private static Path unpackaged(Path entry) {
-    Path classes = entry.resolveSibling("classes");
-    return Files.isRegularFile(entry) && Files.isDirectory(classes) ? classes : entry;
-  }
-
   private static List<String> archived() throws IOException, InterruptedException {
     List<Path> entries =
         Stream.of(CLASS_PATH.split(File.pathSeparator, -1))
             .filter(entry -> !entry.isEmpty())
-            .map(entry -> unpackaged(Path.of(entry).toAbsolutePath()))
+            .map(entry -> Path.of(entry).toAbsolutePath())
             .filter(entry -> Files.exists(entry) && !entry.equals(TEST_CLASSES))
             .toList();
     String jars =
@@ -178,9 +172,7 @@ public final class ProgramClasses {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xshare:dump",
-                "-XX:+AOTClassLinking",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:SharedClassListFile=" + classes,
                 "-XX:SharedArchiveFile=" + ARCHIVE,
