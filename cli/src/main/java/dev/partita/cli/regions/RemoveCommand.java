@@ -35,13 +35,7 @@ final class RemoveCommand extends RegionsSubcommand {
 
   @Override
   int run(PrintWriter out) throws IOException {
-    if (!isForced && isConnected()) {
-      throw new IOException(
-          Printable.line(lost)
-              + " is reachable. Delete or disassociate its replicas with UpdateTable, which loses"
-              + " no writes, or add --force");
-    }
-    Map<String, Object> request = new HashMap<>(Map.of("Region", lost));
+    Map<String, Object> request = new HashMap<>(Map.of("Region", lost, "Force", isForced));
     if (table != null) {
       request.put("TableName", table);
     }
@@ -53,10 +47,5 @@ final class RemoveCommand extends RegionsSubcommand {
     }
     tables.forEach(name -> out.println(Printable.line("Removed " + lost + " from " + name.text())));
     return 0;
-  }
-
-  private boolean isConnected() throws IOException {
-    return get("regions").get("Links").elements().stream()
-        .anyMatch(link -> link.get("Region").is(lost) && text(link, "Connected").equals("true"));
   }
 }

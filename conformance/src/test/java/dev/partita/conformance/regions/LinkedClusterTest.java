@@ -117,7 +117,8 @@ class LinkedClusterTest {
 
   private boolean removesRegion(int node) {
     try {
-      return parse(admin(node).post("regions/remove", Map.of("Region", US))).has("Tables");
+      return parse(admin(node).post("regions/remove", Map.of("Region", US, "Force", true)))
+          .has("Tables");
     } catch (IOException noLeaderYet) {
       return false;
     }

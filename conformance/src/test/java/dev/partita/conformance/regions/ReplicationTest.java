@@ -102,9 +102,13 @@ class ReplicationTest {
     table.assertConverges(Map.of("a", "2"), US, EU);
     regions.pause(US, EU);
     regions.cut(EU, US);
-    table.put(US, "a", "loser");
+    // A condition sees only the local replica, so both writes succeed.
+    String replacement =
+        "'Item':{'pk':{'S':'a'},'v':{'S':'%s'}},'ConditionExpression':'v = :v',"
+            + "'ExpressionAttributeValues':{':v':{'S':'2'}}";
+    table.call(US, "PutItem", replacement.formatted("loser"));
     awaitNextMillisecond();
-    table.put(EU, "a", "winner");
+    table.call(EU, "PutItem", replacement.formatted("winner"));
     regions.heal();
     table.assertConverges(Map.of("a", "winner"), US, EU);
     assertEquals(List.of("1", "2", "loser", "winner"), streamedValues(table, US));
@@ -152,11 +156,7 @@ class ReplicationTest {
             () -> transact(EU, Map.of("locked", "eu", "pending", "eu")),
             Thread.ofPlatform()::start);
     try {
-      Patience.await(
-          "the items are locked",
-          () ->
-              TestRegions.parse(regions.get(EU, "test-controls")).path("HeldTransactions").asInt()
-                  == 1);
+      regions.awaitHeldTransaction(EU);
       table.put(US, "locked", "us");
       other.put(US, "free", "1");
       other.awaitItems(Map.of("free", "1"), EU);
@@ -250,9 +250,11 @@ class ReplicationTest {
     table.delete(AP, "deleted");
     table.put(AP, "last", "1");
     table.awaitItems(Map.of("last", "1"), EU);
+    String removal = "{\"Region\":\"" + AP + "\",\"TableName\":\"survived\"}";
+    assertRefused("status 409", "is reachable", () -> regions.post(US, "regions/remove", removal));
     regions.isolate(AP);
     table.put(AP, "lost", "1");
-    regions.post(US, "regions/remove", "{\"Region\":\"" + AP + "\",\"TableName\":\"survived\"}");
+    regions.post(US, "regions/remove", removal);
     table.awaitItems(Map.of("last", "1"), US);
     assertEquals(1, table.status(EU, US).path("Resyncs").asInt());
     regions.heal();

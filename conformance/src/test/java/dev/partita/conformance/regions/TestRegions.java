@@ -197,6 +197,13 @@ public final class TestRegions implements AutoCloseable {
     }
   }
 
+  /** Waits until a test control holds a transaction, whose items are then locked. */
+  public void awaitHeldTransaction(String region) {
+    Patience.await(
+        "the items are locked",
+        () -> parse(get(region, "test-controls")).path("HeldTransactions").asInt() == 1);
+  }
+
   /** The names, in the order given. */
   public List<String> regions() {
     return regions;

@@ -249,6 +249,11 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
     }
   }
 
+  /** Whether this node's link to a region is up. */
+  public boolean isReachable(String region) {
+    return host.links().state(region).connected();
+  }
+
   /**
    * Removes a lost region from global tables. Writes that it had not delivered are lost; if it
    * returns, its replicas become regional tables. Works on any node, and can be repeated.
