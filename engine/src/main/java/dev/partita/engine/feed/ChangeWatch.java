@@ -15,7 +15,7 @@ import java.util.function.IntConsumer;
 /**
  * Waits for changes of a replicated table. Leaders on this node notify it. For other groups it
  * polls the log position of the local replica, and without one it assumes a change after each poll
- * interval. Not thread-safe.
+ * interval. Only {@link #wake} is thread-safe.
  */
 public final class ChangeWatch implements AutoCloseable {
   private static final long POLL_MILLIS = 20;
@@ -61,6 +61,11 @@ public final class ChangeWatch implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
     }
+  }
+
+  /** Ends the present or the next {@link #await}. */
+  public void wake() {
+    var _ = signal.offer(true);
   }
 
   /** Signals a change that no notification has covered; returns whether the replica leads. */

@@ -4,6 +4,9 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.global.link.RegionLinks;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +21,7 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
   private final Reports reports;
   private final Inbox inbox;
   private final List<Thread> threads;
+  private final BlockingQueue<Boolean> changed = new ArrayBlockingQueue<>(1);
 
   private Replication(ReplicationHost host) {
     this.host = host;
@@ -36,8 +40,15 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
     Replication replication = new Replication(host);
     replication.reports.listen();
     replication.inbox.listen();
+    host.catalog().listen(replication::tableChanged);
     replication.threads.forEach(Thread::start);
     return replication;
+  }
+
+  private void tableChanged(TableDescriptor table) {
+    if (table.replication() != null) {
+      var _ = changed.offer(true);
+    }
   }
 
   private void supervise() {
@@ -48,7 +59,7 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
         } catch (RuntimeException | OutOfMemoryError failure) {
           LOGGER.error("Failed to start the replication of a table; retrying", failure);
         }
-        Thread.sleep(RECONCILE_MILLIS);
+        var _ = changed.poll(RECONCILE_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
