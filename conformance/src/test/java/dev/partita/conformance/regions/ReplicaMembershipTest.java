@@ -18,7 +18,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.Patience;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,8 +43,6 @@ import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 /** Replicas join and leave while links are cut and the server restarts. */
 @Tag("slow")
 class ReplicaMembershipTest {
-
-  private static final long DELAY_MILLIS = 300;
 
   @TempDir private static Path directory;
   private static TestRegions regions;
@@ -203,7 +200,7 @@ class ReplicaMembershipTest {
   }
 
   @Test
-  void disassociationUnderLoadDeliversEveryEarlierWrite() {
+  void disassociationUnderLoadDeliversEveryEarlierWriteAndNoLaterOne() {
     SdkGlobalTable table = SdkGlobalTable.of(regions, "leaving", US, EU, AP);
     invalid(
         "Replica cannot be disassociated because it has disassociation protection enabled. Set"
@@ -221,7 +218,7 @@ class ReplicaMembershipTest {
         "Replica cannot be disassociated while it is cut off from region eu-west-1",
         () -> table.disassociate(AP, AP));
     Set<String> before = table.ids(AP);
-    regions.heal();
+    regions.delay(AP, EU, 20);
     table.disassociate(AP, AP);
     AtomicInteger number = new AtomicInteger();
     Patience.await(
@@ -230,7 +227,8 @@ class ReplicaMembershipTest {
           table.put(AP, "during-" + number.incrementAndGet());
           return !table.describe(AP).hasReplicas();
         });
-    assertTrue(table.ids(US).containsAll(before) && table.ids(EU).containsAll(before));
+    assertEquals(before, table.ids(US));
+    assertEquals(before, table.ids(EU));
     table.put(AP, "after");
     table.awaitMembers(US, EU);
     table.put(US, "others");
@@ -240,41 +238,35 @@ class ReplicaMembershipTest {
   }
 
   @Test
-  void aDisassociationThatCannotDeliverIsRolledBack() {
-    AtomicInteger attempts = new AtomicInteger();
-    SdkGlobalTable table =
-        Patience.inTime(
-            Duration.ofMillis(DELAY_MILLIS),
-            () -> {
-              regions.heal();
-              return SdkGlobalTable.of(regions, "staying" + attempts.incrementAndGet(), US, EU, AP);
-            },
-            ReplicaMembershipTest::cutWhileDisassociating);
-    table.put(AP, "kept");
-    regions.heal();
-    table.awaitMembers(US, EU, AP);
-    table.awaitIds(EU, table.ids(AP));
-  }
-
-  /** The link passes the request's check, but is cut before the last writes have crossed it. */
-  private static void cutWhileDisassociating(SdkGlobalTable table) {
+  void aDisassociationThatCannotDeliverIsRolledBackAndSendsWhatItWithheld() {
+    SdkGlobalTable table = SdkGlobalTable.of(regions, "staying", US, EU, AP);
     table.unprotect(AP);
-    regions.delay(AP, EU, DELAY_MILLIS);
-    CompletableFuture<?> request = CompletableFuture.runAsync(() -> table.disassociate(AP, AP));
-    Patience.await(
-        "the disassociation begins",
-        () -> {
-          table.put(AP, "busy");
-          return table.describe(AP).tableStatus() == TableStatus.UPDATING || request.isDone();
-        });
-    regions.cut(AP, EU);
-    request.join();
-    Patience.await(
-        "the disassociation ends",
-        () -> {
-          table.shiftClock("6m");
-          return table.describe(AP).tableStatus() == TableStatus.ACTIVE;
-        });
-    assertEquals(Set.of(US, EU), table.replicas(AP));
+    // The link passes the request's check, but the write of a locked item cannot be merged.
+    String name = "{\"TableName\": \"staying\"}";
+    regions.post(EU, "test-controls/hold-transactions", name);
+    CompletableFuture<?> held =
+        CompletableFuture.runAsync(
+            () -> table.putAtomically(EU, "locked", "other"), Thread.ofPlatform()::start);
+    try {
+      regions.awaitHeldTransaction(EU);
+      table.put(AP, "locked");
+      table.disassociate(AP, AP);
+      table.put(AP, "withheld");
+      table.awaitIds(US, Set.of("locked"));
+      Patience.await(
+          "the disassociation ends",
+          () -> {
+            regions.post(AP, "test-controls/shift-clock", "{\"By\": \"6m\"}");
+            return table.describe(AP).tableStatus() == TableStatus.ACTIVE;
+          });
+    } finally {
+      regions.post(EU, "test-controls/release-transactions", name);
+    }
+    held.join();
+    table.put(AP, "kept");
+    table.awaitMembers(US, EU, AP);
+    for (String region : regions.regions()) {
+      table.awaitIds(region, Set.of("locked", "other", "withheld", "kept"));
+    }
   }
 }

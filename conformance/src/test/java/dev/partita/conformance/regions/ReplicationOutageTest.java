@@ -17,21 +17,21 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Long outages, restarts and wrong clocks of two servers that are linked over TLS. */
+/** Long outages, restarts and wrong clocks of servers that are linked over TLS. */
 @Tag("slow")
 class ReplicationOutageTest {
   private static final String US = "us-east-1";
   private static final String EU = "eu-west-1";
+  private static final String AP = "ap-south-1";
   private static final BackupSettings SMALL_BACKLOG =
       new BackupSettings("", BackupSettings.DEFAULT.archiveBucket(), "", 1 << 20);
 
   private final Map<String, ShiftedClock> clocks =
-      Map.of(US, new ShiftedClock(), EU, new ShiftedClock());
+      Map.of(US, new ShiftedClock(), EU, new ShiftedClock(), AP, new ShiftedClock());
   @TempDir private Path directory;
   private TestRegions regions;
   private ReplicatedTable table;
@@ -50,11 +50,11 @@ class ReplicationOutageTest {
     }
   }
 
-  @BeforeEach
-  void start() {
+  /** Starts the regions, and a table with replicas in the first two. */
+  private void start(String... names) {
     regions =
         TestRegions.linked(
-            directory, (_, builder) -> builder.backup(SMALL_BACKLOG), clocks::get, US, EU);
+            directory, (_, builder) -> builder.backup(SMALL_BACKLOG), clocks::get, names);
     table = ReplicatedTable.create(regions, "items", US, EU);
   }
 
@@ -72,6 +72,7 @@ class ReplicationOutageTest {
 
   @Test
   void beyondTheBacklogLimitAScanDeliversWritesAndDeletesAlsoAcrossRestarts() {
+    start(US, EU);
     table.put(US, "deleted", "1");
     table.put(US, "overwritten", "1");
     table.awaitItems(Map.of("deleted", "1", "overwritten", "1"), EU);
@@ -99,6 +100,7 @@ class ReplicationOutageTest {
 
   @Test
   void aClockAheadIsReportedHeldBackAndDragsNoOtherAlong() throws Exception {
+    start(US, EU);
     clocks.get(EU).aheadMillis.set(600_000);
     table.put(EU, "early", "1");
     table.awaitStatus(EU, US, "State", "HELD_BACK");
@@ -120,6 +122,7 @@ class ReplicationOutageTest {
 
   @Test
   void tombstonesGoOnlyAfterEveryRegionHasDeliveredItsOlderWrites() {
+    start(US, EU);
     regions.cut(EU, US);
     table.put(EU, "deleted", "1");
     table.put(EU, "late", "1");
@@ -147,6 +150,7 @@ class ReplicationOutageTest {
 
   @Test
   void verifyFindsAReplicaThatWasResetToOlderDataAndALostRegionCanBeRemoved() throws Exception {
+    start(US, EU);
     regions.stop(EU);
     copy(directory.resolve(EU), directory.resolve("older"));
     regions.restart(EU);
@@ -173,23 +177,30 @@ class ReplicationOutageTest {
   }
 
   @Test
-  void aJoiningReplicaThatLosesItsDiskIsFilledFromTheStart() throws IOException {
-    ReplicatedTable joined = ReplicatedTable.regional(regions, "joined", US, "");
-    Map<String, String> expected = new TreeMap<>();
-    for (int index = 0; index < 30; index++) {
-      expected.put("item" + index, "x".repeat(300_000));
-      joined.put(US, "item" + index, expected.get("item" + index));
-    }
-    regions.delay(US, EU, 300);
-    joined.addReplica(US, EU);
-    Patience.await("a part is scanned", () -> joined.status(US, EU).path("SentItems").asInt() > 0);
-    regions.stop(EU);
-    Files.move(directory.resolve(EU), directory.resolve("lost"));
-    regions.restore(US, EU);
-    regions.restart(EU);
-
-    joined.awaitActive(US, EU);
-    assertEquals(expected.keySet(), joined.items(EU).keySet());
+  void aJoiningReplicaThatLosesItsDiskGetsEverythingAgain() throws IOException {
+    start(US, EU, AP);
+    table.put(US, "scanned", "1");
+    table.awaitItems(Map.of("scanned", "1"), EU);
+    // The copy cannot end while the new replica's clock is behind that of its source.
+    clocks.get(US).aheadMillis.set(600_000);
+    table.addReplica(US, AP);
+    Patience.await(
+        () -> "the scan has not ended: " + table.status(US, AP),
+        () -> table.status(US, AP).toString().contains("behind the source"));
+    // No scan of the source can bring this write, and its region has seen it acknowledged.
+    regions.cut(EU, US);
+    table.put(EU, "in flight", "1");
+    table.awaitStatus(EU, AP, "SentItems", "1");
+    regions.stop(AP);
+    Files.move(directory.resolve(AP), directory.resolve("lost"));
+    clocks.values().forEach(clock -> clock.aheadMillis.set(600_000));
+    regions.restart(AP);
+    Patience.await(
+        () -> "the source neither waits nor has finished: " + table.status(US, AP),
+        () -> table.status(US, AP).path("State").asText().matches("WAITING|STREAMING"));
+    regions.heal();
+    table.awaitActive(US, EU, AP);
+    table.assertConverges(Map.of("scanned", "1", "in flight", "1"), US, EU, AP);
   }
 
   private static void copy(Path from, Path to) throws IOException {

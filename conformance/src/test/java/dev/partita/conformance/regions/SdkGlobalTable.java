@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.conformance.Patience;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -27,6 +29,7 @@ import software.amazon.awssdk.services.dynamodb.model.ReplicationGroupUpdate;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 import software.amazon.awssdk.services.dynamodb.model.UpdateReplicationGroupMemberAction;
 import software.amazon.awssdk.services.dynamodb.model.UpdateTableRequest;
 
@@ -201,6 +204,15 @@ record SdkGlobalTable(TestRegions regions, String name) {
     Map<String, AttributeValue> item =
         Map.of("id", AttributeValue.fromS(id), "color", AttributeValue.fromS("red"));
     in(region).putItem(request -> request.tableName(name).item(item));
+  }
+
+  void putAtomically(String region, String... ids) {
+    List<TransactWriteItem> puts =
+        Stream.of(ids)
+            .map(id -> Map.of("id", AttributeValue.fromS(id)))
+            .map(item -> TransactWriteItem.builder().put(p -> p.tableName(name).item(item)).build())
+            .toList();
+    in(region).transactWriteItems(request -> request.transactItems(puts));
   }
 
   Set<String> ids(String region) {

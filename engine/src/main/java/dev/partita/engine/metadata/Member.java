@@ -7,6 +7,7 @@ package dev.partita.engine.metadata;
  * @param source the member from which it was copied; its own number for the founding table
  * @param added milliseconds since 1970, by the clock that tests can shift
  * @param partitions how many the source had when the member was added; sizes the new table
+ * @param tableUuid of the only table that can be this member; empty until one has claimed it
  */
 public record Member(
     int number,
@@ -15,7 +16,8 @@ public record Member(
     int source,
     long added,
     int partitions,
-    ReplicaOverrides overrides) {
+    ReplicaOverrides overrides,
+    String tableUuid) {
 
   /** Where a member is in its life. The names are stored. */
   public enum Status {
@@ -42,11 +44,31 @@ public record Member(
 
   /** A copy with another status. */
   public Member withStatus(Status other) {
-    return new Member(number, region, other, source, added, partitions, overrides);
+    return new Member(number, region, other, source, added, partitions, overrides, tableUuid);
   }
 
   /** A copy with other overrides. */
   public Member withOverrides(ReplicaOverrides others) {
-    return new Member(number, region, status, source, added, partitions, others);
+    return new Member(number, region, status, source, added, partitions, others, tableUuid);
+  }
+
+  /** Whether it is being added, and no table has claimed it yet. It then takes no writes. */
+  public boolean isUnclaimed() {
+    return status == Status.CREATING && tableUuid.isEmpty();
+  }
+
+  /** Whether a table is this member, or may still claim it. */
+  public boolean admits(TableDescriptor table) {
+    return tableUuid.isEmpty() || tableUuid.equals(table.uuid());
+  }
+
+  /** A copy that belongs to a table. */
+  public Member claimedBy(TableDescriptor table) {
+    return new Member(number, region, status, source, added, partitions, overrides, table.uuid());
+  }
+
+  /** An unclaimed member that is added in its place. */
+  public Member successor(int next) {
+    return new Member(next, region, Status.CREATING, source, added, partitions, overrides, "");
   }
 }

@@ -29,7 +29,8 @@ public final class ReplicationFormat {
         .nested(1, encode(replication.global()))
         .integer(2, replication.ownNumber())
         .integer(3, replication.filling() ? 1 : 0)
-        .integer(4, replication.disassociationProtected() ? 1 : 0);
+        .integer(4, replication.disassociationProtected() ? 1 : 0)
+        .integer(5, replication.stop());
   }
 
   /** The fields of a global table. */
@@ -60,7 +61,7 @@ public final class ReplicationFormat {
     addNumbers(fields, 8, overrides.readMaxima());
     addText(fields, 9, overrides.tableClass());
     addText(fields, 10, overrides.kmsKey());
-    return fields;
+    return fields.text(11, member.tableUuid());
   }
 
   private static FieldWriter encode(SharedSettings settings) {
@@ -111,7 +112,8 @@ public final class ReplicationFormat {
         globalTable(fields.nested(1).getFirst()),
         (int) fields.integer(2, 0),
         fields.integer(3, 0) == 1,
-        fields.integer(4, 1) == 1);
+        fields.integer(4, 1) == 1,
+        fields.integer(5, 0));
   }
 
   /**
@@ -146,7 +148,8 @@ public final class ReplicationFormat {
             numbers(fields, 7),
             numbers(fields, 8),
             fields.has(9) ? TableClass.valueOf(fields.text(9)) : null,
-            fields.has(10) ? fields.text(10) : null));
+            fields.has(10) ? fields.text(10) : null),
+        fields.has(11) ? fields.text(11) : "");
   }
 
   private static Map<String, Long> numbers(FieldReader fields, int field) {

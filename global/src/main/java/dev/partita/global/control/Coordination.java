@@ -137,7 +137,11 @@ final class Coordination {
                 maker,
                 present,
                 new ReplicationRecord(
-                    next, founder, /* filling= */ false, /* disassociationProtected= */ true));
+                    next,
+                    founder,
+                    /* filling= */ false,
+                    /* disassociationProtected= */ true,
+                    /* stop= */ 0));
           }
           if (record.global().coordinator().number() == record.ownNumber()) {
             return local.adopt(maker, present, record.with(next));

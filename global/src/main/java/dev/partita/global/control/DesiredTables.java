@@ -73,7 +73,8 @@ final class DesiredTables {
                     global,
                     self.number(),
                     /* filling= */ true,
-                    /* disassociationProtected= */ true)));
+                    /* disassociationProtected= */ true,
+                    /* stop= */ 0)));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.partita.global.control;
 import dev.partita.engine.controlplane.TableChange;
 import dev.partita.engine.controlplane.TableMaker;
 import dev.partita.engine.feed.Blocking;
+import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.GlobalTable;
 import dev.partita.engine.metadata.Member;
 import dev.partita.engine.metadata.ReplicationRecord;
@@ -89,6 +90,23 @@ final class LocalReplicas {
         });
   }
 
+  /** A group time that separates the writes that have ended from those that start later. */
+  long cut(TableDescriptor table) throws IOException {
+    return new TableFeed(host.catalog(), host.groups(), host.controlPlane(), table).cut();
+  }
+
+  /**
+   * Chooses the stop point of a disassociation, unless it has one. Until then the senders withhold
+   * all writes, so none that they have sent is later.
+   */
+  void stop(TableDescriptor table) throws IOException {
+    ReplicationRecord record = recordOf(host.catalog().find(table.name()), table);
+    if (record != null && record.needsStop()) {
+      long time = cut(table);
+      editRecord(table, own -> own.stoppedAt(time));
+    }
+  }
+
   /** The record of {@code present} if that is still {@code table}, and replicated. */
   static @Nullable ReplicationRecord recordOf(
       @Nullable TableDescriptor present, TableDescriptor table) {
@@ -98,7 +116,7 @@ final class LocalReplicas {
   /** The table with another record. One that the record does not list leaves the global table. */
   TableDescriptor adopt(TableMaker maker, TableDescriptor table, ReplicationRecord record) {
     Member self = record.global().member(record.ownNumber());
-    if (self != null && self.region().equals(host.region())) {
+    if (self != null && self.region().equals(host.region()) && self.admits(table)) {
       return desired.follow(maker, table, record);
     }
     TableDescriptor regional = table.withDerived(table.derived().withReplication(null));
@@ -141,11 +159,14 @@ final class LocalReplicas {
       GlobalTable theirs,
       AtomicReference<Message.Response> response) {
     Member self = theirs.member(host.region());
-    if (self == null || self.status() != Member.Status.CREATING) {
+    TableDescriptor present = host.catalog().find(name);
+    // A table that is being deleted may be an earlier attempt; the next exchange tries again.
+    if (self == null
+        || !self.isUnclaimed()
+        || (present != null && present.status() == TableStatus.DELETING)) {
       return null;
     }
-    String obstacle =
-        host.catalog().find(name) == null ? obstacle() : "it has another table of that name";
+    String obstacle = present == null ? obstacle() : "it has another table of that name";
     if (obstacle != null) {
       response.set(Message.Response.refusal(obstacle));
       return null;

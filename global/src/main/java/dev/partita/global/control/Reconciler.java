@@ -203,6 +203,10 @@ final class Reconciler implements Runnable {
       if (member.status() == Member.Status.CREATING) {
         coordination.advance(table, member, global -> global.without(member.number()));
       }
+    } else if (standing == Message.Standing.ABSENT && member.status() == Member.Status.CREATING) {
+      if (!member.isUnclaimed()) {
+        addAgain(table, member);
+      }
     } else if (standing == Message.Standing.ABSENT) {
       if (record.self().status() != Member.Status.ACTIVE && isAbandoned(record, tracked)) {
         // This replica was joining or leaving, and nobody is left to confirm that.
@@ -215,6 +219,23 @@ final class Reconciler implements Runnable {
       }
     }
     task.sent = record.global();
+  }
+
+  /** What a lost table had acknowledged is void, so all senders start over with a new member. */
+  private void addAgain(TableDescriptor table, Member lost) throws IOException {
+    coordination.advance(
+        table,
+        lost,
+        global -> {
+          GlobalTable rest = global.withLost(lost.number());
+          return rest.nextNumber() < GlobalTable.NUMBERS_MAX
+              ? rest.with(lost.successor(rest.nextNumber()))
+              : rest;
+        });
+    LOGGER.warn(
+        "region {} has lost its new replica of table {}; the copy starts again",
+        lost.region(),
+        table.name());
   }
 
   private static boolean isAbandoned(ReplicationRecord record, Tracked tracked) {

@@ -157,7 +157,8 @@ final class ReplicaActions {
             Objects.requireNonNull(global.member(host.region())).number(),
             host.serviceMillis(),
             table.partitions().size(),
-            SettingsChanges.override(global.settings(), keyed, asked, /* isNew= */ true)));
+            SettingsChanges.override(global.settings(), keyed, asked, /* isNew= */ true),
+            /* tableUuid= */ ""));
   }
 
   /**
@@ -175,7 +176,8 @@ final class ReplicaActions {
             number,
             host.serviceMillis(),
             table.partitions().size(),
-            new ReplicaOverrides(Map.of(), Map.of(), null, key));
+            new ReplicaOverrides(Map.of(), Map.of(), null, key),
+            table.uuid());
     SharedSettings settings = SharedSettings.of(table);
     if (last != null) {
       return last.global().with(self).with(settings);
@@ -248,6 +250,7 @@ final class ReplicaActions {
       }
     }
     coordination.change(table, (_, present) -> disassociating(present));
+    local.stop(table);
   }
 
   private GlobalTable disassociating(TableDescriptor table) {

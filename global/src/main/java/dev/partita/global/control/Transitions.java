@@ -1,6 +1,5 @@
 package dev.partita.global.control;
 
-import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.Member;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -67,7 +66,11 @@ final class Transitions {
     }
     Member self = record.self();
     switch (self.status()) {
-      case CREATING -> {}
+      case CREATING -> {
+        if (self.isUnclaimed()) {
+          coordination.advance(table, self, global -> global.with(self.claimedBy(table)));
+        }
+      }
       case COPIED -> activate(table, record);
       case ACTIVE -> {
         for (Member other : record.others()) {
@@ -99,11 +102,15 @@ final class Transitions {
   }
 
   private void leave(TableDescriptor table, ReplicationRecord record) throws IOException {
+    if (record.needsStop()) {
+      local.stop(table);
+      return;
+    }
     Member self = record.self();
     Departure present = departure;
     if (present == null || present.epoch != record.global().epoch()) {
       long began = host.serviceMillis();
-      long stop = new TableFeed(host.catalog(), host.groups(), host.controlPlane(), table).cut();
+      long stop = record.isDisassociating() ? record.stop() : local.cut(table);
       present = new Departure(record.global().epoch(), stop, began);
       departure = present;
     }

@@ -12,8 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param self the number of this region's member
  * @param departures grows whenever a member leaves or is lost
  * @param members including this region's
+ * @param stop this region's writes after this time are not sent
  */
-record Roster(String tableName, String globalId, int self, int departures, List<Member> members) {
+record Roster(
+    String tableName, String globalId, int self, int departures, List<Member> members, long stop) {
+  /** The stop of a replica that is not being disassociated. */
+  static final long NO_STOP = Long.MAX_VALUE;
+
   /**
    * One replica.
    *
@@ -31,10 +36,13 @@ record Roster(String tableName, String globalId, int self, int departures, List<
     }
   }
 
-  /** The roster of a table; null unless it exists and has other replicas. */
+  /**
+   * The roster of a table; null unless it exists, has other replicas and has claimed its member.
+   * Without a roster a table neither sends nor acknowledges anything.
+   */
   static @Nullable Roster of(@Nullable TableDescriptor table) {
     ReplicationRecord record = table == null ? null : table.replication();
-    if (table == null || record == null) {
+    if (table == null || record == null || record.self().isUnclaimed()) {
       return null;
     }
     return new Roster(
@@ -44,7 +52,8 @@ record Roster(String tableName, String globalId, int self, int departures, List<
         record.global().departures(),
         record.global().members().stream()
             .map(each -> new Member(each.number(), each.region(), each.status(), each.source()))
-            .toList());
+            .toList(),
+        record.isDisassociating() ? record.stop() : NO_STOP);
   }
 
   @Nullable Member member(int number) {

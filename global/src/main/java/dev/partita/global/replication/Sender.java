@@ -1,5 +1,6 @@
 package dev.partita.global.replication;
 
+import dev.partita.engine.change.VersionedWrite;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.ChangeWatch;
 import dev.partita.engine.feed.FeedBrokenException;
@@ -9,6 +10,7 @@ import dev.partita.engine.feed.TableReplica;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.global.replication.ReplicaStatus.State;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +47,14 @@ final class Sender implements Runnable {
   private final SenderFigures figures;
   private volatile Delivered delivered = new Delivered(0, 0);
   private volatile long hurriedUntil = Long.MIN_VALUE;
+  private volatile @Nullable ChangeWatch watching;
   private long closedAt;
   private long confirmedAt;
   private long measuredAt;
   private OutgoingWrites.@Nullable Position acknowledged;
+
+  /** The stop at which a write was withheld since the confirmed position was opened. */
+  private long withheldAfter = Roster.NO_STOP;
 
   Sender(
       ReplicationHost host,
@@ -81,7 +87,12 @@ final class Sender implements Runnable {
 
   /** Keeps the delivered time close to the present for a moment, because someone waits for it. */
   void hurry() {
+    boolean wasHurried = isHurried();
     hurriedUntil = host.millis() + HURRY_MILLIS;
+    ChangeWatch watch = watching;
+    if (!wasHurried && watch != null) {
+      watch.wake();
+    }
   }
 
   @Override
@@ -107,7 +118,10 @@ final class Sender implements Runnable {
     }
   }
 
-  /** Follows the subscription from its confirmed position; returns when a member has left. */
+  /**
+   * Follows the subscription from its confirmed position. Returns when a member has left, or when
+   * withheld writes may have become due.
+   */
   private void follow() throws IOException {
     String subscription = subscriber.subscribe().id();
     OutgoingWrites changes = replica.changes(subscription);
@@ -115,6 +129,7 @@ final class Sender implements Runnable {
     Roster roster = subscriber.roster();
     Roster.Member receiver = subscriber.receiver();
     acknowledged = null;
+    withheldAfter = Roster.NO_STOP;
     try (ChangeWatch watch = replica.watch();
         SendWindow window =
             new SendWindow(
@@ -123,7 +138,8 @@ final class Sender implements Runnable {
                 budget,
                 figures,
                 () -> whileSending(changes, subscription))) {
-      while (subscriber.state().departures() == subscriber.roster().departures()) {
+      watching = watch;
+      while (canContinue(subscriber.roster())) {
         boolean sent = round(changes, window);
         boolean scanned = subscriber.state().scanFrom() != null && scan.slice(window);
         figures.succeeded();
@@ -142,6 +158,11 @@ final class Sender implements Runnable {
       }
       throw failure;
     }
+    confirm(changes);
+  }
+
+  private boolean canContinue(Roster roster) {
+    return subscriber.state().departures() == roster.departures() && roster.stop() <= withheldAfter;
   }
 
   private boolean isHurried() {
@@ -171,7 +192,7 @@ final class Sender implements Runnable {
       figures.behind(host.clock().wallMillis());
     }
     if (closed != 0) {
-      delivered = new Delivered(state.departures(), closed);
+      delivered = new Delivered(state.departures(), Math.min(closed, withheldAfter));
     }
     return sent;
   }
@@ -181,9 +202,17 @@ final class Sender implements Runnable {
     if (page == null) {
       return null;
     }
+    // Read after the page: a stop that is not visible yet will be later than these writes.
+    long stop = Math.min(withheldAfter, subscriber.roster().stop());
+    List<VersionedWrite> writes =
+        page.writes().stream().filter(write -> write.version().time() <= stop).toList();
+    if (writes.size() < page.writes().size()) {
+      withheldAfter = stop;
+    }
+    // Withheld writes stay unconfirmed, because the disassociation may be rolled back.
     OutgoingWrites.Position position = page.position();
-    return new SendWindow.Page(
-        page.writes(), page.oldestWriteTime(), () -> acknowledged = position);
+    Runnable done = withheldAfter == Roster.NO_STOP ? () -> acknowledged = position : () -> {};
+    return new SendWindow.Page(writes, writes.isEmpty() ? 0 : page.oldestWriteTime(), done);
   }
 
   /** Confirms, measures the backlog and detects its overflow, also while the receiver is silent. */

@@ -17,17 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param since the group time from which all partitions record changes; 0 until they do
  * @param scanFrom null if no scan is pending; else the key at which it continues, in hexadecimal,
  *     and empty at the start
- * @param joiner the {@code since} of a joining member when its scan began, which changes if its
- *     table is created again; otherwise 0
  */
 record SenderState(
-    String id,
-    String globalId,
-    int member,
-    int departures,
-    long since,
-    @Nullable String scanFrom,
-    long joiner) {
+    String id, String globalId, int member, int departures, long since, @Nullable String scanFrom) {
   static final String KIND = ReplicationRecord.SUBSCRIPTION_KIND;
 
   private static final String VERSION = "1";
@@ -62,8 +54,7 @@ record SenderState(
         Integer.parseInt(Objects.requireNonNull(settings.get("member"))),
         Integer.parseInt(Objects.requireNonNull(settings.get("departures"))),
         Long.parseLong(Objects.requireNonNull(settings.get("since"))),
-        settings.get("scan"),
-        Long.parseLong(settings.getOrDefault("joiner", "0")));
+        settings.get("scan"));
   }
 
   Subscription subscription() {
@@ -75,7 +66,6 @@ record SenderState(
     settings.put("since", Long.toString(since));
     if (scanFrom != null) {
       settings.put("scan", scanFrom);
-      settings.put("joiner", Long.toString(joiner));
     }
     return new Subscription(id, KIND, /* oldImages= */ false, Map.copyOf(settings));
   }
@@ -86,14 +76,10 @@ record SenderState(
   }
 
   SenderState withSince(long time) {
-    return new SenderState(id, globalId, member, departures, time, scanFrom, joiner);
-  }
-
-  SenderState withJoiner(long time) {
-    return new SenderState(id, globalId, member, departures, since, scanFrom, time);
+    return new SenderState(id, globalId, member, departures, time, scanFrom);
   }
 
   SenderState withScanFrom(@Nullable String key) {
-    return new SenderState(id, globalId, member, departures, since, key, joiner);
+    return new SenderState(id, globalId, member, departures, since, key);
   }
 }

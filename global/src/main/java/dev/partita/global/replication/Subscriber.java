@@ -73,8 +73,7 @@ final class Subscriber {
       boolean isCovered =
           reason == null && receiver.isJoining() && receiver.source() != roster.self();
       String id = "replica-" + member + "-" + HexFormat.of().toHexDigits(random.nextLong());
-      store(
-          new SenderState(id, globalId, member, roster.departures(), 0, isCovered ? null : "", 0));
+      store(new SenderState(id, globalId, member, roster.departures(), 0, isCovered ? null : ""));
       damage = null;
       if (reason != null) {
         figures.resyncing(reason);
@@ -82,7 +81,7 @@ final class Subscriber {
     } else if (present.departures() != roster.departures()) {
       store(
           new SenderState(
-              present.id(), globalId, member, roster.departures(), present.since(), "", 0));
+              present.id(), globalId, member, roster.departures(), present.since(), ""));
       figures.resyncing("a member has left, and its last writes may have reached only this one");
     } else {
       state = present;

@@ -62,7 +62,6 @@ final class TableScan {
       if (Objects.requireNonNull(state.scanFrom()).isEmpty() && !mayStart()) {
         return false;
       }
-      state = subscriber.state();
       running = state;
       mergedTo = state.scanFrom();
       storedAt = host.millis();
@@ -73,12 +72,7 @@ final class TableScan {
     var _ = window.sendAll(() -> host.millis() < end ? next() : null, /* isMetered= */ false);
     if (mergedTo == null) {
       settle(state);
-      boolean isRecreated =
-          subscriber.receiver().isJoining() && joinerSince(progress()) != state.joiner();
-      subscriber.store(state.withScanFrom(isRecreated ? "" : null));
-      if (isRecreated) {
-        figures.resyncing("the new replica was created again and has lost the scanned items");
-      }
+      subscriber.store(state.withScanFrom(null));
       running = null;
     } else if (host.millis() - storedAt >= CHECKPOINT_MILLIS) {
       subscriber.store(state.withScanFrom(mergedTo));
@@ -114,21 +108,10 @@ final class TableScan {
     if (receiver.source() != roster.self()) {
       return false;
     }
-    Map<Integer, Progress> progress = progress();
-    if (!Progress.isReadyToFill(roster, receiver.number(), progress)) {
-      return false;
-    }
-    subscriber.store(subscriber.state().withJoiner(joinerSince(progress)));
-    return true;
-  }
-
-  private Map<Integer, Progress> progress() throws IOException {
-    return Messages.await(reports.ofMembers(feed.table().tableId(), subscriber.roster(), true));
-  }
-
-  private long joinerSince(Map<Integer, Progress> progress) throws IOException {
-    Progress joiner = Objects.requireNonNull(progress.get(subscriber.receiver().number()));
-    return joiner.to(subscriber.roster().self()).since();
+    return Progress.isReadyToFill(
+        roster,
+        receiver.number(),
+        Messages.await(reports.ofMembers(feed.table().tableId(), roster, true)));
   }
 
   /** A partition merges a member's writes only while it has that member's subscription. */

@@ -82,13 +82,15 @@ class GlobalTableVersionsTest {
                     0,
                     random.nextLong(),
                     4,
-                    overrides()))
+                    overrides(),
+                    random.nextBoolean() ? "" : "uuid" + number))
             .toList();
     return new GlobalTable("id", 0, random.nextInt(100), size, members, List.of(), settings);
   }
 
   private static GlobalTable merge(int own, GlobalTable ours, int from, GlobalTable theirs) {
-    return LocalReplicas.merge(new ReplicationRecord(ours, own, false, true), "r" + from, theirs);
+    return LocalReplicas.merge(
+        new ReplicationRecord(ours, own, false, true, 0), "r" + from, theirs);
   }
 
   @Test

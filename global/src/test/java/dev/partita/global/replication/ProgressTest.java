@@ -33,7 +33,8 @@ class ProgressTest {
         List.of(
             new Roster.Member(0, "a", Status.ACTIVE, 0),
             new Roster.Member(1, "b", Status.ACTIVE, 0),
-            new Roster.Member(3, "c", third, 0)));
+            new Roster.Member(3, "c", third, 0)),
+        Roster.NO_STOP);
   }
 
   private long horizon() {
