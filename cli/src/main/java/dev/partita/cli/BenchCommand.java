@@ -275,11 +275,15 @@ final class BenchCommand implements Callable<Integer> {
       names = "--access",
       description =
           "Starts servers of its own, with data in the current directory, and compares put and get"
-              + " (or --operation) when open, signed, with 50 policies, and over TLS.")
+              + " (or --operation) when open, signed, with 50 policies, and over TLS."
+              + " Its default --warm-up is 20.")
   private boolean access;
 
-  @Option(names = "--access-rounds", paramLabel = "N", description = "Rounds of --access.")
-  private int accessRounds = 3;
+  @Option(
+      names = "--access-rounds",
+      paramLabel = "N",
+      description = "Rounds of --access, which share the --duration.")
+  private int accessRounds = 40;
 
   @Option(
       names = "--replica",
@@ -341,8 +345,11 @@ final class BenchCommand implements Callable<Integer> {
             : List.of("put", "get")) {
       workloads.put(name, workload.read(name));
     }
+    // The JIT compilers of four processes share the machine with the load.
+    Duration warmUp =
+        given.hasMatchedOption("--warm-up") ? settings.pace().warmUp() : Duration.ofSeconds(20);
     AccessBenchmark benchmark =
-        new AccessBenchmark(settings, workloads, accessRounds, Clock.SYSTEM, System.err);
+        new AccessBenchmark(settings, workloads, warmUp, accessRounds, Clock.SYSTEM, System.err);
     return () -> {
       AccessReport report = benchmark.run(Path.of(""));
       print(out, report.text(), report.json());

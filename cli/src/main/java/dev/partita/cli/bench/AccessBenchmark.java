@@ -11,6 +11,7 @@ import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
 import dev.partita.client.ServerTrust;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,23 +23,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /**
- * Measures an open server, one that requires signatures, and one that also uses TLS, in turns, so
- * that the noise of the machine affects all. The generator signs its requests to the open server
- * too, so that the ratios show the server's cost; for TLS they include the generator's.
+ * Measures an open server, one that requires signatures, and one that also uses TLS, in short
+ * turns, so that the noise of the machine affects all. The warm-up takes turns too: new connections
+ * and other variants make the JIT compilers discard code, and that must not happen while it
+ * measures. The generator signs its requests to the open server too, so that the ratios show the
+ * server's cost; for TLS they include the generator's.
  */
 public final class AccessBenchmark {
   private static final String OPEN = "open";
   private static final String REGION = "us-east-1";
-  private static final Duration SETTLE = Duration.ofMillis(300);
+  private static final Duration SETTLE = Duration.ofMillis(100);
+  private static final Duration WARM_UP_TURN = Duration.ofSeconds(1);
+  private static final Duration ROUND_MIN = Duration.ofMillis(100);
   private static final int POLICIES = 50;
   private static final int STATEMENTS = 20;
 
   private final BenchmarkSettings settings;
   private final Map<String, BenchmarkSettings.Workload> workloads;
+  private final Duration warmUp;
   private final int rounds;
   private final Clock clock;
   private final PrintStream progress;
@@ -47,19 +54,26 @@ public final class AccessBenchmark {
   /**
    * Prepares the benchmark.
    *
-   * @param settings the table, the pace and the error bound; the duration is that of one round
+   * @param settings the table, the pace and the error bound; the duration is that of all rounds of
+   *     a variant
    * @param workloads by name
+   * @param warmUp of each variant and workload; replaces the value in the settings
    * @param rounds 1 to 100
    */
   public AccessBenchmark(
       BenchmarkSettings settings,
       Map<String, BenchmarkSettings.Workload> workloads,
+      Duration warmUp,
       int rounds,
       Clock clock,
       PrintStream progress) {
     if (rounds < 1 || rounds > 100) {
       throw new IllegalArgumentException("the rounds must be 1 to 100");
     }
+    if (settings.pace().duration().dividedBy(rounds).compareTo(ROUND_MIN) < 0) {
+      throw new IllegalArgumentException("the duration must be at least 0.1 s for each round");
+    }
+    this.warmUp = warmUp;
     this.settings = settings;
     this.workloads = workloads;
     this.rounds = rounds;
@@ -131,23 +145,38 @@ public final class AccessBenchmark {
   private Map<String, List<BenchmarkReport>> measure(
       Map<String, Endpoint> variants, BenchmarkSettings.Workload workload)
       throws IOException, InterruptedException {
+    PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
     Map<String, Benchmark> benchmarks = new LinkedHashMap<>();
     for (Map.Entry<String, Endpoint> variant : variants.entrySet()) {
-      progress.println(variant.getKey() + ": warming up");
-      Benchmark benchmark = new Benchmark(at(variant.getValue(), workload), clock, progress);
+      Benchmark benchmark = new Benchmark(at(variant.getValue(), workload), clock, silent);
       benchmark.prepare();
-      benchmark.measure(settings.pace().warmUp(), SETTLE);
       benchmarks.put(variant.getKey(), benchmark);
+    }
+    long turns = Math.ceilDiv(warmUp.toNanos(), WARM_UP_TURN.toNanos());
+    for (long turn = 1; turn <= turns; turn++) {
+      takeTurns("warm-up " + turn, benchmarks, warmUp.dividedBy(turns));
     }
     Map<String, List<BenchmarkReport>> measured = new LinkedHashMap<>();
     for (int round = 1; round <= rounds; round++) {
-      for (Map.Entry<String, Benchmark> variant : benchmarks.entrySet()) {
-        progress.println("round " + round + ": " + variant.getKey());
-        BenchmarkReport report = variant.getValue().measure(SETTLE, settings.pace().duration());
-        measured.computeIfAbsent(variant.getKey(), _ -> new ArrayList<>()).add(report);
-      }
+      takeTurns("round " + round, benchmarks, settings.pace().duration().dividedBy(rounds))
+          .forEach((variant, report) ->
+              measured.computeIfAbsent(variant, _ -> new ArrayList<>()).add(report));
     }
     return measured;
+  }
+
+  private Map<String, BenchmarkReport> takeTurns(
+      String label, Map<String, Benchmark> benchmarks, Duration each)
+      throws IOException, InterruptedException {
+    Map<String, BenchmarkReport> reports = new LinkedHashMap<>();
+    StringJoiner line = new StringJoiner(", ", label + ": ", "");
+    for (Map.Entry<String, Benchmark> variant : benchmarks.entrySet()) {
+      BenchmarkReport report = variant.getValue().measure(SETTLE, each);
+      reports.put(variant.getKey(), report);
+      line.add(variant.getKey() + " " + Math.round(report.throughput()) + "/s");
+    }
+    progress.println(line);
+    return reports;
   }
 
   private BenchmarkSettings at(Endpoint server, BenchmarkSettings.Workload workload) {

@@ -27,10 +27,12 @@ public record AccessReport(List<Row> rows) {
       return median(rounds.stream().mapToDouble(BenchmarkReport::throughput));
     }
 
-    double ratio() {
-      return median(
+    /** A quantile of the ratios of the rounds. */
+    double ratio(double quantile) {
+      return quantile(
           IntStream.range(0, rounds.size())
-              .mapToDouble(i -> rounds.get(i).throughput() / open.get(i).throughput()));
+              .mapToDouble(i -> rounds.get(i).throughput() / open.get(i).throughput()),
+          quantile);
     }
 
     double p99Millis() {
@@ -43,8 +45,13 @@ public record AccessReport(List<Row> rows) {
   }
 
   private static double median(DoubleStream values) {
+    return quantile(values, 0.5);
+  }
+
+  private static double quantile(DoubleStream values, double quantile) {
     double[] sorted = values.sorted().toArray();
-    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    double position = quantile * (sorted.length - 1);
+    return (sorted[(int) Math.floor(position)] + sorted[(int) Math.ceil(position)]) / 2;
   }
 
   /** Whether the error ratio of every measurement is within the limit. */
@@ -56,7 +63,8 @@ public record AccessReport(List<Row> rows) {
   /** The medians of the rounds as a table. */
   public String text() {
     List<List<String>> cells = new ArrayList<>();
-    cells.add(List.of("workload", "variant", "requests/s", "p99 ms", "errors", "ratio"));
+    cells.add(
+        List.of("workload", "variant", "requests/s", "p99 ms", "errors", "ratio", "quartiles"));
     for (Row row : rows) {
       cells.add(
           List.of(
@@ -65,7 +73,8 @@ public record AccessReport(List<Row> rows) {
               String.format(Locale.ROOT, "%.0f", row.throughput()),
               String.format(Locale.ROOT, "%.2f", row.p99Millis()),
               Long.toString(row.failed()),
-              String.format(Locale.ROOT, "%.3f", row.ratio())));
+              String.format(Locale.ROOT, "%.3f", row.ratio(0.5)),
+              String.format(Locale.ROOT, "%.2f to %.2f", row.ratio(0.25), row.ratio(0.75))));
     }
     return Columns.of(cells, Set.of(2, 3, 4, 5));
   }
@@ -76,12 +85,20 @@ public record AccessReport(List<Row> rows) {
     for (Row row : rows) {
       members.add(
           Map.of(
-              "workload", row.workload,
-              "variant", row.variant,
-              "throughput", row.throughput(),
-              "p99Millis", row.p99Millis(),
-              "failed", row.failed(),
-              "ratio", row.ratio()));
+              "workload",
+              row.workload,
+              "variant",
+              row.variant,
+              "throughput",
+              row.throughput(),
+              "p99Millis",
+              row.p99Millis(),
+              "failed",
+              row.failed(),
+              "ratio",
+              row.ratio(0.5),
+              "ratioQuartiles",
+              List.of(row.ratio(0.25), row.ratio(0.75))));
     }
     return new String(AdminJson.write(Map.of("rows", members)), StandardCharsets.UTF_8);
   }
