@@ -22,6 +22,8 @@ final class SignedRequests implements RequestEncoder {
   /** How long the time and the keys in the headers are used. */
   private static final long HEAD_MILLIS_MAX = 30_000;
 
+  private static final byte[] HEAD_END = "\r\n\r\n".getBytes(US_ASCII);
+
   private final BenchmarkSettings.Target target;
   private final BenchmarkSettings.Workload workload;
   private final Clock clock;
@@ -39,7 +41,7 @@ final class SignedRequests implements RequestEncoder {
       long millis,
       String time,
       SignatureV4 signer,
-      String canonicalHead,
+      byte[] canonicalHead,
       byte[] head) {}
 
   SignedRequests(
@@ -60,14 +62,12 @@ final class SignedRequests implements RequestEncoder {
     }
     byte[] body = prepared.body;
     prepared.template.patch(body, 0, request);
-    SignatureV4 signer = prepared.signer;
-    String signature =
-        signer.sign(signer.stringToSign(prepared.time, prepared.canonicalHead, body));
-    byte[] end = (signature + "\r\n\r\n").getBytes(US_ASCII);
+    byte[] signature = prepared.signer.sign(prepared.time, prepared.canonicalHead, body);
     return ByteBufAllocator.DEFAULT
-        .directBuffer(prepared.head.length + end.length + body.length)
+        .directBuffer(prepared.head.length + signature.length + HEAD_END.length + body.length)
         .writeBytes(prepared.head)
-        .writeBytes(end)
+        .writeBytes(signature)
+        .writeBytes(HEAD_END)
         .writeBytes(body);
   }
 
@@ -99,7 +99,7 @@ final class SignedRequests implements RequestEncoder {
         now,
         time,
         signer,
-        SignatureV4.canonicalHead("POST", "/", "", headers),
+        SignatureV4.canonicalHead("POST", "/", "", headers).getBytes(US_ASCII),
         head.toString().getBytes(US_ASCII));
   }
 

@@ -1,31 +1,25 @@
 package dev.partita.client;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.partita.base.signature.CanonicalTarget;
+import dev.partita.base.signature.Sha256;
+import dev.partita.base.signature.SigningKey;
 import java.net.URL;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Signature Version 4 with one key, day, region and service. It is for callers that cannot afford
  * the AWS SDK's signer: short commands, which would take longer to load it than to run, and the
- * load generator. Not thread-safe.
+ * load generator. Immutable.
  */
 public final class SignatureV4 {
   /** The format of X-Amz-Date. */
@@ -33,14 +27,10 @@ public final class SignatureV4 {
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** The first line of a string to sign. */
-  public static final String ALGORITHM = "AWS4-HMAC-SHA256";
-
-  private static final String HMAC = "HmacSHA256";
+  public static final String ALGORITHM = SigningKey.ALGORITHM;
 
   private final String accessKeyId;
-  private final String scope;
-  private final MessageDigest digest;
-  private final Mac mac;
+  private final SigningKey key;
 
   /**
    * Derives the signing key.
@@ -49,18 +39,8 @@ public final class SignatureV4 {
    */
   public SignatureV4(Credentials credentials, String time, String region, String service) {
     this.accessKeyId = credentials.accessKeyId();
-    String[] parts = {time.substring(0, 8), region, service, "aws4_request"};
-    this.scope = String.join("/", parts);
-    try {
-      this.digest = MessageDigest.getInstance("SHA-256");
-      this.mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(("AWS4" + credentials.secretAccessKey()).getBytes(UTF_8), HMAC));
-      for (String part : parts) {
-        mac.init(new SecretKeySpec(mac.doFinal(part.getBytes(UTF_8)), HMAC));
-      }
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("Every JDK has SHA-256", e);
-    }
+    String scope = String.join("/", time.substring(0, 8), region, service, "aws4_request");
+    this.key = new SigningKey(credentials.secretAccessKey(), scope);
   }
 
   /**
@@ -84,7 +64,7 @@ public final class SignatureV4 {
     credentials.sessionToken().ifPresent(token -> headers.put("x-amz-security-token", token));
     String names = String.join(";", headers.keySet());
     SignatureV4 signer = new SignatureV4(credentials, time, region, service);
-    String path = encode(url.getPath()).replace("%2F", "/");
+    String path = CanonicalTarget.path(bytewise(url.getPath()));
     String head = canonicalHead(method, path, canonicalQuery(url.getQuery()), headers);
     String signature = signer.sign(signer.stringToSign(time, head, body));
     headers.remove("host");
@@ -94,29 +74,11 @@ public final class SignatureV4 {
 
   /** The query with its parameters sorted and strictly encoded; empty for null. */
   public static String canonicalQuery(@Nullable String query) {
-    if (query == null) {
-      return "";
-    }
-    return Arrays.stream(query.split("&", -1))
-        .filter(parameter -> !parameter.isEmpty())
-        .map(parameter -> parameter.split("=", 2))
-        .map(parts -> Map.entry(recode(parts[0]), parts.length == 1 ? "" : recode(parts[1])))
-        .sorted(
-            Map.Entry.<String, String>comparingByKey()
-                .thenComparing(Map.Entry::getValue, Comparator.naturalOrder()))
-        .map(parameter -> parameter.getKey() + "=" + parameter.getValue())
-        .collect(Collectors.joining("&"));
+    return query == null ? "" : CanonicalTarget.query(bytewise(query));
   }
 
-  private static String recode(String text) {
-    return encode(URLDecoder.decode(text, UTF_8));
-  }
-
-  private static String encode(String text) {
-    return URLEncoder.encode(text, UTF_8)
-        .replace("+", "%20")
-        .replace("*", "%2A")
-        .replace("%7E", "~");
+  private static String bytewise(String text) {
+    return new String(text.getBytes(UTF_8), ISO_8859_1);
   }
 
   /**
@@ -133,13 +95,21 @@ public final class SignatureV4 {
 
   /** The string to sign for a request with this {@link #canonicalHead} and body. */
   public String stringToSign(String time, String canonicalHead, byte[] body) {
-    String request = canonicalHead + sha256(body);
-    return ALGORITHM + "\n" + time + "\n" + scope + "\n" + sha256(request.getBytes(UTF_8));
+    return new String(stringToSign(time, canonicalHead.getBytes(UTF_8), body), UTF_8);
+  }
+
+  private byte[] stringToSign(String time, byte[] canonicalHead, byte[] body) {
+    return SigningKey.stringToSign(time, key.scope(), canonicalHead, Sha256.of(body));
   }
 
   /** The signature in hexadecimal digits. */
   public String sign(String stringToSign) {
-    return HexFormat.of().formatHex(mac.doFinal(stringToSign.getBytes(UTF_8)));
+    return new String(key.sign(stringToSign.getBytes(UTF_8)), UTF_8);
+  }
+
+  /** The same for a request with this {@link #canonicalHead} and body, without making strings. */
+  public byte[] sign(String time, byte[] canonicalHead, byte[] body) {
+    return key.sign(stringToSign(time, canonicalHead, body));
   }
 
   /** The value of the Authorization header. */
@@ -148,14 +118,10 @@ public final class SignatureV4 {
         + " Credential="
         + accessKeyId
         + "/"
-        + scope
+        + key.scope()
         + ", SignedHeaders="
         + signedHeaders
         + ", Signature="
         + signature;
-  }
-
-  private String sha256(byte[] bytes) {
-    return HexFormat.of().formatHex(digest.digest(bytes));
   }
 }

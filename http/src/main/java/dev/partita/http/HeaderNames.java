@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Caches header names: clients send the same ones with each request, so they need not be created
  * and checked again. One instance for each event loop.
  */
-final class HeaderNames {
+public final class HeaderNames {
   /**
    * A name as it was sent.
    *
@@ -35,6 +35,13 @@ final class HeaderNames {
   private static final int BYTES_MAX = 64;
 
   private final @Nullable HeaderName[] known = new HeaderName[SLOTS];
+
+  HeaderNames() {}
+
+  /** A name in the form that {@link HttpRequest#header} finds fastest, for callers that keep it. */
+  public static CharSequence constant(String name) {
+    return new AsciiString(name);
+  }
 
   /** The name at this position of {@code line}; may be empty. */
   HeaderName find(byte[] line, int start, int length) {

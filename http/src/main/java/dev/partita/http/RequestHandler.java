@@ -28,4 +28,12 @@ public interface RequestHandler {
   default @Nullable HttpResponse refuseHead(HttpRequest head) {
     return null;
   }
+
+  /**
+   * Whether to compute {@link HttpRequest#sentBodyHash}. Called on an event loop for each
+   * compressed body. Must not block.
+   */
+  default boolean needsSentBodyHash() {
+    return false;
+  }
 }

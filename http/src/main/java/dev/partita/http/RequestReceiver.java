@@ -1,5 +1,6 @@
 package dev.partita.http;
 
+import dev.partita.base.signature.Sha256;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -8,7 +9,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -246,9 +246,10 @@ final class RequestReceiver {
       return;
     }
     exchange.charge(worst);
+    boolean hashes = loop.handler().needsSentBodyHash();
     Supplier<BodyInflater.Result> work =
         () -> {
-          exchange.compressedBodySha256(sha256(bytes, length));
+          exchange.compressedBodySha256(hashes ? sha256(bytes, length) : new byte[0]);
           return BodyInflater.inflate(by, bytes, length, bytesMax);
         };
     if (inline) {
@@ -259,13 +260,9 @@ final class RequestReceiver {
   }
 
   private static byte[] sha256(byte[] bytes, int length) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(bytes, 0, length);
-      return digest.digest();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(bytes, 0, length);
+    return digest.digest();
   }
 
   private void inflated(Exchange exchange, BodyInflater.@Nullable Result result) {

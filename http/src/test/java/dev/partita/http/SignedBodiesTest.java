@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -14,11 +15,20 @@ import org.junit.jupiter.api.Test;
 /** What the server gives a handler that verifies signatures. */
 class SignedBodiesTest {
   @Test
-  void aCompressedBodyIsHashedAsItWasSent() throws Exception {
+  void aCompressedBodyIsHashedAsItWasSentAndOnlyIfThatIsNeeded() throws Exception {
+    AtomicBoolean isNeeded = new AtomicBoolean();
     RequestHandler handler =
-        (request, responder) -> {
-          byte[] hash = Objects.requireNonNullElse(request.sentBodyHash(), new byte[0]);
-          responder.respond(() -> new HttpResponse(200, "text/plain", hash));
+        new RequestHandler() {
+          @Override
+          public void handle(HttpRequest request, Responder responder) {
+            byte[] hash = Objects.requireNonNullElse(request.sentBodyHash(), new byte[] {'-'});
+            responder.respond(() -> new HttpResponse(200, "text/plain", hash));
+          }
+
+          @Override
+          public boolean needsSentBodyHash() {
+            return isNeeded.get();
+          }
         };
     try (TestServer server = new TestServer(handler);
         WireClient client = server.connect()) {
@@ -29,11 +39,15 @@ class SignedBodiesTest {
         try (GZIPOutputStream gzip = new GZIPOutputStream(sent)) {
           gzip.write(body);
         }
+        isNeeded.set(false);
+        client.post("/", "Content-Encoding: gzip\r\n", sent.toByteArray());
+        assertEquals("", client.read().text());
+        isNeeded.set(true);
         client.post("/", "Content-Encoding: gzip\r\n", sent.toByteArray());
         assertArrayEquals(
             MessageDigest.getInstance("SHA-256").digest(sent.toByteArray()), client.read().body());
         client.post("/", "", body);
-        assertEquals("", client.read().text());
+        assertEquals("-", client.read().text());
       }
     }
   }

@@ -20,6 +20,11 @@ final class Evaluation {
   private final ConditionKeys keys;
   private long steps;
 
+  /** Statements often test the same key, and the keys of a request do not change. */
+  private String lastKey = "";
+
+  private List<String> lastValues = List.of();
+
   /** The work limit was reached. */
   static final class TooComplexException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -41,8 +46,12 @@ final class Evaluation {
   /** The values of a key; empty if the request does not have it. */
   List<String> values(String key) {
     spend(16);
-    List<String> values = keys.values(key);
-    return values == null ? List.of() : values;
+    if (!key.equals(lastKey)) {
+      List<String> values = keys.values(key);
+      lastValues = values == null ? List.of() : values;
+      lastKey = key;
+    }
+    return lastValues;
   }
 
   void spend(int work) {

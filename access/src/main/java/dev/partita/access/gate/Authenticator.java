@@ -15,11 +15,14 @@ import dev.partita.access.signature.AuthorizationHeader;
 import dev.partita.access.signature.CanonicalRequest;
 import dev.partita.access.signature.Credential;
 import dev.partita.access.signature.Scope;
+import dev.partita.access.signature.SignedHeaders;
 import dev.partita.access.signature.SigningSecret;
 import dev.partita.base.Clock;
+import dev.partita.http.HeaderNames;
 import dev.partita.http.HttpRequest;
 import dev.partita.iam.Principal;
 import dev.partita.storage.format.FieldReader;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,11 +39,16 @@ public final class Authenticator {
   private static final int TEMPORARY_KEYS_MAX = 2_000;
   private static final long LAST_USE_STEP_MILLIS = 1000;
 
+  private static final CharSequence HOST = HeaderNames.constant("host");
+  private static final CharSequence USER_AGENT = HeaderNames.constant("user-agent");
+  private static final CharSequence TOKEN = HeaderNames.constant(AuthorizationHeader.TOKEN);
+
   private final AccessState state;
   private final KeyRing ring;
   private final String account;
   private final Clock clock;
   private final Map<String, Key> lasting = new ConcurrentHashMap<>();
+  private final SignedHeaders.Cache headerLists = new SignedHeaders.Cache();
   private volatile @Nullable Temporaries temporaries;
 
   /** Checked in place of an unknown key, so that both take the same time. */
@@ -80,7 +88,10 @@ public final class Authenticator {
 
   /** The checks that need no body, for a request whose body has not arrived yet. */
   void verifyHead(HttpRequest head, Scope scope) throws AuthenticationException {
-    String id = AuthorizationHeader.of(head, scope, clock.wallMillis()).credential().accessKeyId();
+    String id =
+        AuthorizationHeader.of(head, scope, clock.wallMillis(), headerLists)
+            .credential()
+            .accessKeyId();
     String token = token(head);
     Key key = find(id, token);
     if (key == null) {
@@ -92,7 +103,7 @@ public final class Authenticator {
   /** Verifies an HTTP request. */
   VerifiedContext verify(HttpRequest request, Scope scope) throws AuthenticationException {
     long now = clock.wallMillis();
-    AuthorizationHeader header = AuthorizationHeader.of(request, scope, now);
+    AuthorizationHeader header = AuthorizationHeader.of(request, scope, now, headerLists);
     String id = header.credential().accessKeyId();
     String token = token(request);
     Key key = find(id, token);
@@ -110,14 +121,14 @@ public final class Authenticator {
             session.principal(state, account, now),
             withoutZone(request.remoteAddress()),
             request.isSecure(),
-            request.header("user-agent"));
+            request.header(USER_AGENT));
     used(key, now);
     return new VerifiedContext(
         session,
         requester,
         header.credential().region(),
         request.lazyRequestId(),
-        request.header("host"));
+        request.header(HOST));
   }
 
   /** Verifies the signature with which a DAX client opens a connection. */
@@ -131,8 +142,9 @@ public final class Authenticator {
       @Nullable String userAgent)
       throws AuthenticationException {
     Key key = find(credential.accessKeyId(), token);
+    byte[] text = stringToSign.getBytes(StandardCharsets.UTF_8);
     boolean isSigned =
-        (key == null ? decoy : key).secret.signed(credential.scope(), stringToSign, signature);
+        (key == null ? decoy : key).secret.signed(credential.scope(), text, signature);
     if (key == null) {
       throw unknownKey();
     }
@@ -197,9 +209,7 @@ public final class Authenticator {
 
   /** Two tokens are joined, which makes them invalid. */
   private static @Nullable String token(HttpRequest request) {
-    return request.header(AuthorizationHeader.TOKEN) == null
-        ? null
-        : String.join(",", request.headerValues(AuthorizationHeader.TOKEN));
+    return request.header(TOKEN) == null ? null : String.join(",", request.headerValues(TOKEN));
   }
 
   /** Null if the key is unknown or disabled, or temporary and without a token. */

@@ -1,6 +1,6 @@
 package dev.partita.access.gate;
 
-import dev.partita.access.signature.Digests;
+import dev.partita.base.signature.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -17,15 +17,15 @@ public final class SessionTokens {
 
   private static final int SECRET_BYTES = 30;
 
-  private final byte[] key;
+  private final Hmac key;
 
   SessionTokens(byte[] key) {
-    this.key = key;
+    this.key = new Hmac(key);
   }
 
   /** The secret access key of a temporary key. */
   public String secret(String accessKeyId) {
-    byte[] mac = Digests.hmac(key, "secret " + accessKeyId);
+    byte[] mac = hmac("secret " + accessKeyId);
     return Base64.getEncoder().encodeToString(Arrays.copyOf(mac, SECRET_BYTES));
   }
 
@@ -36,7 +36,7 @@ public final class SessionTokens {
   }
 
   private String seal(String payload) {
-    return Base64.getEncoder().encodeToString(Digests.hmac(key, "token " + payload));
+    return Base64.getEncoder().encodeToString(hmac("token " + payload));
   }
 
   /** The session of {@code token}; null unless it was issued here for this key id. */
@@ -53,5 +53,9 @@ public final class SessionTokens {
   static boolean isSame(String expected, String given) {
     return MessageDigest.isEqual(
         expected.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private byte[] hmac(String text) {
+    return key.of(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,6 +1,6 @@
 package dev.partita.access.identity;
 
-import dev.partita.access.signature.Digests;
+import dev.partita.base.signature.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -152,7 +152,7 @@ public final class KeyRing {
   }
 
   private static byte[] id(byte[] key) {
-    return Arrays.copyOf(Digests.sha256(key), ID_BYTES);
+    return Arrays.copyOf(Sha256.of(key), ID_BYTES);
   }
 
   private static Cipher cipher(int mode, byte[] key, byte[] nonce, String purpose)

@@ -1,6 +1,6 @@
 package dev.partita.access.identity;
 
-import dev.partita.access.signature.Digests;
+import dev.partita.base.signature.Sha256;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,7 @@ record MetricsToken(String name, byte[] hash, long createdMillis) implements Sto
   }
 
   static byte[] hashOf(String token) {
-    return Digests.sha256(token.getBytes(StandardCharsets.UTF_8));
+    return Sha256.of(token.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

@@ -1,11 +1,12 @@
 package dev.partita.access.signature;
 
 import dev.partita.access.signature.AuthenticationException.Kind;
+import dev.partita.base.signature.CanonicalTarget;
+import dev.partita.base.signature.Sha256;
+import dev.partita.http.HeaderNames;
 import dev.partita.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,34 +14,38 @@ import org.jspecify.annotations.Nullable;
 
 /** The Authorization header of a request, after every check that needs neither key nor body. */
 public record AuthorizationHeader(
-    Credential credential, String time, List<String> signedHeaders, String signature) {
+    Credential credential, String time, SignedHeaders signedHeaders, String signature) {
   /** The header that carries a session token. */
   public static final String TOKEN = "x-amz-security-token";
 
-  private static final String DATE = "x-amz-date";
-  private static final String TARGET = "x-amz-target";
+  private static final CharSequence AUTHORIZATION = HeaderNames.constant("authorization");
+  private static final CharSequence DATE = HeaderNames.constant(SignedHeaders.DATE);
   private static final String QUERY_ALGORITHM = "X-Amz-Algorithm";
-  private static final int SIGNED_HEADERS_MAX = 100;
 
   /** Parses and checks the header, with AWS's errors in AWS's order. */
-  public static AuthorizationHeader of(HttpRequest request, Scope expected, long nowMillis)
+  public static AuthorizationHeader of(
+      HttpRequest request, Scope expected, long nowMillis, SignedHeaders.Cache lists)
       throws AuthenticationException {
-    String header = request.header("authorization");
+    String header = request.header(AUTHORIZATION);
     String query = request.query();
     if (query != null && query.contains(QUERY_ALGORITHM)) {
-      refuseSignedQuery(QueryString.values(query), header != null);
+      refuseSignedQuery(CanonicalTarget.parameters(query), header != null);
     }
     if (header == null || !header.startsWith("AWS4-")) {
       throw new AuthenticationException(Kind.MISSING, "Request is missing Authentication Token");
     }
     String amzDate = request.header(DATE);
     String time = amzDate == null ? request.header("date") : amzDate;
-    int algorithmEnd = wordEnd(header, 0);
+    int space = next(header, ' ', 0);
+    int comma = next(header, ',', 0);
+    int algorithmEnd = Math.min(space, comma);
     String credential = null;
     String signature = null;
     String names = null;
     for (int start = algorithmEnd + 1; start < header.length(); ) {
-      int end = wordEnd(header, start);
+      space = space < start ? next(header, ' ', start) : space;
+      comma = comma < start ? next(header, ',', start) : comma;
+      int end = Math.min(space, comma);
       credential = parameter(header, start, end, "Credential=", credential);
       signature = parameter(header, start, end, "Signature=", signature);
       names = parameter(header, start, end, "SignedHeaders=", names);
@@ -50,7 +55,8 @@ public record AuthorizationHeader(
       throw incomplete(header, credential, signature, names, time);
     }
     SigningTime.check(time, nowMillis);
-    List<String> signed = signedHeaders(request, names, amzDate == null ? "date" : DATE);
+    SignedHeaders signed = lists.parse(names);
+    signed.checkCovers(request, amzDate != null);
     return new AuthorizationHeader(
         Credential.parse(header.substring(0, algorithmEnd), credential, time, expected),
         time,
@@ -58,12 +64,9 @@ public record AuthorizationHeader(
         signature);
   }
 
-  private static int wordEnd(String header, int start) {
-    int end = start;
-    while (end < header.length() && header.charAt(end) != ' ' && header.charAt(end) != ',') {
-      end++;
-    }
-    return end;
+  private static int next(String header, char separator, int start) {
+    int found = header.indexOf(separator, start);
+    return found < 0 ? header.length() : found;
   }
 
   private static @Nullable String parameter(
@@ -79,29 +82,6 @@ public record AuthorizationHeader(
     return header.substring(start + prefix.length(), end);
   }
 
-  private static List<String> signedHeaders(HttpRequest request, String names, String date)
-      throws AuthenticationException {
-    List<String> signed = Arrays.asList(names.split(";", SIGNED_HEADERS_MAX + 1));
-    if (signed.size() > SIGNED_HEADERS_MAX) {
-      throw new AuthenticationException(
-          Kind.INCOMPLETE, "At most " + SIGNED_HEADERS_MAX + " headers can be signed.");
-    }
-    requireSigned(signed, "host", "Host");
-    requireSigned(signed, date, date.equals(DATE) ? "X-Amz-Date" : "Date");
-    if (request.header(HttpRequest.TARGET) != null) {
-      requireSigned(signed, TARGET, "X-Amz-Target");
-    }
-    return signed;
-  }
-
-  private static void requireSigned(List<String> signed, String name, String shown)
-      throws AuthenticationException {
-    if (!signed.contains(name)) {
-      throw new AuthenticationException(
-          Kind.INVALID, "'" + shown + "' must be a 'SignedHeader' in the AWS Authorization.");
-    }
-  }
-
   private static AuthenticationException incomplete(
       String header,
       @Nullable String credential,
@@ -109,7 +89,7 @@ public record AuthorizationHeader(
       @Nullable String names,
       @Nullable String time) {
     String requires = "Authorization header requires ";
-    byte[] hash = Digests.sha256(header.getBytes(StandardCharsets.ISO_8859_1));
+    byte[] hash = Sha256.of(header.getBytes(StandardCharsets.ISO_8859_1));
     return new AuthenticationException(
         Kind.INCOMPLETE,
         (credential == null ? requires + "'Credential' parameter. " : "")

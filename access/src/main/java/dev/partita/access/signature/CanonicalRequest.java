@@ -1,12 +1,13 @@
 package dev.partita.access.signature;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.partita.access.signature.AuthenticationException.Kind;
+import dev.partita.base.signature.CanonicalTarget;
+import dev.partita.base.signature.Sha256;
+import dev.partita.base.signature.SigningKey;
 import dev.partita.http.HttpRequest;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** What the sender of a request must have signed. */
@@ -20,68 +21,37 @@ public final class CanonicalRequest {
   private static final Pattern TOKEN_LINE =
       Pattern.compile("\n(?i:" + AuthorizationHeader.TOKEN + "):[^\n]*");
 
+  /** Enough for the headers that the SDKs sign with a lasting key. */
+  private static final int USUAL_LENGTH = 448;
+
   private final AuthorizationHeader header;
-  private final String text;
-  private final String stringToSign;
+  private final String head;
+  private final byte[] bodyHash;
+  private final byte[] stringToSign;
 
   /** Whether the signed names are sorted, distinct and all present in the request. */
   private final boolean isWellFormed;
 
   /** Hashes the body as it was sent; {@code x-amz-content-sha256} is never trusted. */
-  public CanonicalRequest(HttpRequest request, AuthorizationHeader header) {
+  public CanonicalRequest(HttpRequest request, AuthorizationHeader header)
+      throws AuthenticationException {
     this.header = header;
-    MessageDigest sha256 = Digests.newSha256();
-    String path = request.path();
     String query = request.query();
-    StringBuilder out = new StringBuilder(512).append(request.method()).append('\n');
-    out.append(path.equals("/") ? path : QueryString.encode(path).replace("%2F", "/"));
-    out.append('\n').append(query == null ? "" : QueryString.canonical(query)).append('\n');
-    this.isWellFormed = appendHeaders(out, request, header.signedHeaders());
+    StringBuilder out = new StringBuilder(USUAL_LENGTH).append(request.method()).append('\n');
+    out.append(CanonicalTarget.path(request.path()));
+    out.append('\n').append(query == null ? "" : CanonicalTarget.query(query)).append('\n');
+    this.isWellFormed = header.signedHeaders().appendTo(out, request);
+    this.head = out.toString();
     byte[] sent = request.sentBodyHash();
-    out.append(HexFormat.of().formatHex(sent == null ? sha256.digest(request.body()) : sent));
-    this.text = out.toString();
-    // Headers were decoded byte by byte, so this restores what was sent.
-    byte[] hash = sha256.digest(text.getBytes(StandardCharsets.ISO_8859_1));
-    this.stringToSign =
-        Credential.ALGORITHM
-            + '\n'
-            + header.time()
-            + '\n'
-            + header.credential().scope()
-            + '\n'
-            + HexFormat.of().formatHex(hash);
-  }
-
-  private static boolean appendHeaders(StringBuilder out, HttpRequest request, List<String> names) {
-    boolean isWellFormed = true;
-    String previous = "";
-    for (String name : names) {
-      // Skipping the values of a repeated name keeps the text as small as the request.
-      List<String> values =
-          isWellFormed && name.compareTo(previous) > 0 && isLowerCase(name)
-              ? request.headerValues(name)
-              : List.of();
-      isWellFormed = !values.isEmpty();
-      previous = name;
-      out.append(name).append(':');
-      for (int i = 0; i < values.size(); i++) {
-        out.append(i == 0 ? "" : ",").append(trimmed(values.get(i)));
-      }
-      out.append('\n');
+    if (sent != null && sent.length == 0) {
+      throw new AuthenticationException(
+          Kind.UNAVAILABLE, "Access control was turned on while the request arrived. Try again");
     }
-    out.append('\n').append(String.join(";", names)).append('\n');
-    return isWellFormed;
-  }
-
-  private static boolean isLowerCase(String name) {
-    return name.equals(name.toLowerCase(Locale.ROOT));
-  }
-
-  /** Without white space at the ends, and with one space for each run of it. */
-  private static String trimmed(String value) {
-    return value.contains("  ") || value.indexOf('\t') >= 0
-        ? value.trim().replaceAll("[ \t]+", " ")
-        : value.trim();
+    this.bodyHash = sent == null ? Sha256.of(request.body()) : sent;
+    // Headers were decoded byte by byte, so this restores what was sent.
+    this.stringToSign =
+        SigningKey.stringToSign(
+            header.time(), header.credential().scope(), head.getBytes(ISO_8859_1), bodyHash);
   }
 
   /** Whether the request was signed with {@code secret}. */
@@ -96,9 +66,10 @@ public final class CanonicalRequest {
         Kind.INVALID,
         MISMATCH
             + "\n\nThe Canonical String for this request should have been\n'"
-            + TOKEN_LINE.matcher(text).replaceAll("\n" + AuthorizationHeader.TOKEN + ":(hidden)")
+            + TOKEN_LINE.matcher(head).replaceAll("\n" + AuthorizationHeader.TOKEN + ":(hidden)")
+            + HexFormat.of().formatHex(bodyHash)
             + "'\n\nThe String-to-Sign should have been\n'"
-            + stringToSign
+            + new String(stringToSign, ISO_8859_1)
             + "'\n");
   }
 }

@@ -1,5 +1,7 @@
 package dev.partita.access.signature;
 
+import static dev.partita.base.signature.SigningKey.ALGORITHM;
+
 import dev.partita.access.signature.AuthenticationException.Kind;
 
 /**
@@ -8,10 +10,8 @@ import dev.partita.access.signature.AuthenticationException.Kind;
  * @param scope {@code day/region/service/aws4_request}
  */
 public record Credential(String accessKeyId, String scope, String region) {
-  static final String ALGORITHM = "AWS4-HMAC-SHA256";
-
   private static final String TERMINATOR = "aws4_request";
-  private static final int PARTS = 5;
+  private static final int LINES = 4;
   private static final int DAY_LENGTH = 8;
   private static final int QUOTED_MAX = 256;
 
@@ -23,8 +23,8 @@ public record Credential(String accessKeyId, String scope, String region) {
   public static Credential ofStringToSign(
       String accessKeyId, String stringToSign, Scope expected, long nowMillis)
       throws AuthenticationException {
-    String[] lines = stringToSign.split("\n", PARTS);
-    if (lines.length != 4) {
+    String[] lines = stringToSign.split("\n", LINES + 1);
+    if (lines.length != LINES) {
       throw new AuthenticationException(Kind.INCOMPLETE, "The string to sign must have 4 lines.");
     }
     SigningTime.check(lines[1], nowMillis);
@@ -40,8 +40,11 @@ public record Credential(String accessKeyId, String scope, String region) {
           "Unsupported AWS 'algorithm': '%s' (only %s for now). "
               .formatted(quoted(algorithm), ALGORITHM));
     }
-    String[] parts = text.split("/", PARTS + 1);
-    if (parts.length != PARTS) {
+    int day = nextPart(text, 0);
+    int region = nextPart(text, day);
+    int service = nextPart(text, region);
+    int terminator = nextPart(text, service);
+    if (terminator < 0 || nextPart(text, terminator) >= 0) {
       throw new AuthenticationException(
           Kind.INCOMPLETE,
           "Credential must have exactly 5 slash-delimited elements, e.g."
@@ -49,20 +52,21 @@ public record Credential(String accessKeyId, String scope, String region) {
               + quoted(text)
               + "'");
     }
+    String regionName = text.substring(region, service - 1);
     String faults = "";
-    if (!expected.includes(parts[2])) {
+    if (!expected.includes(regionName)) {
       faults += "Credential should be scoped to a valid region. ";
     }
-    if (!parts[3].equals(expected.service())) {
+    if (!isPart(text, service, terminator - 1, expected.service())) {
       faults += "Credential should be scoped to correct service: '" + expected.service() + "'. ";
     }
-    if (!parts[4].equals(TERMINATOR)) {
+    if (!isPart(text, terminator, text.length(), TERMINATOR)) {
       faults +=
           "Credential should be scoped with a valid terminator: 'aws4_request', not '"
-              + quoted(parts[4])
+              + quoted(text.substring(terminator))
               + "'. ";
     }
-    if (parts[1].length() != DAY_LENGTH || !time.startsWith(parts[1])) {
+    if (region - 1 - day != DAY_LENGTH || !time.regionMatches(0, text, day, DAY_LENGTH)) {
       faults +=
           "Date in Credential scope does not match YYYYMMDD from ISO-8601 version of date from"
               + " HTTP. ";
@@ -70,7 +74,17 @@ public record Credential(String accessKeyId, String scope, String region) {
     if (!faults.isEmpty()) {
       throw new AuthenticationException(Kind.INVALID, faults);
     }
-    return new Credential(parts[0], text.substring(parts[0].length() + 1), parts[2]);
+    return new Credential(text.substring(0, day - 1), text.substring(day), regionName);
+  }
+
+  /** Where the part after the one at {@code start} begins; -1 if either does not exist. */
+  private static int nextPart(String text, int start) {
+    int slash = start < 0 ? -1 : text.indexOf('/', start);
+    return slash < 0 ? -1 : slash + 1;
+  }
+
+  private static boolean isPart(String text, int start, int end, String expected) {
+    return end - start == expected.length() && text.startsWith(expected, start);
   }
 
   /** The part of a client's text that an error repeats. */

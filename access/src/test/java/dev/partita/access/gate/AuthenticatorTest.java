@@ -20,10 +20,10 @@ import dev.partita.access.signature.AuthenticationException;
 import dev.partita.access.signature.AuthenticationException.Kind;
 import dev.partita.access.signature.AuthorizationHeader;
 import dev.partita.access.signature.CanonicalRequest;
-import dev.partita.access.signature.Digests;
 import dev.partita.access.signature.Scope;
-import dev.partita.access.signature.SigningSecret;
 import dev.partita.base.Clock;
+import dev.partita.base.signature.Sha256;
+import dev.partita.base.signature.SigningKey;
 import dev.partita.http.HttpRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -153,8 +153,7 @@ class AuthenticatorTest {
       return with(
           "authorization",
           "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
-              .formatted(
-                  key.id(), scope, names, new SigningSecret(key.secret()).sign(scope, text)));
+              .formatted(key.id(), scope, names, signature(key, scope, text)));
     }
 
     Draft replacing(String part, String by) {
@@ -167,8 +166,13 @@ class AuthenticatorTest {
     }
   }
 
+  private static String signature(KeyPair key, String scope, String text) {
+    byte[] digits = new SigningKey(key.secret(), scope).sign(text.getBytes(StandardCharsets.UTF_8));
+    return new String(digits, StandardCharsets.UTF_8);
+  }
+
   private static String hash(String text) {
-    return HexFormat.of().formatHex(Digests.sha256(text.getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private Draft signed() {
@@ -231,6 +235,10 @@ class AuthenticatorTest {
     refused(draft.replacing("none", NAMES), Kind.INCOMPLETE, "Unsupported AWS 'algorithm'");
     draft.replacing("AWS4-X", "AWS4-HMAC-SHA256");
     refused(draft, Kind.INCOMPLETE, "Credential must have exactly 5");
+    refused(signed().replacing("_request", "_request/"), Kind.INCOMPLETE, "Credential must have");
+    refused(signed().replacing("_request", "_requests"), Kind.INVALID, "Credential should be");
+    refused(signed().replacing("dynamodb", "dynamodbs"), Kind.INVALID, "Credential should be");
+    refused(signed().replacing("20260301", "20260301T"), Kind.INVALID, "Date in Credential");
     refused(
         draft.replacing("c/d", "c/d/e"),
         Kind.INVALID,
@@ -251,6 +259,8 @@ class AuthenticatorTest {
   void signedNamesMustBePresentDistinctAndSorted() {
     mismatch(new Draft().signed(key, SCOPE, "absent;" + NAMES));
     mismatch(new Draft().signed(key, SCOPE, "host;" + NAMES));
+    mismatch(new Draft().with("A", "b").signed(key, SCOPE, "A;" + NAMES));
+    mismatch(new Draft().signed(key, SCOPE, ";" + NAMES));
     mismatch(new Draft().signed(key, SCOPE, "x-amz-date;host;x-amz-target"));
   }
 

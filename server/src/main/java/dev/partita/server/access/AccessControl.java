@@ -184,6 +184,11 @@ public final class AccessControl implements AutoCloseable {
         HttpResponse refusal = checksNothing() ? null : service().gate.refuseHead(head);
         return refusal == null ? routes.refuseHead(head) : refusal;
       }
+
+      @Override
+      public boolean needsSentBodyHash() {
+        return !checksNothing();
+      }
     };
   }
 

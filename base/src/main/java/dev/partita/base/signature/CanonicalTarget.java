@@ -1,4 +1,4 @@
-package dev.partita.access.signature;
+package dev.partita.base.signature;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -9,19 +9,24 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The query of a request target. */
-final class QueryString {
-  private QueryString() {}
+/** The path and the query of a request as they are signed. Each character stands for one byte. */
+public final class CanonicalTarget {
+  private CanonicalTarget() {}
+
+  /** The path as it was sent, encoded once more. */
+  public static String path(String path) {
+    return path.equals("/") ? path : encode(path).replace("%2F", "/");
+  }
 
   /** The parameters in canonical encoding; of a repeated name, the last value. */
-  static Map<String, String> values(String query) {
+  public static Map<String, String> parameters(String query) {
     Map<String, String> values = new HashMap<>();
     pairs(query).forEach(pair -> values.put(pair.getKey(), pair.getValue()));
     return values;
   }
 
   /** The query as it is signed: sorted, and encoded as RFC 3986 prescribes. */
-  static String canonical(String query) {
+  public static String query(String query) {
     return pairs(query)
         .sorted(
             Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()))
@@ -44,8 +49,8 @@ final class QueryString {
     }
   }
 
-  /** Percent-encodes all but unreserved characters. Each character stands for one byte. */
-  static String encode(String text) {
+  /** Percent-encodes all but unreserved characters. */
+  private static String encode(String text) {
     return URLEncoder.encode(text, StandardCharsets.ISO_8859_1)
         .replace("+", "%20")
         .replace("*", "%2A")
