@@ -12,7 +12,6 @@ import dev.partita.http.tls.ServerTls;
 import dev.partita.http.tls.TestCertificates;
 import dev.partita.http.tls.TlsFiles;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -195,33 +193,38 @@ class TlsServerTest {
   }
 
   @Test
-  @Tag("slow")
   void nothingIsReadWhileTooManyRequestsWait() throws Exception {
     List<Responder> waiting = new CopyOnWriteArrayList<>();
     start(
-        HttpServerConfiguration.builder().requestsInFlightMax(4).closeTimeout(Duration.ZERO),
-        (_, responder) -> waiting.add(responder));
-    server.ignoresRequests = true;
-    byte[] requests = GET.repeat(2000).getBytes(US_ASCII);
-    AtomicLong sent = new AtomicLong();
-    try (Socket plain = new Socket(server.address.getAddress(), server.address.getPort())) {
-      Socket secure =
-          TestCertificates.client().getSocketFactory().createSocket(plain, "localhost", 0, true);
-      Thread.startVirtualThread(() -> {
-        try {
-          while (sent.get() < 64 << 20) {
-            secure.getOutputStream().write(requests);
-            sent.addAndGet(requests.length);
+        HttpServerConfiguration.builder()
+            .eventLoops(1)
+            .requestsInFlightMax(4)
+            .closeTimeout(Duration.ZERO),
+        (request, responder) -> {
+          if (request.method().equals("GET")) {
+            waiting.add(responder);
+          } else {
+            TestServer.echo(request, responder);
           }
-        } catch (IOException _) {
-          // The test has ended.
-        }
-      });
+        });
+    server.ignoresRequests = true;
+    byte[] requests = GET.repeat(500).getBytes(US_ASCII);
+    try (TlsSender sender = new TlsSender(server.address);
+        WireClient other = connect()) {
+      long sent = sender.send(requests);
       TestServer.await("requests wait", () -> waiting.size() == 4);
-      for (long before = -1; before != sent.get(); Thread.sleep(150)) {
-        before = sent.get();
+      // Each response to the other client proves a turn of the only event loop, in which the
+      // server could have made room in the full socket.
+      for (int turnsFull = 0; turnsFull < 20; ) {
+        int taken = sender.send(requests);
+        sent += taken;
+        assertTrue(sent < 32 << 20, "sent=" + sent);
+        turnsFull = taken > 0 ? 0 : turnsFull + 1;
+        if (taken == 0) {
+          other.post("/", "", new byte[0]);
+          assertEquals(200, other.read().status());
+        }
       }
-      assertTrue(sent.get() < 32 << 20, "sent=" + sent.get());
       assertEquals(4, waiting.size());
     }
   }
