@@ -13,9 +13,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** boto3 and the AWS CLI against a server process, whose output must hold no secret. */
+/**
+ * boto3, the AWS CLI and the SDK for JavaScript against a server process, whose output must hold no
+ * secret.
+ */
 @Tag("slow")
 class OtherClientsTest {
+  private static final String TOOLS =
+      "command -v aws && command -v dax-node && python3 -c 'import boto3'";
   private static final String SCRIPT =
       """
       import boto3, botocore.auth, configparser, datetime, json, os, subprocess, urllib.request
@@ -74,6 +79,9 @@ class OtherClientsTest {
           config.write(file)
       assert 'TableNames' in aws('dynamodb', 'list-tables', '--profile', 'job')
       assert 'InvalidSignatureException' in aws('dynamodb', 'list-tables', '--profile', 'wrong')
+      subprocess.run(['dax-node', 'src/test/resources/access/credentials.js'], check=True,
+                     env=dict(os.environ, KEYS=json.dumps([old, new]), ROLE=role,
+                              NODE_NO_WARNINGS='1'))
 
       iam('set-mode', Mode='warn')
       assert outcome(dict(session, AccessKeyId=new['SecretAccessKey'].replace('/', '_'))) == 'ok'
@@ -93,11 +101,8 @@ class OtherClientsTest {
   @Test
   void wrongExpiredRotatedAndTemporaryCredentials() throws Exception {
     assumeTrue(
-        new ProcessBuilder("sh", "-c", "command -v aws && python3 -c 'import boto3'")
-                .start()
-                .waitFor()
-            == 0,
-        "needs the AWS CLI and boto3");
+        new ProcessBuilder("sh", "-c", TOOLS).start().waitFor() == 0,
+        "needs the AWS CLI, boto3 and dax-node");
     Path data = directory.resolve("data");
     try (ServerProcess server = ServerProcess.start(data, "--auth", "required", "--log-requests")) {
       ProcessBuilder python = new ProcessBuilder("python3", "-c", SCRIPT).redirectErrorStream(true);
