@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -185,13 +186,25 @@ class SecureCommandsTest {
     succeeds("iam users delete shop" + ADMIN);
     run(1, select + "second");
 
-    while (!Files.readString(file("audit")).contains("UnrecognizedClient")) {
+    String secondId = value("second", "aws_access_key_id");
+    while (!hasLine(Files.readString(file("audit")), "UnrecognizedClient", secondId)) {
       Thread.sleep(5);
     }
     String audit = Files.readString(file("audit"));
     assertTrue(
         hasLine(audit, "\"allowed\"", "user/shop", "PartiQLSelect", TABLE, "127.0.0.1"), audit);
     assertTrue(hasLine(audit, "\"denied\"", "user/shop", "PartiQLDelete", TABLE), audit);
+    for (String change :
+        List.of(
+            "IamPutPolicy policy/read",
+            "IamAttachPolicy user/shop policy/read",
+            "IamRotateKey user/shop access-key/" + secondId,
+            "IamDisableKey user/shop access-key/" + firstId)) {
+      String[] words = change.split(" ", 2);
+      String resources = "[\"" + words[1].replace(" ", "\",\"") + "\"]";
+      assertTrue(hasLine(audit, "\"applied\"", ":root", words[0], resources), change + audit);
+    }
+    assertTrue(hasLine(audit, "IamDeleteUser", "user/shop", firstId, secondId), audit);
     assertFalse(audit.contains("green-tea"), audit);
     assertFalse(audit.contains(value("first", "aws_secret_access_key")), audit);
   }

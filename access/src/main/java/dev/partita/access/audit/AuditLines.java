@@ -64,6 +64,7 @@ final class AuditLines {
           case ALLOWED -> "allowed";
           case DENIED -> "denied";
           case WOULD_DENY -> "would-deny";
+          case APPLIED -> "applied";
         });
     member(line, "principal", record.principal());
     member(line, "accessKeyId", record.accessKeyId());

@@ -33,6 +33,8 @@ public record AuditRecord(
     /** It was refused. */
     DENIED,
     /** It was passed on in mode {@code warn}; mode {@code required} would refuse it. */
-    WOULD_DENY
+    WOULD_DENY,
+    /** An identity command has changed the resources. It follows the record of the decision. */
+    APPLIED
   }
 }

@@ -166,6 +166,24 @@ public final class Enforcer implements Enforcement {
     }
   }
 
+  /** Records what an identity command of the admin API has changed. */
+  public void applied(HttpRequest request, List<String> changed) {
+    if (audit != null && !changed.isEmpty()) {
+      VerifiedContext caller = request.verification() instanceof VerifiedContext by ? by : null;
+      audit.record(
+          new AuditRecord(
+              caller == null ? null : caller.principal().arn(),
+              caller == null ? null : caller.session().accessKeyId(),
+              Entrance.ADMIN.action(request),
+              changed,
+              Authenticator.withoutZone(request.remoteAddress()),
+              request.isSecure(),
+              AuditRecord.Decision.APPLIED,
+              null,
+              request.requestId()));
+    }
+  }
+
   private AuditRecord.Decision count(boolean goesOn, String line) {
     if (!goesOn) {
       refused.increment();

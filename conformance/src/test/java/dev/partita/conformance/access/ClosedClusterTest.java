@@ -1,7 +1,9 @@
 package dev.partita.conformance.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.partita.access.audit.AuditSettings;
 import dev.partita.access.identity.AuthMode;
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
@@ -12,6 +14,7 @@ import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.testing.FreePorts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +55,7 @@ class ClosedClusterTest {
             .dataDirectory(directory.resolve("n" + node))
             .replicationGroups(1)
             .cluster(cluster)
+            .audit(new AuditSettings(directory.resolve("audit-" + node), 1 << 20))
             .access(new AccessSettings(mode, null)));
   }
 
@@ -64,6 +68,18 @@ class ClosedClusterTest {
     for (ClosedServer node : nodes) {
       Patience.await("status " + status, () -> node.listTables(key).status() == status);
     }
+  }
+
+  private void awaitAudit(int node, String text) {
+    Patience.await(
+        text,
+        () -> {
+          try {
+            return Files.readString(directory.resolve("audit-" + node)).contains(text);
+          } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+          }
+        });
   }
 
   @Test
@@ -99,7 +115,13 @@ class ClosedClusterTest {
           .signed(owner, "dynamodb")
           .expect(400, "user/owner is not authorized");
     }
+    for (int i = 0; i < NODES; i++) {
+      nodes.get(i).iam("create-user", Map.of("UserName", "through" + i));
+      awaitAudit(i, "[\"user/through" + i + "\"]");
+    }
     first.iam("disable-key", Map.of("AccessKeyId", key.accessKeyId()));
+    // A node may be without contact for a moment, but none may serve the key any more.
+    nodes.forEach(node -> assertNotEquals(200, node.listTables(key).status()));
     awaitEverywhere(key, 400);
 
     nodes.removeLast().close();

@@ -31,7 +31,7 @@ public final class AccessControl implements AutoCloseable {
   static final String IAM_PATH = "/_partita/iam/";
 
   /** A node that has not heard from the metadata leader for this long distrusts its identities. */
-  private static final long STALE_MILLIS_MAX = 5_000;
+  static final long STALE_MILLIS_MAX = 5_000;
 
   private static final long WATCH_MILLIS = 200;
 

@@ -70,7 +70,7 @@ final class AccessService implements AccessState {
     byName.put("explain", new ExplainCommand(host, tables).command());
     this.commands = new IdentityCommands(host, records, this, ring, byName);
     this.upkeep = new AccessUpkeep(host, this, ring, commands);
-    this.endpoint = new IdentityEndpoint(host, commands, upkeep);
+    this.endpoint = new IdentityEndpoint(host, commands, upkeep, enforcer);
   }
 
   private Map<String, Object> status(Edit edit) {

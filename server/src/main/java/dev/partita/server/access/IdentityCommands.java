@@ -2,6 +2,7 @@ package dev.partita.server.access;
 
 import dev.partita.access.gate.AccessState;
 import dev.partita.access.identity.AuthMode;
+import dev.partita.access.identity.ChangedNames;
 import dev.partita.access.identity.Command;
 import dev.partita.access.identity.CommandException;
 import dev.partita.access.identity.Edit;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +48,12 @@ final class IdentityCommands {
   private static final Logger LOGGER = LoggerFactory.getLogger(IdentityCommands.class);
   private static final String KEYS = " keys";
   private static final String MODE = " mode";
-  private static final long CONFIRM_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+  private static final String VERSION = " version";
+
+  /** Until a node without contact refuses requests, and a margin for messages under way. */
+  private static final long CONFIRM_NANOS_MAX =
+      TimeUnit.MILLISECONDS.toNanos(AccessControl.STALE_MILLIS_MAX + 500);
+
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
@@ -62,8 +69,16 @@ final class IdentityCommands {
   private final Map<String, Command> byName;
   private final ReentrantLock writing = new ReentrantLock();
 
-  /** An HTTP status and a JSON body. */
-  record Result(int status, byte[] json) {
+  /**
+   * An HTTP status and a JSON body.
+   *
+   * @param changed the {@link ChangedNames} of the command
+   */
+  record Result(int status, byte[] json, List<String> changed) {
+    Result(int status, byte[] json) {
+      this(status, json, List.of());
+    }
+
     static Result error(int status, String message) {
       return new Result(status, Members.json(Map.of("Error", message)));
     }
@@ -89,6 +104,11 @@ final class IdentityCommands {
   /** The commands of the admin API. */
   Set<String> names() {
     return byName.keySet();
+  }
+
+  /** Whether a command of the admin API writes. */
+  boolean changes(String name) {
+    return Objects.requireNonNull(byName.get(name)).changes();
   }
 
   private @Nullable Command find(String name) {
@@ -136,6 +156,11 @@ final class IdentityCommands {
   }
 
   private Result received(FieldReader answer) {
+    Result result = awaitVersion(answer);
+    return new Result(result.status(), result.json(), answer.texts(4));
+  }
+
+  private Result awaitVersion(FieldReader answer) {
     try {
       for (int polls = 0; host.catalog().version() < answer.integer(3, 0); polls++) {
         if (polls == POLLS_MAX) {
@@ -157,12 +182,9 @@ final class IdentityCommands {
     }
     try {
       Members members = new Members(body, command.members());
-      return new Result(
-          OK,
-          Members.json(
-              command.changes()
-                  ? change(command, members)
-                  : command.action().run(edit(), members)));
+      return command.changes()
+          ? change(command, members)
+          : new Result(OK, Members.json(command.action().run(edit(), members)));
     } catch (CommandException refused) {
       return Result.error(refused.status(), String.valueOf(refused.getMessage()));
     } catch (MetadataUnavailableException unavailable) {
@@ -179,7 +201,7 @@ final class IdentityCommands {
     return new Edit(state.identities(), ring, host.accountId(), host.clock().wallMillis());
   }
 
-  private Map<String, Object> change(Command command, Members members)
+  private Result change(Command command, Members members)
       throws CommandException, IOException, MetadataUnavailableException {
     if (host.catalog().format() < AccessRecords.FORMAT) {
       throw CommandException.conflict(OLD_FORMAT);
@@ -195,7 +217,7 @@ final class IdentityCommands {
       if (!edit.changes().isEmpty()) {
         records.write(edit.before().source(), edit.changes());
       }
-      return result;
+      return new Result(OK, Members.json(result), ChangedNames.of(edit));
     } finally {
       writing.unlock();
     }
@@ -211,18 +233,40 @@ final class IdentityCommands {
     if (request.text(1).equals(KEYS)) {
       return new FieldWriter().text(2, ring.export()).toRecord();
     }
+    if (request.text(1).equals(VERSION)) {
+      return new FieldWriter().integer(3, host.catalog().version()).toRecord();
+    }
     Result result = runHere(request.text(1), request.bytes(2));
-    return new FieldWriter()
-        .integer(1, result.status())
-        .bytes(2, result.json())
-        .integer(3, host.catalog().version())
-        .toRecord();
+    FieldWriter answer =
+        new FieldWriter()
+            .integer(1, result.status())
+            .bytes(2, result.json())
+            .integer(3, host.catalog().version());
+    result.changed().forEach(name -> answer.text(4, name));
+    return answer.toRecord();
   }
 
   /** Waits until the other nodes have stored {@code mode}, and returns those that have not. */
   List<NodeId> unconfirmed(AuthMode mode) {
+    return mode == AuthMode.OPEN
+        ? List.of()
+        : unconfirmed(MODE, answer -> AuthMode.stored(answer.text(2)).compareTo(mode) >= 0);
+  }
+
+  /**
+   * In mode {@code required}, waits until no node serves requests by older identities than this
+   * one's. A node that has not applied them in time refuses all requests until it has.
+   */
+  void awaitEnforcement() {
+    if (state.mode() == AuthMode.REQUIRED) {
+      long version = host.catalog().version();
+      var _ = unconfirmed(VERSION, answer -> answer.integer(3, 0) >= version);
+    }
+  }
+
+  private List<NodeId> unconfirmed(String question, Predicate<FieldReader> confirms) {
     Transport transport = host.transport();
-    if (transport == null || mode == AuthMode.OPEN) {
+    if (transport == null) {
       return List.of();
     }
     List<NodeId> waiting = others();
@@ -232,11 +276,17 @@ final class IdentityCommands {
       for (NodeId node : waiting) {
         replies.put(
             node,
-            send(transport, node, MODE, new byte[0], KeyRing.TEXT_BYTES_MAX, KEYS_TIMEOUT_MILLIS));
+            send(
+                transport,
+                node,
+                question,
+                new byte[0],
+                KeyRing.TEXT_BYTES_MAX,
+                KEYS_TIMEOUT_MILLIS));
       }
       replies.forEach((node, reply) -> {
         if (reply.join() instanceof Transport.Reply.Answer(byte[] answer)
-            && AuthMode.stored(FieldReader.ofRecord(answer).text(2)).compareTo(mode) >= 0) {
+            && confirms.test(FieldReader.ofRecord(answer))) {
           waiting.remove(node);
         }
       });

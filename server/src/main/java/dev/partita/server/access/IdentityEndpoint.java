@@ -1,5 +1,6 @@
 package dev.partita.server.access;
 
+import dev.partita.access.gate.Enforcer;
 import dev.partita.access.identity.AuthMode;
 import dev.partita.access.identity.Members;
 import dev.partita.base.NodeId;
@@ -25,13 +26,16 @@ final class IdentityEndpoint implements RequestHandler {
   private final AdminAccess access;
   private final IdentityCommands commands;
   private final AccessUpkeep upkeep;
+  private final Enforcer enforcer;
   private final Path credentials;
   private final Semaphore running = new Semaphore(RUNNING_MAX);
 
-  IdentityEndpoint(AccessHost host, IdentityCommands commands, AccessUpkeep upkeep) {
+  IdentityEndpoint(
+      AccessHost host, IdentityCommands commands, AccessUpkeep upkeep, Enforcer enforcer) {
     this.access = new AdminAccess(host.host(), new InetSocketAddress(host.host(), 0));
     this.commands = commands;
     this.upkeep = upkeep;
+    this.enforcer = enforcer;
     this.credentials = host.directory().resolve(AccessFiles.CREDENTIALS);
   }
 
@@ -47,7 +51,7 @@ final class IdentityEndpoint implements RequestHandler {
       Thread.startVirtualThread(() -> {
         Result result = Result.error(500, "internal error; see the server's log");
         try {
-          result = run(name, request.body());
+          result = run(name, request);
         } finally {
           running.release();
           respond(responder, result);
@@ -75,11 +79,20 @@ final class IdentityEndpoint implements RequestHandler {
         : null;
   }
 
-  private Result run(String name, byte[] body) {
-    Result result = commands.run(name, body);
-    if (!result.isOk() || !name.equals("set-mode")) {
-      return result;
+  private Result run(String name, HttpRequest request) {
+    Result result = commands.run(name, request.body());
+    enforcer.applied(request, result.changed());
+    if (result.isOk() && name.equals("set-mode")) {
+      return confirmMode();
     }
+    // A command that creates something takes no right away.
+    if (result.isOk() && commands.changes(name) && !name.startsWith("create-")) {
+      commands.awaitEnforcement();
+    }
+    return result;
+  }
+
+  private Result confirmMode() {
     upkeep.run(/* reports= */ true);
     AuthMode mode = upkeep.mode();
     List<NodeId> unconfirmed = commands.unconfirmed(mode);
