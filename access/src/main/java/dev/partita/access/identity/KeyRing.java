@@ -1,5 +1,6 @@
 package dev.partita.access.identity;
 
+import dev.partita.base.secret.SecretFiles;
 import dev.partita.base.signature.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +52,7 @@ public final class KeyRing {
       try (InputStream in = Files.newInputStream(file)) {
         keys = parse(new String(in.readNBytes(TEXT_BYTES_MAX), StandardCharsets.ISO_8859_1));
       }
-      if (PrivateFile.isWorldReadable(file)) {
+      if (SecretFiles.isReadableByAll(file)) {
         LOGGER.warn("Every user of this machine can read the key file {}; chmod 600 it", file);
       }
     }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes files that only their owner may read. */
@@ -23,12 +22,6 @@ public final class PrivateFile {
     }
     // It writes into the file above, which keeps its permissions, and renames it.
     ChecksummedFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** Whether every user of the machine may read {@code file}. */
-  static boolean isWorldReadable(Path file) throws IOException {
-    return isPosix(file)
-        && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
   }
 
   private static boolean isPosix(Path file) {

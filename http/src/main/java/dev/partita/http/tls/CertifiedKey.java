@@ -1,13 +1,10 @@
 package dev.partita.http.tls;
 
-import java.io.ByteArrayInputStream;
+import dev.partita.base.secret.PemReader;
 import java.io.IOException;
 import java.security.PrivateKey;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,26 +26,28 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
       throw new IOException(files.certificate() + ": " + invalid.getMessage(), invalid);
     }
     try {
-      return new CertifiedKey(chain, PemKey.read(key, chain.getFirst().getPublicKey()));
+      return new CertifiedKey(
+          chain, PemReader.privateKey(complete(key), chain.getFirst().getPublicKey()));
     } catch (IOException invalid) {
       throw new IOException(files.key() + ": " + invalid.getMessage(), invalid);
     }
   }
 
   private static List<X509Certificate> chain(String text) throws IOException {
-    List<X509Certificate> chain = new ArrayList<>();
-    try {
-      CertificateFactory factory = CertificateFactory.getInstance("X.509");
-      for (byte[] block : PemBlocks.read("CERTIFICATE", text)) {
-        chain.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block)));
-      }
-    } catch (CertificateException malformed) {
-      throw new IOException("the certificate is malformed", malformed);
-    }
-    if (chain.isEmpty()) {
-      throw new IOException("no certificate in PEM format");
+    List<X509Certificate> chain = PemReader.certificates(complete(text));
+    // The reader skips a damaged block, and clients would miss that link of the chain.
+    if (chain.size() != text.split("-----BEGIN CERTIFICATE-----", -1).length - 1) {
+      throw new IOException("has a malformed certificate");
     }
     return chain;
+  }
+
+  /** Refuses a file that is still being written. */
+  private static String complete(String text) throws IOException {
+    if (text.lastIndexOf("-----BEGIN") > text.lastIndexOf("-----END")) {
+      throw new IOException("the file is incomplete");
+    }
+    return text;
   }
 
   private static void checkDates(X509Certificate certificate, @Nullable Instant now)

@@ -1,6 +1,7 @@
 package dev.partita.http.tls;
 
 import dev.partita.base.Clock;
+import dev.partita.base.secret.SecretFiles;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
@@ -14,7 +15,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -181,7 +181,7 @@ public final class ServerTls implements AutoCloseable {
     } catch (SSLException | RuntimeException refused) {
       throw new IOException(files.certificate() + ": unusable for TLS: " + refused, refused);
     }
-    if (isReadableByAll(files.key())) {
+    if (SecretFiles.isReadableByAll(files.key())) {
       LOGGER.warn("The TLS key is readable by all users; run chmod 600 {}", files.key());
     }
     LOGGER.info(
@@ -190,15 +190,6 @@ public final class ServerTls implements AutoCloseable {
         pair.end(),
         isNative ? "BoringSSL" : "JDK");
     return new Loaded(certificates, key, context, pair.end());
-  }
-
-  /** Whether users other than the owner and the group may read the file. */
-  static boolean isReadableByAll(Path file) {
-    try {
-      return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
-    } catch (IOException | UnsupportedOperationException _) {
-      return false;
-    }
   }
 
   private static String read(Path file) throws IOException {

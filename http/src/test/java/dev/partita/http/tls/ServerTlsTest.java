@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.base.secret.SecretFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,13 +50,13 @@ class ServerTlsTest {
   @Test
   void aBadKeyStopsTheStart() throws IOException {
     Files.writeString(files.key(), TestCertificates.text("sec1.key"));
-    assertRefused(files.key(), "the key does not match the certificate");
+    assertRefused(files.key(), "has a private key that does not match the certificate");
     Files.writeString(files.key(), TestCertificates.text("pkcs1.key"));
-    assertRefused(files.key(), "the key does not match the certificate");
+    assertRefused(files.key(), "has a private key that does not match the certificate");
     Files.writeString(files.key(), TestCertificates.text("encrypted.key"));
-    assertRefused(files.key(), "the key has a password; remove it with openssl pkey");
+    assertRefused(files.key(), "has a private key with a password; remove it with openssl pkey");
     Files.writeString(files.key(), TestCertificates.text("pkcs8.pem"));
-    assertRefused(files.key(), "no private key in PEM format");
+    assertRefused(files.key(), "has no private key in PEM");
     Files.write(files.key(), new byte[2 << 20]);
     assertRefused(files.key(), "larger than 1 MiB");
     Files.delete(files.key());
@@ -71,8 +72,10 @@ class ServerTlsTest {
     String chain = Files.readString(files.certificate());
     Files.writeString(files.certificate(), chain.substring(0, chain.length() - 100));
     assertRefused(files.certificate(), "the file is incomplete");
+    Files.writeString(files.certificate(), chain + chain.replace("MII", "M?I"));
+    assertRefused(files.certificate(), "has a malformed certificate");
     Files.writeString(files.certificate(), "");
-    assertRefused(files.certificate(), "no certificate in PEM format");
+    assertRefused(files.certificate(), "has no certificate in PEM");
   }
 
   @Test
@@ -100,11 +103,11 @@ class ServerTlsTest {
 
   @Test
   void oneFileMayHoldBothAndMayBeReadableByAll() throws IOException {
-    assertFalse(ServerTls.isReadableByAll(files.key()));
+    assertFalse(SecretFiles.isReadableByAll(files.key()));
     Files.writeString(
         files.key(), Files.readString(files.key()) + TestCertificates.text("pkcs8.pem"));
     Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r--r--"));
-    assertTrue(ServerTls.isReadableByAll(files.key()));
+    assertTrue(SecretFiles.isReadableByAll(files.key()));
     try (ServerTls tls = ServerTls.start(new TlsFiles(files.key(), files.key()), clock)) {
       assertNull(tls.problem());
     }

@@ -1,5 +1,6 @@
-package dev.partita.http.tls;
+package dev.partita.base.secret;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,27 +9,53 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Reads a private key in the forms that OpenSSL, certbot and cert-manager write. */
-final class PemKey {
+/**
+ * Reads certificates and private keys from text (RFC 7468), in the forms that OpenSSL, certbot and
+ * cert-manager write. The message of an exception follows the name of the file.
+ */
+public final class PemReader {
   private static final int SEQUENCE = 0x30;
   private static final int OCTET_STRING = 0x04;
-  private static final String MISMATCH = "the key does not match the certificate";
 
-  private PemKey() {}
+  private PemReader() {}
+
+  /**
+   * All certificates in {@code text}.
+   *
+   * @throws IOException if there is none, or one is malformed
+   */
+  public static List<X509Certificate> certificates(String text) throws IOException {
+    List<X509Certificate> found = new ArrayList<>();
+    try {
+      CertificateFactory factory = CertificateFactory.getInstance("X.509");
+      for (byte[] block : blocks("CERTIFICATE", text)) {
+        found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block)));
+      }
+    } catch (GeneralSecurityException malformed) {
+      throw new IOException("has a malformed certificate", malformed);
+    }
+    if (found.isEmpty()) {
+      throw new IOException("has no certificate in PEM");
+    }
+    return found;
+  }
 
   /**
    * The private key of {@code publicKey}.
    *
    * @throws IOException if {@code text} does not contain it; the message shows nothing of the key
    */
-  static PrivateKey read(String text, PublicKey publicKey) throws IOException {
-    if (text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED")) {
-      throw new IOException("the key has a password; remove it with openssl pkey");
-    }
+  public static PrivateKey privateKey(String text, PublicKey publicKey) throws IOException {
     String signature =
         switch (publicKey.getAlgorithm()) {
           case "RSA" -> "SHA256withRSA";
@@ -36,7 +63,7 @@ final class PemKey {
           case "EdDSA", "Ed25519", "Ed448" -> "EdDSA";
           default ->
               throw new IOException(
-                  "the certificate needs an RSA, EC or EdDSA key, not " + publicKey.getAlgorithm());
+                  "must have an RSA, EC or EdDSA key, not " + publicKey.getAlgorithm());
         };
     try {
       PrivateKey key =
@@ -48,17 +75,36 @@ final class PemKey {
     } catch (GeneralSecurityException _) {
       // A key of another type or curve.
     }
-    throw new IOException(MISMATCH);
+    throw new IOException("has a private key that does not match the certificate");
   }
 
   private static byte[] pkcs8(String text, PublicKey publicKey) throws IOException {
     for (String label : List.of("PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY")) {
-      List<byte[]> blocks = PemBlocks.read(label, text);
+      List<byte[]> blocks = blocks(label, text);
       if (!blocks.isEmpty()) {
         return label.equals("PRIVATE KEY") ? blocks.getFirst() : wrap(blocks.getFirst(), publicKey);
       }
     }
-    throw new IOException("no private key in PEM format");
+    if (text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED")) {
+      throw new IOException("has a private key with a password; remove it with openssl pkey");
+    }
+    throw new IOException("has no private key in PEM");
+  }
+
+  /** The contents of all complete blocks with this label that hold only Base64. */
+  private static List<byte[]> blocks(String label, String text) throws IOException {
+    Matcher block =
+        Pattern.compile("-----BEGIN " + label + "-----([A-Za-z0-9+/=\\s]*)-----END " + label)
+            .matcher(text);
+    List<byte[]> found = new ArrayList<>();
+    while (block.find()) {
+      try {
+        found.add(Base64.getMimeDecoder().decode(block.group(1)));
+      } catch (IllegalArgumentException _) {
+        throw new IOException("has invalid Base64");
+      }
+    }
+    return found;
   }
 
   /** PKCS #8 is the older forms' content after a version and the public key's algorithm. */
