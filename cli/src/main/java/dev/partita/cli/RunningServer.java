@@ -4,13 +4,10 @@ import dev.partita.access.identity.AuthMode;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.server.Node;
-import dev.partita.server.NodeConfiguration;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The real server. */
@@ -18,18 +15,7 @@ record RunningServer(Node node) implements NodeStarter.RunningNode {
 
   /** Starts real nodes. */
   static final NodeStarter STARTER =
-      new NodeStarter() {
-        @Override
-        public RunningNode start(NodeConfiguration configuration) throws IOException {
-          return start(configuration, () -> true);
-        }
-
-        @Override
-        public RunningNode start(NodeConfiguration configuration, BooleanSupplier isInitialized)
-            throws IOException {
-          return new RunningServer(Node.start(configuration, isInitialized));
-        }
-      };
+      (configuration, isInitialized) -> new RunningServer(Node.start(configuration, isInitialized));
 
   @Override
   public InetSocketAddress address() {

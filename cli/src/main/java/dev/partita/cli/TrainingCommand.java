@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,8 +61,9 @@ final class TrainingCommand implements Callable<Integer> {
     return failure.isPresent() ? 1 : exitCode;
   }
 
-  private NodeStarter.RunningNode started(NodeConfiguration configuration) throws IOException {
-    NodeStarter.RunningNode node = starter.start(configuration);
+  private NodeStarter.RunningNode started(
+      NodeConfiguration configuration, BooleanSupplier isInitialized) throws IOException {
+    NodeStarter.RunningNode node = starter.start(configuration, isInitialized);
     address.complete(node.address());
     return node;
   }

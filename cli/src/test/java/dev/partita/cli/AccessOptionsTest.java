@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.access.identity.AuthMode;
-import dev.partita.server.Node;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -14,22 +13,11 @@ import org.junit.jupiter.api.Test;
 
 /** What a starting server says about who can use it. */
 class AccessOptionsTest {
-  private record Started(InetSocketAddress address, AuthMode authMode)
-      implements NodeStarter.RunningNode {
-    @Override
-    public Node.Contents contents() {
-      return new Node.Contents(0, 0);
-    }
-
-    @Override
-    public void close() {}
-  }
-
   private static String greeting(String address, AuthMode mode) {
     StringWriter text = new StringWriter();
     AccessOptions.greet(
         new PrintWriter(text),
-        new Started(new InetSocketAddress(InetAddress.ofLiteral(address), 8000), mode));
+        new FakeNode(new InetSocketAddress(InetAddress.ofLiteral(address), 8000), mode, () -> {}));
     return text.toString();
   }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.server.Node;
+import dev.partita.access.identity.AuthMode;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.storage.DataDirectoryException;
 import java.io.IOException;
@@ -32,28 +32,12 @@ class PartitaCommandTest {
   private boolean closed;
 
   /** A node that records its configuration. The signal to stop follows at once. */
-  private final class RecordedNode implements NodeStarter.RunningNode {
-    private final InetSocketAddress address;
-
-    RecordedNode(NodeConfiguration configuration) {
-      started = configuration;
-      address = new InetSocketAddress(InetAddress.getLoopbackAddress(), configuration.port());
-    }
-
-    @Override
-    public InetSocketAddress address() {
-      return address;
-    }
-
-    @Override
-    public Node.Contents contents() {
-      return new Node.Contents(2, 1234);
-    }
-
-    @Override
-    public void close() {
-      closed = true;
-    }
+  private FakeNode recordedNode(NodeConfiguration configuration) {
+    started = configuration;
+    return new FakeNode(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), configuration.port()),
+        AuthMode.OPEN,
+        () -> closed = true);
   }
 
   private int run(NodeStarter starter, Map<String, String> environment, String... arguments) {
@@ -62,7 +46,7 @@ class PartitaCommandTest {
   }
 
   private int run(String... arguments) {
-    return run(RecordedNode::new, Map.of(), arguments);
+    return run((configuration, _) -> recordedNode(configuration), Map.of(), arguments);
   }
 
   private NodeConfiguration started() {
@@ -197,7 +181,7 @@ class PartitaCommandTest {
             "PARTITA_COLOUR", "blue",
             "PARTITA_JAVA_HOME", "/java",
             "PARTITA_SERVICE_HOST", "10.0.0.1");
-    assertEquals(0, run(RecordedNode::new, environment, "start"));
+    assertEquals(0, run((configuration, _) -> recordedNode(configuration), environment, "start"));
     assertEquals(8000, started().port());
     assertEquals(
         List.of(
@@ -237,21 +221,31 @@ class PartitaCommandTest {
   @Test
   void aFlagCanBeTakenBack() {
     String[] arguments = {"start", "--in-memory=false", "--port=8300"};
-    assertEquals(0, run(RecordedNode::new, Map.of("PARTITA_IN_MEMORY", "true"), arguments));
+    assertEquals(
+        0,
+        run(
+            (configuration, _) -> recordedNode(configuration),
+            Map.of("PARTITA_IN_MEMORY", "true"),
+            arguments));
     assertEquals(Path.of("partita-data"), started().dataDirectory());
     assertEquals(8300, started().port());
   }
 
   @Test
   void theEnvironmentConfigures() {
-    assertEquals(0, run(RecordedNode::new, Map.of("PARTITA_PORT", "8200"), "start"));
+    assertEquals(
+        0,
+        run(
+            (configuration, _) -> recordedNode(configuration),
+            Map.of("PARTITA_PORT", "8200"),
+            "start"));
     assertEquals(8200, started().port());
   }
 
   @Test
   void whyItCannotStartIsOneLine() {
     NodeStarter portInUse =
-        configuration -> {
+        (_, _) -> {
           IOException cause = new BindException("bind(..) failed: Address already in use");
           throw new IOException("Cannot listen", cause);
         };
@@ -261,7 +255,7 @@ class PartitaCommandTest {
         err.toString());
     err.getBuffer().setLength(0);
     NodeStarter unknownHost =
-        configuration -> {
+        (_, _) -> {
           throw new IOException("Cannot listen", new UnresolvedAddressException());
         };
     assertEquals(1, run(unknownHost, Map.of(), "start", "--host", "nowhere"));
@@ -270,7 +264,7 @@ class PartitaCommandTest {
         err.toString());
     err.getBuffer().setLength(0);
     NodeStarter locked =
-        configuration -> {
+        (_, _) -> {
           throw new DataDirectoryException("directory d is in use by process 7", null);
         };
     assertEquals(1, run(locked, Map.of(), "start"));
@@ -315,7 +309,9 @@ class PartitaCommandTest {
   @Test
   void triggersNeedsAProgramThatIsThere() {
     String[] words = "triggers --endpoint http://127.0.0.1:1 --table t handel.py".split(" ", -1);
-    assertEquals(1, run(RecordedNode::new, Map.of("PATH", "/nowhere"), words));
+    assertEquals(
+        1,
+        run((configuration, _) -> recordedNode(configuration), Map.of("PATH", "/nowhere"), words));
     assertEquals("partita triggers: there is no program handel.py\n", err.toString());
   }
 

@@ -49,7 +49,7 @@ class ReleasedCommandsTest {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
     NodeStarter starter =
-        _ -> {
+        (_, _) -> {
           throw new AssertionError("help must not start a server");
         };
     new PartitaCommand(starter, Map.of("NO_COLOR", "1"), _ -> {})
