@@ -120,8 +120,11 @@ public final class JsonProtocol implements WireHandler {
     ConstraintChecker.check(result.input(), result.problems());
     ApiRequest typed = operation.binding().bind(result.input(), names);
     ApiRequest checked = RequestChecks.check(typed, names, result.problems());
-    SentMembers members =
-        checked instanceof OperationRequest<?> ? new SentMembers(result.input()) : null;
+    SentMembers members = null;
+    if (checked instanceof OperationRequest<?> other) {
+      members = new SentMembers(result.input());
+      checked = other.withTables(members.tables());
+    }
     database.execute(
         members == null && names.arns().isEmpty()
             ? context

@@ -3,6 +3,11 @@ package dev.partita.protocol;
 import dev.partita.protocol.json.StructureValue;
 import dev.partita.protocol.shape.StructureShape;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * it does not depend on the request type of each operation.
  */
 public final class SentMembers {
+  private static final String ARN = "arn:";
+  private static final Pattern OF_TABLE =
+      Pattern.compile("arn:[^:]*:dynamodb:[^:]*:[^:]*:table/([^/]+)");
+
   private final StructureValue value;
 
   SentMembers(StructureValue value) {
@@ -34,6 +43,42 @@ public final class SentMembers {
   /** A list of structures; empty if it is absent. */
   public List<SentMembers> structures(String name) {
     return elements(name, StructureValue.class).stream().map(SentMembers::new).toList();
+  }
+
+  /** The ARNs of what the request acts on, such as a table or a backup. */
+  public List<String> arns() {
+    return resources().map(Map.Entry::getValue).filter(text -> text.startsWith(ARN)).toList();
+  }
+
+  /** The tables that the request names, directly or in an ARN such as that of a backup. */
+  List<String> tables() {
+    return resources().map(SentMembers::tableOf).filter(Objects::nonNull).distinct().toList();
+  }
+
+  /** The API's names tell which members name a resource, so a new one needs no entry in a list. */
+  private Stream<Map.Entry<String, String>> resources() {
+    return value.shape().members().stream()
+        .flatMap(member ->
+            switch (value.get(member.index())) {
+              case StructureValue nested -> new SentMembers(nested).resources();
+              case String text when namesResource(member.name()) ->
+                  Stream.of(Map.entry(member.name(), text));
+              case null, default -> Stream.empty();
+            });
+  }
+
+  private static boolean namesResource(String member) {
+    return (member.endsWith("TableName") || member.endsWith("Arn"))
+        && !member.startsWith("ExclusiveStart");
+  }
+
+  private static @Nullable String tableOf(Map.Entry<String, String> member) {
+    String text = member.getValue();
+    if (!text.startsWith(ARN)) {
+      return member.getKey().contains("Table") ? text : null;
+    }
+    Matcher arn = OF_TABLE.matcher(text);
+    return arn.lookingAt() ? arn.group(1) : null;
   }
 
   private <T> List<T> elements(String name, Class<T> type) {

@@ -1,7 +1,6 @@
 package dev.partita.server;
 
 import dev.partita.access.authorization.TableAccess;
-import dev.partita.base.Clock;
 import dev.partita.engine.Engine;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
@@ -61,11 +60,16 @@ final class RegionServices {
                 Stream.concat(engine.operations().stream(), monitoring.operations().stream())));
     Database guarded = access.guard(engine);
     Database database = link == null ? guarded : link.catchingUp(guarded, catalog);
-    RequestCounter requests = new RequestCounter(database, points, basics.clock());
+    Database checked =
+        global == null
+            ? database
+            : new ForeignArns(database, region.name(), global.links().regions());
+    RequestCounter requests = new RequestCounter(checked, points, basics.clock());
     this.protocol = new JsonProtocol(requests, operations);
     WireHandler entry = link == null ? protocol : link.forwarding(protocol, operations, catalog);
     monitoring.connect(entry);
-    this.clients = forClients(region, entry, protocol, global);
+    this.clients =
+        basics.configuration().logRequests() ? new RequestLog(entry, basics.clock()) : entry;
     this.dax =
         basics.configuration().dax() == null
             ? null
@@ -105,16 +109,6 @@ final class RegionServices {
             region.controlPlane());
     identities.explainWith(region.name(), access);
     return access;
-  }
-
-  private static WireHandler forClients(
-      Region region, WireHandler entry, JsonProtocol protocol, @Nullable GlobalWiring global) {
-    Clock clock = region.basics().clock();
-    WireHandler checked =
-        global == null
-            ? entry
-            : new ForeignArns(entry, protocol::error, region.name(), global.links().regions());
-    return region.basics().configuration().logRequests() ? new RequestLog(checked, clock) : checked;
   }
 
   private static List<Route> otherServices(

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * The operation, tables and index of a request.
  *
  * @param operation its name in the API
- * @param tables the table of each of its parts, in order; one, where there are no parts. Empty for
- *     {@link Kind#CONTROL}, and without the tables that a {@link Lookup} does not find
+ * @param tables the table of each of its parts, in order; one, where there are no parts. For {@link
+ *     Kind#CONTROL}, each table that it names. Without those that a {@link Lookup} does not find
  * @param indexName the index that is read; null for none
  */
 public record RequestTarget(
@@ -175,7 +175,7 @@ public record RequestTarget(
           stream("GetShardIterator", Kind.STREAM_METADATA, StreamArn.parse(get.streamArn()));
       case GetRecordsRequest get ->
           stream("GetRecords", Kind.STREAM_READ, lookup.streamOf(get.shardIterator()));
-      case OperationRequest<?> other -> of(other.operation().name(), Kind.CONTROL, List.of());
+      case OperationRequest<?> other -> of(other.operation().name(), Kind.CONTROL, other.tables());
     };
   }
 

@@ -1,7 +1,24 @@
 package dev.partita.model.api;
 
-/** A request for an {@link Operation} that brings its own requests. */
-public record OperationRequest<R>(Operation<R> operation, R request) implements ApiRequest {
+import java.util.List;
+
+/**
+ * A request for an {@link Operation} that brings its own requests.
+ *
+ * @param tables the tables that it names, directly or in an ARN; they need not exist
+ */
+public record OperationRequest<R>(Operation<R> operation, R request, List<String> tables)
+    implements ApiRequest {
+
+  /** A request that names no table. */
+  public OperationRequest(Operation<R> operation, R request) {
+    this(operation, request, List.of());
+  }
+
+  /** The same request with these {@link #tables}. */
+  public OperationRequest<R> withTables(List<String> names) {
+    return new OperationRequest<>(operation, request, names);
+  }
 
   /** Calls {@link Operation#execute}. */
   public void execute(ApiCallback callback) {

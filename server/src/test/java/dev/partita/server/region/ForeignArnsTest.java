@@ -5,70 +5,107 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.model.api.ApiError;
+import dev.partita.model.api.AnswerMembers;
+import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.ApiRequest;
+import dev.partita.model.api.Operation;
 import dev.partita.model.api.RequestContext;
+import dev.partita.model.member.Slots;
+import dev.partita.model.member.StructureBinding;
+import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireRequest;
 import dev.partita.protocol.WireResponse;
+import dev.partita.protocol.shape.ApiModel;
+import dev.partita.protocol.shape.Shape;
+import dev.partita.protocol.shape.StructureShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ForeignArnsTest {
-  private static final String ARN = "arn:aws:dynamodb:eu-west-1:000000000000:table/T";
-  private static final WireResponse PASSED = new WireResponse(200, "", new byte[0]);
-  private static final List<String> NAMING =
+  private static final String ARN = "arn:aws:dynamodb:eu-west-1:000000000000:table/Orders";
+  private static final String REFUSAL = "Invalid AWS region in ARN";
+  private static final List<Sample> NAMING =
       List.of(
-          "{'Item': {'TableName': {'S': 'x'}}, 'TableName': 'ARN'}",
-          "{'SourceTableArn': 'ARN'}",
-          "{'StreamArn': 'ARN/stream/2026'}",
-          "{'RequestItems': {'Other': {'Keys': [{}]}, 'ARN': []}}",
-          "{'TransactItems': [{'Put': {'TableName': 'U'}}, {'Delete': {'TableName': 'ARN'}}]}");
+          new Sample("PutItem", "{'Item': {'TableName': {'S': 'x'}}, 'TableName': 'ARN'}"),
+          new Sample(
+              "RestoreTableToPointInTime", "{'SourceTableArn': 'ARN', 'TargetTableName': 'New'}"),
+          new Sample("DescribeStream", "{'StreamArn': 'ARN/stream/2026'}"),
+          new Sample(
+              "GetShardIterator",
+              "{'StreamArn': 'ARN/stream/2026', 'ShardIteratorType': 'LATEST',"
+                  + " 'ShardId': 'shardId-00000000000000000000-00000000'}"),
+          new Sample(
+              "BatchGetItem",
+              "{'RequestItems': {'Other': {'Keys': [{'k': {'S': 'x'}}]},"
+                  + " 'ARN': {'Keys': [{'k': {'S': 'x'}}]}}}"),
+          new Sample(
+              "TransactWriteItems",
+              "{'TransactItems': [{'Put': {'TableName': 'Other', 'Item': {'k': {'S': 'x'}}}},"
+                  + " {'Delete': {'TableName': 'ARN', 'Key': {'k': {'S': 'x'}}}}]}"));
 
-  private final ForeignArns guard =
-      new ForeignArns(
-          (_, _, callback) -> callback.respond(() -> PASSED),
-          ForeignArnsTest::encode,
-          "us-east-1",
-          List.of("eu-west-1"));
+  private record Sample(String operation, String body) {}
 
-  private static WireResponse encode(ApiError error) {
-    return new WireResponse(error.type().status(), "", new byte[0]);
+  private final List<ApiRequest> passed = new ArrayList<>();
+  private final JsonProtocol protocol =
+      new JsonProtocol(
+          new ForeignArns(this::execute, "us-east-1", List.of("eu-west-1")),
+          Stream.of("DeleteBackup", "RestoreTableFromBackup", "RestoreTableToPointInTime")
+              .<Operation<?>>map(UnusedOperation::new)
+              .toList());
+
+  private void execute(ApiRequest request, ApiCallback callback) {
+    passed.add(request);
+    callback.completed(new AnswerMembers());
   }
 
   private static byte[] json(String template, String arn) {
     return template.replace('\'', '"').replace("ARN", arn).getBytes(UTF_8);
   }
 
-  private boolean isRefused(String operation, byte[] body) {
+  private String send(String operation, byte[] body) {
     List<WireResponse> responses = new ArrayList<>();
-    guard.handle(
+    String service = operation.matches(".*(Stream|Iterator)") ? "DynamoDBStreams" : "DynamoDB";
+    passed.clear();
+    protocol.handle(
         RequestContext.SERVICE,
-        new WireRequest("DynamoDB_20120810." + operation, null, null, body),
+        new WireRequest(service + "_20120810." + operation, "application/json", null, body),
         source -> responses.add(source.encode()));
     assertEquals(1, responses.size());
-    return responses.getFirst().status() == 400;
+    return new String(responses.getFirst().body(), UTF_8);
+  }
+
+  /** A valid request is either refused for its ARN or executed. */
+  private boolean isRefused(String operation, byte[] body) {
+    String response = send(operation, body);
+    boolean refused = response.contains(REFUSAL);
+    assertEquals(refused ? 0 : 1, passed.size(), response);
+    return refused;
   }
 
   @Test
   void onlyArnsOfOtherConfiguredRegionsAreRefused() {
-    for (String request : NAMING) {
-      assertTrue(isRefused("Any", json(request, ARN)), request);
-      assertTrue(isRefused("Any", json(request, "\\u0061" + ARN.substring(1))), request);
-      assertFalse(isRefused("Any", json(request, ARN.replace("eu-west-1", "us-east-1"))), request);
-      assertFalse(isRefused("Any", json(request, ARN.replace("eu-west-1", "sa-east-1"))), request);
+    for (Sample sample : NAMING) {
+      String operation = sample.operation();
+      String request = sample.body();
+      assertTrue(isRefused(operation, json(request, ARN)), request);
+      assertTrue(isRefused(operation, json(request, "\\u0061" + ARN.substring(1))), request);
+      assertFalse(
+          isRefused(operation, json(request, ARN.replace("eu-west-1", "us-east-1"))), request);
+      assertFalse(
+          isRefused(operation, json(request, ARN.replace("eu-west-1", "sa-east-1"))), request);
     }
   }
 
   @Test
   void itemsAndRestoredBackupsMayHoldAnyArn() {
-    for (String request :
-        List.of(
-            "{'Item': {'TableName': {'S': 'ARN'}, 'Put': {'M': {'TableName': {'S': 'ARN'}}}}}",
-            "{'RequestItems': {'T': [{'PutRequest': {'Item': {'ARN': {'S': 'ARN'}}}}]}}")) {
-      assertFalse(isRefused("Any", json(request, ARN)), request);
-    }
-    byte[] backup = json("{'BackupArn': 'ARN/backup/1'}", ARN);
+    String item = "{'TableName': {'S': 'ARN'}, 'Put': {'M': {'TableName': {'S': 'ARN'}}}}";
+    assertFalse(isRefused("PutItem", json("{'TableName': 'Other', 'Item': " + item + "}", ARN)));
+    String batch = "{'RequestItems': {'Other': [{'PutRequest': {'Item': {'ARN': {'S': 'ARN'}}}}]}}";
+    assertFalse(isRefused("BatchWriteItem", json(batch, ARN)));
+    byte[] backup = json("{'BackupArn': 'ARN/backup/1', 'TargetTableName': 'New'}", ARN);
     assertFalse(isRefused("RestoreTableFromBackup", backup));
     assertTrue(isRefused("DeleteBackup", backup));
   }
@@ -79,12 +116,35 @@ class ForeignArnsTest {
     int refused = 0;
     int rounds = 5_000;
     for (int round = 0; round < rounds; round++) {
-      byte[] body = json(NAMING.get(random.nextInt(NAMING.size())), ARN);
+      Sample sample = NAMING.get(random.nextInt(NAMING.size()));
+      byte[] body = json(sample.body(), ARN);
       for (int change = random.nextInt(3); change >= 0; change--) {
         body[random.nextInt(body.length)] = (byte) random.nextInt(256);
       }
-      refused += isRefused("Any", body) ? 1 : 0;
+      refused += send(sample.operation(), body).contains(REFUSAL) ? 1 : 0;
     }
     assertTrue(refused > 0 && refused < rounds, "refused " + refused);
+  }
+
+  /** Binds the strings of an operation of the API model. */
+  private record UnusedOperation(String name) implements Operation<String> {
+    private static final ApiModel MODEL = ApiModel.load();
+
+    @Override
+    public StructureBinding<String> bind(Slots slots) {
+      for (StructureShape.Member member : MODEL.input(name).members()) {
+        if (member.shape() instanceof Shape.Text) {
+          var _ = slots.string(member.name());
+        } else {
+          slots.refuse(member.name());
+        }
+      }
+      return _ -> name;
+    }
+
+    @Override
+    public void execute(String request, ApiCallback callback) {
+      throw new AssertionError("the test's database answers");
+    }
   }
 }
