@@ -4,7 +4,6 @@ import dev.partita.dax.cbor.CborException;
 import dev.partita.dax.cbor.CborReader;
 import dev.partita.dax.codec.DaxException;
 import dev.partita.dax.codec.Method;
-import dev.partita.dax.codec.RequestMemory;
 import dev.partita.dax.operation.Client;
 import dev.partita.dax.operation.Request;
 import dev.partita.dax.port.Gate;
@@ -20,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +62,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private @Nullable Admission admission;
   private boolean closed;
+  private volatile boolean awaitsMemory;
   private volatile State state = State.RECEIVING;
 
   /** The listener's tick at which the state was entered. */
@@ -83,7 +82,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   long since() {
-    return since;
+    // A wait for memory is the server's delay, so it does not count against the client.
+    return awaitsMemory && state != State.SENDING ? listener.tick() : since;
   }
 
   boolean usesSharedMemory() {
@@ -116,21 +116,23 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private void appendWaiting() {
     for (ByteBuf input = waiting.peek(); input != null; input = waiting.peek()) {
       if (!closed && !framer.append(input)) {
-        // The delay is the server's, so it does not count against the client.
-        since = listener.tick();
+        awaitsMemory = true;
         channel.config().setAutoRead(false);
-        channel
-            .eventLoop()
-            .schedule(
-                this::appendWaiting,
-                RequestMemory.RETRY_INTERVAL.toMillis(),
-                TimeUnit.MILLISECONDS);
+        memory
+            .whenAvailable(framer.growthFor(input))
+            .thenRunAsync(this::memoryAvailable, channel.eventLoop());
         return;
       }
       waiting.remove().release();
     }
     channel.config().setAutoRead(!isBusy());
     process();
+  }
+
+  private void memoryAvailable() {
+    since = since();
+    awaitsMemory = false;
+    appendWaiting();
   }
 
   private void process() {

@@ -159,7 +159,7 @@ public final class Listener implements AutoCloseable {
 
   private void sweep() {
     long now = tick.incrementAndGet();
-    boolean contended = memory.pollRefused();
+    boolean contended = memory.pollContended();
     for (Connection connection : connections) {
       long ticksMax =
           switch (connection.state()) {

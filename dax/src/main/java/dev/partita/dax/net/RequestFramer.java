@@ -44,19 +44,22 @@ final class RequestFramer {
   boolean append(ByteBuf input) {
     int more = input.readableBytes();
     if (more > buffer.length - end) {
-      int needed = end - start + more;
-      int size = buffer.length;
-      if (needed > size) {
-        size = Math.max(needed, Math.clamp(2L * size, BUFFER_BYTES_MIN, REQUEST_BYTES_MAX));
-        if (!memory.tryReserve(size - buffer.length)) {
-          return false;
-        }
+      int growth = growthFor(input);
+      if (growth > 0 && !memory.tryReserve(growth)) {
+        return false;
       }
-      moveTo(size == buffer.length ? buffer : new byte[size]);
+      moveTo(growth == 0 ? buffer : new byte[buffer.length + growth]);
     }
     input.readBytes(buffer, end, more);
     end += more;
     return true;
+  }
+
+  /** The memory that {@link #append} needs for this input. */
+  int growthFor(ByteBuf input) {
+    int needed = end - start + input.readableBytes();
+    int doubled = Math.clamp(2L * buffer.length, BUFFER_BYTES_MIN, REQUEST_BYTES_MAX);
+    return needed <= buffer.length ? 0 : Math.max(needed, doubled) - buffer.length;
   }
 
   private void moveTo(byte[] target) {
