@@ -3,25 +3,41 @@ package dev.partita.conformance.dax;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.conformance.RawClient;
-import dev.partita.conformance.SdkClients;
+import dev.partita.client.ApiAnswer;
+import dev.partita.client.ApiClient;
+import dev.partita.client.Endpoint;
+import dev.partita.client.Service;
+import dev.partita.conformance.Patience;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.testing.FreePorts;
 import dev.partita.testing.generator.GeneratedOperation;
 import dev.partita.testing.generator.OperationGenerator;
 import dev.partita.testing.generator.RequestPrinter;
 import dev.partita.testing.generator.Universe;
 import dev.partita.testing.reference.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.SdkPojo;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -35,112 +51,184 @@ import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledExcepti
  * Sends random operations through AWS's DAX client to one set of tables, and over HTTP to another.
  * All writes of the first set pass the item cache and the query cache is off, so only the capacity
  * of cacheable reads may differ. {@code -Dpartita.dax.operations=N} sets their number.
+ *
+ * <p>A long run is divided among concurrent sequences, each with its own tables and seed, because
+ * one sequence uses only one core. {@code _JAVA_OPTIONS=-XX:TieredStopAtLevel=4} in the environment
+ * speeds it up further, in the server too.
  */
 @Tag("slow")
 class DaxComparisonTest {
   private static final int OPERATIONS = Integer.getInteger("partita.dax.operations", 2000);
+  private static final int SEQUENCES = Math.clamp(OPERATIONS / 2000, 1, 4);
+  private static final int PROGRESS_INTERVAL = 10_000;
   private static final int PAGES_MAX = 3;
   private static final int DIFFERENCES_MAX = 10;
-  private static final String VIA_DAX = "viadax";
-  private static final String VIA_HTTP = "viaweb";
   private static final Pattern DATA_OPERATION = Pattern.compile(".*Items?|Query|Scan");
 
   /** The client turns these into expressions, with its own rules and messages. */
   private static final Pattern LEGACY =
       Pattern.compile("\"(Expected|AttributeUpdates|AttributesToGet|KeyConditions|\\w+Filter)\":");
 
-  private final List<String> differences = new ArrayList<>();
-  private int compared;
-  private int failed;
-  private int refusedByClient;
+  private final Queue<String> differences = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger compared = new AtomicInteger();
+  private final AtomicInteger failed = new AtomicInteger();
+  private final AtomicInteger refusedByClient = new AtomicInteger();
+  private final AtomicInteger repeated = new AtomicInteger();
+
+  /**
+   * The two clients, each with the prefix of its tables and tokens. The SDK's HTTP client would
+   * take more time than the server.
+   */
+  private record Sides(DynamoDbClient dax, String viaDax, ApiClient http, String viaHttp) {}
 
   /**
    * What a call returned.
    *
    * @param text comparable; null if the client refused the request without sending it
-   * @param response null for an error
+   * @param response null for an error; JSON for HTTP
    */
   private record Outcome(String text, Object response) {}
 
   @Test
   void randomOperationsHaveEqualResults(@TempDir Path directory) throws Exception {
-    OperationGenerator generator =
-        new OperationGenerator(new Universe(VIA_DAX), Seeds.next("DaxComparisonTest"));
-    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), "--in-memory");
-        ServerProcess tier = DaxProcesses.tier(server, 0, "--query-ttl=0");
-        DynamoDbClient http = SdkClients.of(server.address());
-        DynamoDbClient dax = DaxProcesses.client(tier.address(), 0)) {
-      createTables(generator, server, http);
-      while (compared < OPERATIONS && differences.size() < DIFFERENCES_MAX) {
-        compare(generator.next(), dax, http);
+    long seed = Seeds.next("DaxComparisonTest");
+    int port = FreePorts.first(1);
+    String[] options = {"--in-memory", "--dax", "--dax-port=" + port, "--dax-query-ttl=0"};
+    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), options);
+        DynamoDbClient dax = DaxProcesses.client(URI.create("dax://127.0.0.1:" + port), 0);
+        ExecutorService threads = Executors.newFixedThreadPool(SEQUENCES)) {
+      ApiClient http =
+          new ApiClient(
+              new Endpoint(server.address(), "us-east-1", Optional.empty()),
+              Service.DYNAMODB,
+              Patience.MAX);
+      List<Callable<Void>> sequences = new ArrayList<>();
+      for (int i = 0; i < SEQUENCES; i++) {
+        Sides sides = new Sides(dax, "viadax" + i, http, "viaweb" + i);
+        OperationGenerator generator = new OperationGenerator(new Universe(sides.viaDax), seed + i);
+        createTables(generator, sides);
+        sequences.add(() -> {
+          run(generator, sides);
+          return null;
+        });
       }
-      for (GeneratedOperation inspection : generator.inspections()) {
-        compare(inspection, dax, http);
+      for (Future<Void> sequence : threads.invokeAll(sequences)) {
+        sequence.get();
       }
     }
-    String counts =
-        "%d compared, %d of them errors; %d refused by the client"
-            .formatted(compared, failed, refusedByClient);
+    String counts = counts();
     System.out.println("DaxComparisonTest: " + counts);
     assertEquals("", String.join("\n", differences));
-    assertTrue(failed < compared / 2 && refusedByClient < compared / 10, counts);
+    assertTrue(failed.get() < compared.get() / 2, counts);
+    assertTrue(refusedByClient.get() < compared.get() / 10, counts);
   }
 
-  private static void createTables(
-      OperationGenerator generator, ServerProcess server, DynamoDbClient http) {
-    try (RawClient raw = new RawClient(server.address())) {
-      for (GeneratedOperation table : generator.tables()) {
-        String body = RequestPrinter.print(table).print();
-        assertEquals(200, raw.post("CreateTable", body).status());
-        assertEquals(200, raw.post("CreateTable", body.replace(VIA_DAX, VIA_HTTP)).status());
+  private String counts() {
+    return "%s compared, %s of them errors; %s refused by the client; %s reads repeated; %d differ"
+        .formatted(compared, failed, refusedByClient, repeated, differences.size());
+  }
+
+  private static void createTables(OperationGenerator generator, Sides sides) throws IOException {
+    List<String> created = new ArrayList<>();
+    for (GeneratedOperation table : generator.tables()) {
+      for (String prefix : List.of(sides.viaDax, sides.viaHttp)) {
+        String body = RequestPrinter.print(table).print().replace(sides.viaDax, prefix);
+        sides.http.call("CreateTable", body);
+        created.add(((Json.ObjectOf) Json.parse(body)).text("TableName").orElseThrow());
       }
     }
-    http.listTables().tableNames().forEach(name -> DaxProcesses.awaitActive(http, name));
+    for (String name : created) {
+      Json.ObjectOf request = Json.object("TableName", Json.text(name));
+      Patience.await(
+          name + " is active",
+          () ->
+              send(sides.http, "DescribeTable", request)
+                  .text()
+                  .contains("\"TableStatus\":\"ACTIVE\""));
+    }
   }
 
-  private void compare(GeneratedOperation generated, DynamoDbClient dax, DynamoDbClient http)
+  private void run(OperationGenerator generator, Sides sides) throws ReflectiveOperationException {
+    int done = 0;
+    while (done < Math.ceilDiv(OPERATIONS, SEQUENCES) && differences.size() < DIFFERENCES_MAX) {
+      done += compare(generator.next(), sides);
+    }
+    for (GeneratedOperation inspection : generator.inspections()) {
+      compare(inspection, sides);
+    }
+  }
+
+  /** Returns the number of requests that were compared. */
+  private int compare(GeneratedOperation generated, Sides sides)
       throws ReflectiveOperationException {
     String name = generated.operation().name();
     String body = RequestPrinter.print(generated).print();
     if (!DATA_OPERATION.matcher(name).matches() || LEGACY.matcher(body).find()) {
-      return;
+      return 0;
     }
     // The client drops attributes that do not belong in a key, which makes the request valid.
     if (body.contains("{\"S\":\"extra\"}")) {
-      return;
+      return 0;
     }
-    body = body.replace("\"ClientRequestToken\":\"", "\"ClientRequestToken\":\"" + VIA_DAX);
+    body = body.replace("\"ClientRequestToken\":\"", "\"ClientRequestToken\":\"" + sides.viaDax);
     boolean mayHit =
         name.equals("BatchGetItem")
             || (name.equals("GetItem") && !body.contains("\"ConsistentRead\":true"));
-    Object viaDax = request(name, body);
-    Object viaHttp = request(name, body.replace(VIA_DAX, VIA_HTTP));
-    for (int page = 0; page < PAGES_MAX && viaDax != null && viaHttp != null; page++) {
-      Outcome actual = call(dax, name, viaDax, mayHit);
+    Object viaDax = model(name + "Request", Json.parse(body));
+    Json.ObjectOf viaHttp = (Json.ObjectOf) Json.parse(body.replace(sides.viaDax, sides.viaHttp));
+    long start = System.nanoTime();
+    int page = 0;
+    while (page < PAGES_MAX && viaDax != null && viaHttp != null) {
+      Outcome actual = call(sides.dax, name, viaDax, mayHit);
       if (actual.text == null) {
-        refusedByClient++;
-        return;
+        refusedByClient.incrementAndGet();
+        break;
       }
-      Outcome expected = call(http, name, viaHttp, mayHit);
-      compared++;
-      failed += expected.response == null ? 1 : 0;
-      String wanted = String.valueOf(expected.text).replace(VIA_HTTP, VIA_DAX);
+      Outcome expected = call(sides.http, name, viaHttp, mayHit);
+      String wanted = String.valueOf(expected.text).replace(sides.viaHttp, sides.viaDax);
       // The client asks for the key schema first, so a missing table hides other errors.
       boolean bothMissTable = body.contains("-unknown\"") && expected.response == null;
       if (!wanted.equals(actual.text) && !(bothMissTable && actual.response == null)) {
+        if (mayLag(viaHttp, actual, expected)
+            && differences.isEmpty()
+            && System.nanoTime() - start < Patience.MAX.toNanos()) {
+          repeated.incrementAndGet();
+          Patience.pause();
+          continue;
+        }
         int at = Math.max(0, Arrays.mismatch(wanted.toCharArray(), actual.text.toCharArray()) - 80);
         differences.add(
             "%s %.2000s\n  HTTP: %.300s\n  DAX:  %.300s"
                 .formatted(name, body, wanted.substring(at), actual.text.substring(at)));
       }
+      page++;
+      if (compared.incrementAndGet() % PROGRESS_INTERVAL == 0) {
+        System.out.println("DaxComparisonTest: " + counts());
+      }
+      failed.addAndGet(expected.response == null ? 1 : 0);
       viaDax = nextPage(viaDax, actual.response);
-      viaHttp = nextPage(viaHttp, expected.response);
+      viaHttp = nextPage(viaHttp, (Json.ObjectOf) expected.response);
     }
+    return page;
   }
 
-  private static Object request(String name, String body) throws ReflectiveOperationException {
-    Class<?> type = Class.forName(QueryRequest.class.getPackageName() + "." + name + "Request");
-    return SdkJson.build((SdkPojo) type.getMethod("builder").invoke(null), Json.parse(body));
+  /** Whether both sides read an index that may lack the latest writes. */
+  private static boolean mayLag(Json.ObjectOf request, Outcome actual, Outcome expected) {
+    return actual.response != null
+        && expected.response != null
+        && request.member("IndexName").isPresent()
+        && !new Json.Flag(true).equals(request.members().get("ConsistentRead"));
+  }
+
+  /** An object of a class of the SDK's model. */
+  private static SdkPojo model(String className, Json json) throws ReflectiveOperationException {
+    Class<?> type = Class.forName(QueryRequest.class.getPackageName() + "." + className);
+    return (SdkPojo) SdkJson.build((SdkPojo) type.getMethod("builder").invoke(null), json);
+  }
+
+  private static Json.ObjectOf nextPage(Json.ObjectOf request, Json.ObjectOf response) {
+    Json key = response == null ? null : response.members().get("LastEvaluatedKey");
+    return key == null ? null : request.with("ExclusiveStartKey", key);
   }
 
   private static Object nextPage(Object request, Object response) {
@@ -160,15 +248,48 @@ class DaxComparisonTest {
     try {
       Object response =
           DynamoDbClient.class.getMethod(method, request.getClass()).invoke(client, request);
-      Map<String, Object> tree = SdkJson.tree((SdkPojo) response);
-      tree.values().removeIf(member -> member.equals(Map.of()) || member.equals(List.of()));
-      if (mayHit) {
-        tree.remove("ConsumedCapacity");
-      }
-      return new Outcome(tree.toString(), response);
+      return new Outcome(describe((SdkPojo) response, mayHit), response);
     } catch (InvocationTargetException e) {
       return new Outcome(describe(e.getCause()), null);
     }
+  }
+
+  private static Outcome call(ApiClient client, String name, Json request, boolean mayHit)
+      throws ReflectiveOperationException {
+    ApiAnswer answer = send(client, name, request);
+    Json.ObjectOf json = (Json.ObjectOf) Json.parse(answer.text());
+    if (answer.ok()) {
+      return new Outcome(describe(model(name + "Response", json), mayHit), json);
+    }
+    String code = answer.errorType();
+    // The SDK has no class for ValidationException.
+    String className = code.equals("ValidationException") ? "DynamoDbException" : code;
+    String message = json.text("message").or(() -> json.text("Message")).orElseThrow();
+    AwsServiceException error =
+        ((AwsServiceException) model(className, json))
+            .toBuilder()
+                .statusCode(answer.status())
+                .awsErrorDetails(
+                    AwsErrorDetails.builder().errorCode(code).errorMessage(message).build())
+                .build();
+    return new Outcome(describe(error), null);
+  }
+
+  private static ApiAnswer send(ApiClient client, String name, Json request) {
+    try {
+      return client.send(name, request.print());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String describe(SdkPojo response, boolean mayHit) {
+    Map<String, Object> tree = SdkJson.tree(response);
+    tree.values().removeIf(member -> member.equals(Map.of()) || member.equals(List.of()));
+    if (mayHit) {
+      tree.remove("ConsumedCapacity");
+    }
+    return tree.toString();
   }
 
   private static String describe(Throwable failure) {

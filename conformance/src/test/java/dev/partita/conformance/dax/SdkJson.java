@@ -20,7 +20,7 @@ import software.amazon.awssdk.core.util.SdkAutoConstructList;
 import software.amazon.awssdk.core.util.SdkAutoConstructMap;
 import software.amazon.awssdk.utils.builder.Buildable;
 
-/** Makes the SDK's requests from JSON, and comparable trees from its responses. */
+/** Makes the SDK's objects from JSON, and comparable trees from them. */
 final class SdkJson {
   /** Members without a defined order. The DAX client moves reasons with an item to the end. */
   private static final Set<String> UNORDERED =
@@ -51,6 +51,9 @@ final class SdkJson {
           field.marshallingType().equals(MarshallingType.SDK_BYTES)
               ? SdkBytes.fromByteArray(Base64.getDecoder().decode(text))
               : text;
+      case Json.Numeral(BigDecimal number)
+          when field.marshallingType().equals(MarshallingType.DOUBLE) ->
+          number.doubleValue();
       case Json.Numeral(BigDecimal number) -> number.intValueExact();
       case Json.Flag(boolean flag) -> flag;
       case Json.Nothing _ -> null;
@@ -82,7 +85,10 @@ final class SdkJson {
               || value instanceof SdkAutoConstructMap;
       if (!isAbsent) {
         boolean isBatch = name.equals("Responses") && value instanceof Map;
-        tree.put(name, tree(value, name.matches("NS?"), isBatch || UNORDERED.contains(name)));
+        tree.put(
+            name,
+            tree(
+                value, name.equals("N") || name.equals("NS"), isBatch || UNORDERED.contains(name)));
       }
     }
     return tree;
