@@ -2,6 +2,7 @@ package dev.partita.bench;
 
 import dev.partita.base.Clock;
 import dev.partita.client.ServerTrust;
+import dev.partita.dax.net.ReusingAllocator;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
@@ -150,6 +151,7 @@ final class LoadRun implements AutoCloseable {
         .group(group)
         .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
         .option(ChannelOption.TCP_NODELAY, true)
+        .option(ChannelOption.ALLOCATOR, new ReusingAllocator(RECEIVE_BYTES))
         .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(RECEIVE_BYTES))
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 10_000)
         .remoteAddress(settings.target().loaded().getHost(), settings.target().port());

@@ -53,6 +53,7 @@ public final class Listener implements AutoCloseable {
   private static final int EVICTION_TICKS_MIN = 20;
 
   private static final int LOOPS_MAX = 8;
+  private static final int REUSED_BUFFER_BYTES = 4 << 10;
 
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final AtomicLong tick = new AtomicLong();
@@ -110,6 +111,7 @@ public final class Listener implements AutoCloseable {
                 Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.ALLOCATOR, new ReusingAllocator(REUSED_BUFFER_BYTES))
             .childHandler(
                 new ChannelInitializer<Channel>() {
                   @Override
