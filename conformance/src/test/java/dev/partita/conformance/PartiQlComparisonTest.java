@@ -120,7 +120,7 @@ class PartiQlComparisonTest {
     return rows;
   }
 
-  /** Returns false if the clause was refused, as AWS refuses clauses with overlapping reads. */
+  /** Returns false if the clause was refused, as AWS refuses overlapping reads and key filters. */
   private static boolean check(
       DynamoDbClient client, String table, List<Row> rows, Clause clause, Random random) {
     String statement = "SELECT p, s FROM \"" + table + "\" WHERE " + clause.text;
@@ -138,7 +138,8 @@ class PartiQlComparisonTest {
       } while (token != null);
     } catch (DynamoDbException refused) {
       assertTrue(
-          String.valueOf(refused.getMessage()).startsWith("Overlapping conditions"),
+          String.valueOf(refused.getMessage())
+              .matches("(Overlapping conditions|Filter Expression can only).*"),
           statement + refused);
       return false;
     }

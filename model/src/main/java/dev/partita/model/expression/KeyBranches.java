@@ -213,7 +213,8 @@ public final class KeyBranches {
       return product;
     }
     if (condition instanceof Conditions.AnyOf(List<Condition> parts)
-        && terms.isAboutKey(condition)) {
+        && terms.isAboutKey(condition)
+        && !KeyPaths.isKeyFilter(condition, schema)) {
       return parts.stream().flatMap(part -> alternatives(part).stream()).limit(LISTED_MAX).toList();
     }
     return mentions(condition);
@@ -237,7 +238,7 @@ public final class KeyBranches {
     return switch (condition) {
       case Conditions.AllOf(List<Condition> parts) ->
           parts.stream().map(this::together).reduce(Mention.NONE, Mention::and);
-      case Conditions.AnyOf(List<Condition> parts) ->
+      case Conditions.AnyOf(List<Condition> parts) when !KeyPaths.isKeyFilter(condition, schema) ->
           parts.stream().map(this::together).reduce(Mention::or).orElse(Mention.NONE);
       case Condition other -> mentions(other).stream().reduce(Mention::or).orElse(Mention.NONE);
     };
@@ -260,7 +261,7 @@ public final class KeyBranches {
                   false,
                   List.of(),
                   List.of(),
-                  terms.isAboutKey(condition) && !KeyPaths.comparesPaths(condition),
+                  terms.isAboutKey(condition) && !KeyPaths.isKeyFilter(condition, schema),
                   List.of(condition)));
     };
   }

@@ -49,11 +49,11 @@ final class KeyPaths {
     }
   }
 
-  /** Refuses a read by key whose filter compares a key attribute with another attribute. */
+  /** Refuses a read by key whose filter has a key attribute, as {@link #isKeyFilter} finds. */
   static void checkFilter(List<Condition> conditions, KeySchema key) {
     Set<String> names = new HashSet<>();
     conditions.stream()
-        .filter(KeyPaths::comparesPaths)
+        .filter(condition -> isKeyFilter(condition, key))
         .forEach(condition -> names.addAll(condition.topLevelAttributes()));
     for (KeyAttribute attribute : key.attributes().reversed()) {
       if (names.contains(attribute.name())) {
@@ -64,8 +64,38 @@ final class KeyPaths {
     }
   }
 
-  /** Whether two attributes are compared. AWS reads by key even so. */
-  static boolean comparesPaths(Condition condition) {
+  /**
+   * Whether AWS passes a condition on as the filter of a read by key, although it may contain a key
+   * attribute: a comparison of two attributes, or a NOT that AND or OR ties to other attributes.
+   *
+   * <p>Source: dynoxide's tests, captured on AWS on 5 and 6 November 2026.
+   */
+  static boolean isKeyFilter(Condition condition, KeySchema key) {
+    return switch (condition) {
+      case Conditions.AnyOf(List<Condition> parts) ->
+          parts.stream().anyMatch(part -> part instanceof Conditions.Not && hasKey(part, key))
+              && parts.stream().anyMatch(part -> !hasKey(part, key));
+      case Conditions.Not(Condition part) -> mixes(part, key);
+      case Condition other -> comparesPaths(other);
+    };
+  }
+
+  /** Whether AND or OR joins a condition on the key with one on other attributes. */
+  private static boolean mixes(Condition condition, KeySchema key) {
+    return switch (condition) {
+      case Conditions.Not(Condition part) -> mixes(part, key);
+      case Conditions.AllOf _, Conditions.AnyOf _ ->
+          hasKey(condition, key)
+              && !condition.topLevelAttributes().stream().allMatch(key::contains);
+      case Condition _ -> false;
+    };
+  }
+
+  private static boolean hasKey(Condition condition, KeySchema key) {
+    return condition.topLevelAttributes().stream().anyMatch(key::contains);
+  }
+
+  private static boolean comparesPaths(Condition condition) {
     return condition instanceof Conditions.Compare(Comparator ignored, Operand left, Operand right)
         && left instanceof Operand.OfPath
         && right instanceof Operand.OfPath;

@@ -144,7 +144,7 @@ class KeyBranchesTest {
         "p = :a AND NOT c = :b                        | a +p c",
         "p = :a AND contains(c, :b)                   | a +p c",
         "p = :a AND c > :a AND NOT c IN (:a, :b)      | a >a +p c",
-        "p = :a AND (x = :a OR NOT c = :b)            | a +p x c",
+        "p = :a AND (x = :a OR c <> :b)               | a +p x c",
         "p = :a AND c.x = :b                          | a +p c",
         "p = :a AND c = x OR x = :b                   |",
         "p = :a AND (c = :a OR x = :a) AND (c = :b OR x = :b)     | a +p c x",
@@ -155,10 +155,15 @@ class KeyBranchesTest {
     assertEquals(enclosing, shown(KeyBranches.enclosing(condition(text), COMPOSITE)));
   }
 
-  /** Comparisons next to a partition key. The sort key is reported first. */
+  /** Comparisons and negations next to a partition key. The sort key is reported first. */
   @ParameterizedTest
-  @CsvSource({"p = :a AND c = x, c", "p = :a AND x > p, p", "p = :a OR p = :b AND p = c, c"})
-  void keysAreNotComparedWithAttributes(String text, String named) {
+  @CsvSource({
+    "p = :a AND c = x, c",
+    "p = :a AND x > p, p",
+    "p = :a OR p = :b AND p = c, c",
+    "p = :a AND (x = :a OR NOT c = :b), c"
+  })
+  void keysAreNotFiltered(String text, String named) {
     ExpressionException thrown = assertThrows(ExpressionException.class, () -> of(text));
     assertEquals(
         "Filter Expression can only contain non-primary key attributes: Primary key attribute: "
