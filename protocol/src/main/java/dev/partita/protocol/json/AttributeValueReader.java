@@ -93,7 +93,10 @@ final class AttributeValueReader {
       parser.nextToken();
       AttributeValue value = readTyped(name, level);
       if (value != null) {
-        several |= type != null && !type.equals(name);
+        if (name.equals(type)) {
+          throw JsonTypeErrors.duplicateKey();
+        }
+        several |= type != null;
         type = name;
         result = value;
       }

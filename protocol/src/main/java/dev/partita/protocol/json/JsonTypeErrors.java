@@ -23,7 +23,7 @@ final class JsonTypeErrors {
     return error("");
   }
 
-  /** A map has the same key twice. */
+  /** A map has the same key twice, or a structure the same member. */
   static ApiException duplicateKey() {
     return error("Duplicate key found in payload");
   }

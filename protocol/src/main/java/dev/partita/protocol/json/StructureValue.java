@@ -33,7 +33,11 @@ public final class StructureValue implements RequestStructure {
     return members[index];
   }
 
+  /** Throws AWS's SerializationException if the member has a value already. */
   void set(int index, @Nullable Object value) {
+    if (members[index] != null) {
+      throw JsonTypeErrors.duplicateKey();
+    }
     members[index] = value;
   }
 }
