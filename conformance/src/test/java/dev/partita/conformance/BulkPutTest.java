@@ -114,6 +114,35 @@ class BulkPutTest {
   }
 
   @Test
+  void anItemMustFitTogetherWithItsRowInALocalIndex() throws IOException {
+    String indexed = Tables.name();
+    String keys =
+        "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},"
+            + "{'AttributeName':'%s','KeyType':'RANGE'}]";
+    jobs.call(
+        "CreateTable",
+        """
+        {'TableName':'%s','BillingMode':'PAY_PER_REQUEST',%s,
+         'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'},
+          {'AttributeName':'s','AttributeType':'S'},{'AttributeName':'l','AttributeType':'S'}],
+         'LocalSecondaryIndexes':[{'IndexName':'byL','Projection':{'ProjectionType':'ALL'},%s}]}
+        """
+            .formatted(indexed, keys.formatted("s"), keys.formatted("l")));
+    Tables.awaitActive(jobs.sdk(), indexed);
+    String item = "{'Item':{'p':{'S':'a'},'s':{'S':'%s'},'v':{'S':'%s'}%s}}";
+    String large = "v".repeat(210_000);
+    jobs.write(
+        indexed + "/a",
+        item.formatted("a", large, ",'l':{'S':'a'}") + item.formatted("b", large, ""));
+    String arn = jobs.startBulk(TransferFixture.bulkOf(indexed));
+    assertEquals("COMPLETED_WITH_ERRORS 2 1", outcome(jobs.awaitBulk(arn)));
+    assertEquals(
+        json("['Item size has exceeded the maximum allowed size']"),
+        report(arn, "errors").getFirst().get("errorMessages"));
+    assertEquals(1, jobs.items(indexed).size());
+  }
+
+  @Test
   void aRateLimitedLoadCanBeCancelled() throws IOException {
     jobs.write(table + "/a", records(0, 300_000));
     jobs.write(table + "/b", records(0, 1));

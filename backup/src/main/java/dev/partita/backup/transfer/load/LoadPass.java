@@ -9,10 +9,9 @@ import dev.partita.backup.transfer.load.LoadProgress.ObjectResult;
 import dev.partita.backup.transfer.load.LoadTarget.Origin;
 import dev.partita.base.Clock;
 import dev.partita.engine.group.ItemWrite;
-import dev.partita.engine.index.IndexDefinition;
-import dev.partita.engine.index.IndexKeys;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.operation.write.BoundWrite;
 import dev.partita.itemfile.FileRecord;
 import dev.partita.itemfile.MalformedFileException;
 import dev.partita.itemfile.RecordReader;
@@ -38,7 +37,6 @@ public final class LoadPass {
 
   private final LoadInput input;
   private final TableDescriptor table;
-  private final List<IndexDefinition> indexes;
   private final LoadTarget target;
   private final ObjectStore store;
   private final InputObjects objects;
@@ -66,7 +64,6 @@ public final class LoadPass {
     this.input = input;
     this.table = table;
     this.target = target;
-    indexes = table.derived().indexDefinitions();
     store = input.source().open(service);
     objects = new InputObjects(service, job);
     clock = service.engine().clock();
@@ -180,7 +177,7 @@ public final class LoadPass {
             HEAP_BYTES_PER_EXPRESSION_CHAR * put.condition().length() + placeholderBytes(put);
       }
       key = ItemKeys.ofItem(table, put.item());
-      IndexKeys.check(indexes, put.item());
+      BoundWrite.checkIndexes(table, put.item());
     } catch (ApiException | ExpressionException invalid) {
       failed++;
       target.rejected(origin, String.valueOf(invalid.getMessage()), put.item());

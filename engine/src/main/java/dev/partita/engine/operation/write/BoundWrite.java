@@ -68,10 +68,15 @@ public record BoundWrite(
 
   /** Throws ApiException if the item that it puts does not fit an index of {@code table}. */
   void checkIndexes(TableDescriptor table) {
-    IndexKeys.check(table.derived().indexDefinitions(), keyOrItem);
+    checkIndexes(table, keyOrItem);
+  }
+
+  /** Throws ApiException if {@code item} does not fit an index of {@code table}. */
+  public static void checkIndexes(TableDescriptor table, Item item) {
+    IndexKeys.check(table.derived().indexDefinitions(), item);
     for (Index index : table.derived().indexes()) {
       if (index instanceof LocalIndex(IndexDefinition local)
-          && LocalRowSizes.isExceeded(local, table.keySchema(), keyOrItem)) {
+          && LocalRowSizes.isExceeded(local, table.keySchema(), item)) {
         throw ApiException.validation(TOO_LARGE);
       }
     }
