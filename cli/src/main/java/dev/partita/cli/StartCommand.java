@@ -6,6 +6,7 @@ import dev.partita.cli.transfer.InitDirectory;
 import dev.partita.http.tls.TlsException;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
+import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxStartException;
 import dev.partita.server.region.LinkStartException;
 import dev.partita.storage.DamagedFileException;
@@ -107,7 +108,11 @@ final class StartCommand {
     greet(out, node, configuration);
     if (init != null) {
       try {
-        init.apply(node.client(URI.create(url(configuration, node.address()))), out);
+        ClusterConfiguration cluster = configuration.cluster();
+        init.apply(
+            node.client(URI.create(url(configuration, node.address()))),
+            cluster == null ? null : cluster.node().text(),
+            out);
       } catch (IOException e) {
         node.close();
         throw e;

@@ -8,6 +8,7 @@ import dev.partita.cli.transfer.items.ItemFile;
 import dev.partita.cli.transfer.schema.SchemaFile;
 import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiClient;
+import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
 import dev.partita.itemfile.TextReader;
@@ -16,19 +17,24 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of {@code partita start --init}: schemas and items for tables that are missing.
@@ -36,10 +42,16 @@ import java.util.stream.Stream;
  * <p>A table is created with the tag {@value #UNFINISHED_TAG}, which is removed after its last
  * item. So a table is never without the tag while it is incomplete, whenever the process dies, and
  * the next run fills it again.
+ *
+ * <p>In a cluster the tag names the node that created the table. Only that node fills it, and the
+ * others wait: a second loader would overwrite what clients write once the first is ready.
  */
 public final class InitDirectory {
   static final String UNFINISHED_TAG = "partita:init";
 
+  private static final String UNFINISHED = "unfinished";
+  private static final String ON_NODE = UNFINISHED + " on ";
+  private static final long POLL_MILLIS = 100;
   private static final int PARALLEL = 2;
   private static final Pattern FILE_NAME =
       Pattern.compile(
@@ -151,10 +163,24 @@ public final class InitDirectory {
 
   /** Like {@link #apply(URI, PrintWriter)}, through this client. */
   public void apply(ApiClient once, PrintWriter out) throws IOException, InterruptedException {
+    apply(once, null, out);
+  }
+
+  /**
+   * Like {@link #apply(ApiClient, PrintWriter)}. In a cluster, waits without a time limit for a
+   * quorum and for the tables that other nodes fill.
+   *
+   * @param node this node's name; null on a single server
+   */
+  public void apply(ApiClient once, @Nullable String node, PrintWriter out)
+      throws IOException, InterruptedException {
     PatientClient client = new PatientClient(once, RandomSource.SYSTEM);
     Consumer<String> report = line -> out.println(Printable.line("init: " + line));
     TableMaker maker = new TableMaker(client, report);
     notes.forEach(report);
+    if (node != null) {
+      awaitCluster(maker, report);
+    }
     for (Map.Entry<String, List<Path>> files : items.entrySet()) {
       String table = files.getKey();
       if (schemas.containsKey(table)) {
@@ -167,36 +193,81 @@ public final class InitDirectory {
       }
       report.accept("table " + table + " already exists");
     }
-    for (TableSchema schema : schemas.values()) {
+    String own = node == null ? UNFINISHED : ON_NODE + node;
+    Deque<TableSchema> pending = new ArrayDeque<>(schemas.values());
+    Set<String> awaited = new HashSet<>();
+    while (!pending.isEmpty()) {
+      TableSchema schema = pending.remove();
       String table = schema.name();
-      boolean created = !maker.exists(table) && maker.create(unfinished(schema));
+      if (!maker.exists(table)) {
+        maker.create(unfinished(schema, own));
+      }
       JsonTree described = client.describe(table);
-      JsonTree arn = described.get("TableArn");
-      if (!created && !isUnfinished(client, arn)) {
+      String tag = unfinishedTag(client, described.get("TableArn"));
+      if (tag == null) {
         report.accept("table " + table + " already exists");
-        continue;
+      } else if (node == null || tag.equals(own) || !tag.startsWith(ON_NODE)) {
+        finish(schema, described, client, report, out);
+      } else {
+        if (awaited.add(table)) {
+          report.accept("waiting for table " + table + ", which is " + tag);
+          out.flush();
+        }
+        pending.add(schema);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
-      if (!shape(described).equals(shape(schema.request()))) {
-        throw new IOException(
-            "table "
-                + table
-                + " is unfinished and has other keys or indexes than its schema;"
-                + " start without --init and delete it");
-      }
-      maker.configure(schema);
-      long writeUnits =
-          described.get("ProvisionedThroughput").get("WriteCapacityUnits").number().longValue();
-      if (writeUnits > 0 && items.containsKey(table)) {
-        report.accept(
-            "filling table %s; enforced capacity would limit it to %d write units per second"
-                .formatted(table, writeUnits));
-      }
-      report.accept("table " + table + " filled: " + fill(client, table, out));
-      client.send(
-          "UntagResource",
-          new JsonTree(Map.of("ResourceArn", arn, "TagKeys", List.of(UNFINISHED_TAG))));
     }
     out.flush();
+  }
+
+  /**
+   * Waits until this node's list of tables is current: a stale one can have a tag that is long
+   * removed. A node catches up with the metadata leader before it reports a table as missing.
+   */
+  private static void awaitCluster(TableMaker maker, Consumer<String> report)
+      throws IOException, InterruptedException {
+    while (true) {
+      try {
+        maker.exists("absent-" + UUID.randomUUID());
+        return;
+      } catch (ApiException refused) {
+        if (!refused.isTransient()) {
+          throw refused;
+        }
+        report.accept("waiting for a quorum of the cluster");
+      }
+    }
+  }
+
+  /** Configures and fills a table, then removes its tag. */
+  private void finish(
+      TableSchema schema,
+      JsonTree described,
+      PatientClient client,
+      Consumer<String> report,
+      PrintWriter out)
+      throws IOException, InterruptedException {
+    String table = schema.name();
+    if (!shape(described).equals(shape(schema.request()))) {
+      throw new IOException(
+          "table "
+              + table
+              + " is unfinished and has other keys or indexes than its schema;"
+              + " start without --init and delete it");
+    }
+    new TableMaker(client, report).configure(schema);
+    long writeUnits =
+        described.get("ProvisionedThroughput").get("WriteCapacityUnits").number().longValue();
+    if (writeUnits > 0 && items.containsKey(table)) {
+      report.accept(
+          "filling table %s; enforced capacity would limit it to %d write units per second"
+              .formatted(table, writeUnits));
+    }
+    report.accept("table " + table + " filled: " + fill(client, table, out));
+    client.send(
+        "UntagResource",
+        new JsonTree(
+            Map.of("ResourceArn", described.get("TableArn"), "TagKeys", List.of(UNFINISHED_TAG))));
   }
 
   /** The keys, key types and index names of a table's description or CreateTable request. */
@@ -218,25 +289,28 @@ public final class InitDirectory {
     return shape;
   }
 
-  private static JsonTree unfinished(TableSchema schema) {
+  private static JsonTree unfinished(TableSchema schema, String tag) {
     List<Object> tags = new ArrayList<>(schema.request().get("Tags").elements());
-    tags.add(Map.of("Key", UNFINISHED_TAG, "Value", "unfinished"));
+    tags.add(Map.of("Key", UNFINISHED_TAG, "Value", tag));
     Map<String, Object> request = new LinkedHashMap<>(schema.request().members());
     request.put("Tags", tags);
     return new JsonTree(request);
   }
 
-  private static boolean isUnfinished(PatientClient client, JsonTree arn)
+  /** The value of the tag {@value #UNFINISHED_TAG}; null if the table is finished. */
+  private static @Nullable String unfinishedTag(PatientClient client, JsonTree arn)
       throws IOException, InterruptedException {
     JsonTree page = new JsonTree(null);
     do {
       Map<String, Object> request = Map.of("ResourceArn", arn, "NextToken", page.get("NextToken"));
       page = client.send("ListTagsOfResource", new JsonTree(request));
-      if (page.get("Tags").elements().stream().anyMatch(tag -> tag.get("Key").is(UNFINISHED_TAG))) {
-        return true;
+      for (JsonTree tag : page.get("Tags").elements()) {
+        if (tag.get("Key").is(UNFINISHED_TAG)) {
+          return tag.get("Value").text();
+        }
       }
     } while (page.get("NextToken").isThere());
-    return false;
+    return null;
   }
 
   private TransferProgress fill(PatientClient client, String table, PrintWriter out)
