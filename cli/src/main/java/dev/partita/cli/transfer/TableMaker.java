@@ -5,6 +5,7 @@ import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -65,15 +66,20 @@ final class TableMaker {
 
   /** Applies the settings that CreateTable lacks. May be repeated. */
   void configure(TableSchema schema) throws IOException, InterruptedException {
-    awaitActive(schema.name());
+    JsonTree arn = awaitActive(schema.name()).get("TableArn");
     List<String> skipped = new ArrayList<>(schema.skipped());
     for (Map.Entry<String, JsonTree> update : schema.updates().entrySet()) {
       String operation = update.getKey();
+      Map<String, Object> request = new LinkedHashMap<>(update.getValue().members());
+      if (operation.equals("PutResourcePolicy")) {
+        request.put("ResourceArn", arn);
+      }
       try {
-        client.send(operation, update.getValue());
+        client.send(operation, new JsonTree(request));
       } catch (ApiException refused) {
         if (!operation.equals(EXPIRY)) {
-          skipped.add(operation.replaceFirst("^Update", "") + " (" + refused.getMessage() + ")");
+          skipped.add(
+              operation.replaceFirst("^(Update|Put)", "") + " (" + refused.getMessage() + ")");
         } else if (!expires(schema.name())) {
           throw new IOException(
               "table %s was made, but without time to live: %s"
@@ -95,18 +101,19 @@ final class TableMaker {
         .startsWith("ENABL");
   }
 
-  private void awaitActive(String table) throws IOException, InterruptedException {
+  /** Returns the description of the active table. */
+  private JsonTree awaitActive(String table) throws IOException, InterruptedException {
     int unknown = 0;
     long pauseMillis = 5;
-    for (JsonTree found = find(table);
-        !found.get("TableStatus").is("ACTIVE");
-        found = find(table)) {
+    JsonTree found = find(table);
+    for (; !found.get("TableStatus").is("ACTIVE"); found = find(table)) {
       if (!found.isThere() && ++unknown > UNKNOWN_POLLS_MAX) {
         throw new IOException("table " + table + " was created, but does not appear");
       }
       TimeUnit.MILLISECONDS.sleep(pauseMillis);
       pauseMillis = Math.min(POLL_MILLIS_MAX, 2 * pauseMillis);
     }
+    return found;
   }
 
   /** The description of a table; without a value if it does not exist. */

@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -266,6 +268,55 @@ class TransferTest {
     write("frist.csv", "id\nd");
     String message = assertThrows(IOException.class, this::init).getMessage();
     assertTrue(message.contains("table frist, which no schema defines"), message);
+  }
+
+  @Test
+  void onlyTheNodeThatCreatedATableFillsIt() throws Exception {
+    write("tables.json", SCHEMA.formatted("shared", ""));
+    write("shared.jsonl", "{'id':");
+    PrintWriter unread = new PrintWriter(new StringWriter());
+    assertThrows(IOException.class, () -> InitDirectory.read(directory).apply(api, "a", unread));
+    write("shared.jsonl", "{'id':'a'}");
+    InitDirectory first = InitDirectory.read(directory);
+    write("shared.other.jsonl", "{'id':'b'}");
+    InitDirectory second = InitDirectory.read(directory);
+    CompletableFuture<String> reported = new CompletableFuture<>();
+    PrintWriter out =
+        new PrintWriter(new StringWriter()) {
+          @Override
+          public void println(String line) {
+            reported.complete(line);
+          }
+        };
+    FutureTask<Boolean> other =
+        new FutureTask<>(() -> {
+          try {
+            second.apply(api, "b", out);
+            return true;
+          } finally {
+            reported.complete("ended");
+          }
+        });
+    Thread.startVirtualThread(other);
+    assertEquals("init: waiting for table shared, which is unfinished on a", reported.get());
+    first.apply(api, "a", unread);
+    assertTrue(other.get());
+    assertEquals(Set.of("a"), items("shared").keySet());
+  }
+
+  @Test
+  void aResourcePolicyIsAppliedOrNamed() throws IOException {
+    String policy =
+        ",'ResourcePolicy':{'PolicyDocument':{'Version':'2012-10-17','Statement':[{'Effect':'%s',"
+            + "'Principal':{'AWS':'arn:aws:iam::000000000000:root'},'Action':'dynamodb:GetItem',"
+            + "'Resource':'*'}]}}";
+    imports(0, "--schema", write("a.json", SCHEMA.formatted("guarded", policy.formatted("Allow"))));
+    JsonTree arn = call("DescribeTable", "guarded").get("Table").get("TableArn");
+    byte[] request = new JsonTree(Map.of("ResourceArn", arn)).json().getBytes(UTF_8);
+    String stored = api.send("GetResourcePolicy", request).orThrow().get("Policy").text();
+    assertTrue(stored.contains("dynamodb:GetItem"), stored);
+    imports(0, "--schema", write("b.json", SCHEMA.formatted("open", policy.formatted("Maybe"))));
+    assertPrinted("table open made, without ResourcePolicy (");
   }
 
   @Test

@@ -8,7 +8,8 @@ import java.util.Map;
  * The definition of a new table.
  *
  * @param request for CreateTable
- * @param updates requests to send when the table is active, by their operation
+ * @param updates requests to send when the table is active, by their operation; PutResourcePolicy
+ *     lacks the ARN
  * @param skipped settings of the source that are not applied, as text
  */
 public record TableSchema(

@@ -144,6 +144,7 @@ final class TableSettings {
       case "PointInTimeRecoverySpecification" ->
           recovery(known(member, value, "PointInTimeRecoveryEnabled", "RecoveryPeriodInDays"));
       case "ContributorInsightsSpecification" -> insights(known(member, value, "Enabled", "Mode"));
+      case "ResourcePolicy" -> policy(value);
       default -> capacity("", member, table, request);
     }
   }
@@ -281,6 +282,19 @@ final class TableSettings {
       }
       update("UpdateContributorInsights", members);
     }
+  }
+
+  /**
+   * CreateTable has a text where a template has an object. The policy is put separately, so that
+   * one which the server refuses does not prevent the table.
+   */
+  private void policy(JsonTree given) throws IOException {
+    JsonTree document =
+        given.value() instanceof String
+            ? given
+            : known("ResourcePolicy", given, "PolicyDocument").get("PolicyDocument");
+    String text = document.value() instanceof String literal ? literal : document.json();
+    updates.put("PutResourcePolicy", new JsonTree(Map.of("Policy", text)));
   }
 
   private void update(String operation, Map<String, Object> members) {

@@ -4,6 +4,7 @@ import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,16 @@ final class Template {
       Set.of("AWS::DynamoDB::Table", GLOBAL_TABLE, SIMPLE_TABLE);
   private static final Set<String> STRUCTURE =
       Set.of("Type", "Properties", "Condition", "DependsOn", "Metadata");
+
+  /** Settings of a table that a global table has for each replica. */
+  private static final Set<String> OF_REPLICA =
+      Set.of(
+          "ContributorInsightsSpecification",
+          "DeletionProtectionEnabled",
+          "PointInTimeRecoverySpecification",
+          "ResourcePolicy",
+          "TableClass",
+          "Tags");
 
   private Template() {}
 
@@ -92,7 +103,36 @@ final class Template {
     if (resource.get("Type").is(GLOBAL_TABLE) && table.remove("BillingMode", "PROVISIONED")) {
       skipped.add("BillingMode (the table is on demand)");
     }
+    if (resource.get("Type").is(GLOBAL_TABLE)) {
+      addReplicaSettings(table, skipped);
+    }
     return TableSettings.read(id, new JsonTree(table), skipped);
+  }
+
+  /** The table is made in one region, with the settings on which all replicas agree. */
+  private static void addReplicaSettings(
+      Map<String, @Nullable Object> table, List<String> skipped) {
+    List<JsonTree> replicas = new JsonTree(table.get("Replicas")).elements();
+    if (replicas.isEmpty() || replicas.stream().anyMatch(replica -> replica.members().isEmpty())) {
+      return;
+    }
+    table.remove("Replicas");
+    if (replicas.size() > 1) {
+      skipped.add("Replicas (the table is made in one region)");
+    }
+    Set<String> names = new LinkedHashSet<>();
+    replicas.forEach(replica -> names.addAll(replica.members().keySet()));
+    names.remove("Region");
+    for (String name : names) {
+      JsonTree value = replicas.getFirst().get(name);
+      if (!OF_REPLICA.contains(name) || table.containsKey(name)) {
+        skipped.add("Replicas." + name);
+      } else if (replicas.stream().allMatch(replica -> replica.get(name).equals(value))) {
+        table.put(name, value.value());
+      } else {
+        skipped.add("Replicas." + name + " (the replicas differ)");
+      }
+    }
   }
 
   /** The key of a SimpleTable is the string {@code id} by default. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,13 +102,41 @@ class SchemaFileTest {
             + "'WarmThroughput':{'ReadUnitsPerSecond':15000,'WriteUnitsPerSecond':4000}";
     TableSchema table = one("{" + settings + ",'ResourcePolicy':'{}','Colour':1}");
     assertJson("{" + settings + "}", table.request());
-    assertEquals(List.of("ResourcePolicy", "Colour"), table.skipped());
+    assertJson("{'PutResourcePolicy':{'Policy':'{}'}}", new JsonTree(table.updates()));
+    assertEquals(List.of("Colour"), table.skipped());
     TableSchema global =
         one(
             "{'Resources':{'T':{'Type':'AWS::DynamoDB::GlobalTable','Properties':{"
                 + KEYS
                 + ",'BillingMode':'PROVISIONED','Replicas':[]}}}}");
     assertEquals(List.of("Replicas", "BillingMode (the table is on demand)"), global.skipped());
+  }
+
+  @Test
+  void aGlobalTableHasTheSettingsThatItsReplicasShare() throws IOException {
+    String template =
+        "{'Resources':{'T':{'Type':'AWS::DynamoDB::GlobalTable','Properties':{"
+            + KEYS
+            + ",'Replicas':[%s]}}}}";
+    String replica =
+        "{'Region':{'Ref':'AWS::Region'},'DeletionProtectionEnabled':true,'TableClass':'%s',"
+            + "'ResourcePolicy':{'PolicyDocument':{}},'SSESpecification':{}}";
+    String standard = replica.formatted("STANDARD");
+    TableSchema single = one(template.formatted(standard));
+    assertTrue(single.request().get("TableClass").is("STANDARD"));
+    assertJson("{'PutResourcePolicy':{'Policy':'{}'}}", new JsonTree(single.updates()));
+    assertEquals(List.of("Replicas.SSESpecification"), single.skipped());
+    TableSchema two =
+        one(template.formatted(standard + "," + replica.formatted("STANDARD_INFREQUENT_ACCESS")));
+    assertJson(
+        "{" + KEYS + ",'BillingMode':'PAY_PER_REQUEST','DeletionProtectionEnabled':true}",
+        two.request());
+    assertEquals(
+        Set.of(
+            "Replicas (the table is made in one region)",
+            "Replicas.TableClass (the replicas differ)",
+            "Replicas.SSESpecification"),
+        Set.copyOf(two.skipped()));
   }
 
   @Test
