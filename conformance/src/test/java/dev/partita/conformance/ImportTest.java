@@ -116,7 +116,9 @@ class ImportTest {
         .error(
             "DescribeImport",
             "{'ImportArn':'" + arn + "'}",
-            "400 ImportNotFoundException: Import not found: " + arn)
+            "400 ImportNotFoundException: Import not found: Import with arn: "
+                + arn
+                + " doesn't exist")
         .invalid("DescribeImport", "{'ImportArn':'" + ARN + "table/@T'}", "Invalid Import ARN")
         .invalidWith(
             "ListImports", "{'NextToken':'" + "0".repeat(112) + "'}", "nextToken is invalid")

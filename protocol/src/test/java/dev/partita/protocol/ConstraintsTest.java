@@ -130,8 +130,8 @@ class ConstraintsTest {
     protocol.refuses(
         "GetItem",
         "{'TableName':'arn:aws:dynamodb:us-east-1:1:index/x','Key':{'p':{'S':'x'}}}",
-        "Invalid TableArn: Invalid ResourceArn provided as input"
-            + " arn:aws:dynamodb:us-east-1:1:index/x");
+        "1 validation error detected: Value 'arn:aws:dynamodb:us-east-1:1:index/x' at 'tableName'"
+            + " failed to satisfy constraint: Invalid resource type");
     String longArn = "arn:aws:dynamodb:us-east-1:1:table/" + "a".repeat(1000);
     protocol.refuses(
         "GetItem",

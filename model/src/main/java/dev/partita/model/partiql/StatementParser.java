@@ -1,5 +1,6 @@
 package dev.partita.model.partiql;
 
+import dev.partita.model.expression.ExpressionException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,9 @@ final class StatementParser {
 
   static Parsed parse(String text) {
     StatementParser parser = new StatementParser(text);
+    if (parser.tokens.peek().isKeyword("drop") && parser.tokens.peekSecond().isKeyword("table")) {
+      throw new ExpressionException("Unsupported operation: DropTable");
+    }
     Expression expression = parser.expressions.expression();
     parser.tokens.expectEnd();
     return new Parsed(expression, parser.tokens.parameters());

@@ -185,12 +185,13 @@ public final class ConstraintChecker {
     if (!member.shape().constrained()) {
       return;
     }
-    String words = inSteps ? words(member.shape()) : null;
+    boolean worded = inSteps || (input.shape().steps().isEmpty() && member.bare());
+    String words = worded ? words(member.shape()) : null;
     if (words != null || member.bare() || member.valueOmitted()) {
       String broken = Constraints.broken(member.shape(), value);
       if (broken != null) {
         add(words == null ? violation(member, value, prefix + member.path(), broken) : words);
-        if (inSteps && member.bare()) {
+        if (worded && member.bare()) {
           bare = violations.size() == 1;
           report();
         }

@@ -6,6 +6,7 @@ import dev.partita.protocol.shape.StructureShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The constraints of the API model on single values, without their content, and AWS's messages. */
@@ -14,6 +15,10 @@ final class Constraints {
 
   private static final String ARN = "arn:";
   private static final int ARN_LENGTH_MAX = 1024;
+
+  /** An ARN of DynamoDB that names something other than a table. */
+  private static final Pattern OTHER_RESOURCE =
+      Pattern.compile("arn:[^:]*+:dynamodb:[^:]*+:[^:]*+:(?!table/)[^/]++/[^/]++");
 
   private Constraints() {}
 
@@ -42,7 +47,10 @@ final class Constraints {
    */
   static List<String> allBroken(Shape.Text shape, String value) {
     if (isArn(shape, value)) {
-      return value.length() > ARN_LENGTH_MAX ? List.of(lengthAtMost(ARN_LENGTH_MAX)) : List.of();
+      if (value.length() > ARN_LENGTH_MAX) {
+        return List.of(lengthAtMost(ARN_LENGTH_MAX));
+      }
+      return OTHER_RESOURCE.matcher(value).matches() ? List.of("Invalid resource type") : List.of();
     }
     NamePattern pattern = shape.pattern();
     if (pattern != null && !pattern.isLinear() && shape.lengthOf(value) > shape.length().max()) {

@@ -81,7 +81,11 @@ public final class Imports extends TransferJobs<ImportJob> {
 
   private AnswerMembers describe(String text) throws IOException {
     Arn arn = parseArn(text, "Invalid Import ARN", "Invalid Import ARN");
-    return response(find(arn, ErrorType.IMPORT_NOT_FOUND, "Import not found: " + text));
+    return response(
+        find(
+            arn,
+            ErrorType.IMPORT_NOT_FOUND,
+            "Import not found: Import with arn: " + text + " doesn't exist"));
   }
 
   private AnswerMembers list(PageRequest request) throws IOException {
