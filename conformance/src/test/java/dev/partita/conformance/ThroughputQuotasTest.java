@@ -182,6 +182,23 @@ class ThroughputQuotasTest {
   }
 
   @Test
+  void theTableClassChangesTwiceInThirtyDays() {
+    String standard = "'TableClass':'STANDARD'";
+    String infrequent = "'TableClass':'STANDARD_INFREQUENT_ACCESS'";
+    String table = table(units(1, 1) + "," + infrequent);
+    accepted(table, standard);
+    accepted(table, standard);
+    admin.control("shift-clock", "'By':'1d'");
+    accepted(table, infrequent);
+    assertEquals(
+        "Subscriber limit exceeded: Updates to TableClass are limited to 2 times in 30 day(s).",
+        refused(update(table, standard)));
+    admin.control("shift-clock", "'By':'29d'");
+    accepted(table, standard);
+    refused(update(table, infrequent));
+  }
+
+  @Test
   void warmThroughputGivesPartitions() {
     String table = table("'BillingMode':'PAY_PER_REQUEST'");
     accepted(table, "'WarmThroughput':{'WriteUnitsPerSecond':6000}");

@@ -31,6 +31,7 @@ import dev.partita.engine.operation.table.DescribeKinesisStreamingDestination;
 import dev.partita.engine.operation.table.DescribeLimits;
 import dev.partita.engine.operation.table.DescribeTable;
 import dev.partita.engine.operation.table.DescribeTimeToLive;
+import dev.partita.engine.operation.table.InsightsStatus;
 import dev.partita.engine.operation.table.ListContributorInsights;
 import dev.partita.engine.operation.table.ListTables;
 import dev.partita.engine.operation.table.ListTagsOfResource;
@@ -176,22 +177,23 @@ public final class Engine implements Database {
     ThroughputQuotas quotas = new ThroughputQuotas(catalog, capacities, identity);
     TableSettingsRules settings = new TableSettingsRules(identity);
     TaggedTables tagged = new TaggedTables(router, identity);
+    InsightsStatus insights = new InsightsStatus(controlPlane.settings().transitions(), clock);
     return List.of(
         new CreateTable(catalog, controlPlane, descriptions, settings, quotas, clock),
         new DeleteTable(router, descriptions, replicas),
         new DescribeContinuousBackups(router, clock),
-        new DescribeContributorInsights(router),
+        new DescribeContributorInsights(router, insights),
         new DescribeEndpoints(endpoint),
         new DescribeKinesisStreamingDestination(router),
         new DescribeLimits(),
         new DescribeTable(router, descriptions),
         new DescribeTimeToLive(router),
-        new ListContributorInsights(catalog, router),
+        new ListContributorInsights(catalog, router, insights),
         new ListTables(catalog),
         new ListTagsOfResource(tagged),
         new TagResource(tagged, controlPlane),
         new UntagResource(tagged, controlPlane),
-        new UpdateContributorInsights(router, controlPlane, clock),
+        new UpdateContributorInsights(router, controlPlane, insights),
         new UpdateTable(router, controlPlane, descriptions, settings, quotas, clock, replicas),
         new UpdateTimeToLive(router, controlPlane, clock, replicas),
         LegacyGlobalTables.create(),

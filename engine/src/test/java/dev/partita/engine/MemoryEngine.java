@@ -3,6 +3,8 @@ package dev.partita.engine;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.ControlPlane;
+import dev.partita.engine.controlplane.ControlPlaneSettings;
+import dev.partita.engine.controlplane.TransitionDelay;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.stream.Streams;
@@ -16,8 +18,24 @@ public final class MemoryEngine implements AutoCloseable {
   private static final ServerIdentity IDENTITY = new ServerIdentity("us-east-1", "000000000000");
 
   public final MemoryNode node = new MemoryNode(1);
-  public final ControlPlane controlPlane =
-      TestParts.controlPlane(node.catalog(), node.groups(), node.scheduler);
+  public final ControlPlane controlPlane;
+
+  public MemoryEngine() {
+    this(TransitionDelay.NONE);
+  }
+
+  /** An engine whose tables keep their transient statuses for a while. */
+  public MemoryEngine(TransitionDelay transitions) {
+    controlPlane =
+        new ControlPlane(
+            node.catalog(),
+            node.groups(),
+            node.scheduler,
+            RandomSource.SYSTEM,
+            TestParts.FATAL,
+            new ControlPlaneSettings(
+                transitions, ControlPlaneSettings.DEFAULT.timeToLiveInterval()));
+  }
 
   /** An engine that knows the tables that the node has now. */
   public Engine engine() {

@@ -63,6 +63,7 @@ final class TableRecordFormat {
             .integer(9, settings.tableClassUpdated())
             .integer(12, settings.deletionProtectionEnabled() ? 1 : 0);
     settings.toOnDemand().forEach(time -> fields.integer(6, time));
+    settings.classChanges().forEach(time -> fields.integer(16, time));
     fields.integer(14, settings.changes().decreases());
     settings
         .insights()
@@ -154,7 +155,8 @@ final class TableRecordFormat {
         fields.has(10) ? SseType.valueOf(fields.text(10)) : null,
         fields.has(11) ? fields.text(11) : null,
         fields.integer(12, 0) == 1,
-        insights(fields));
+        insights(fields),
+        fields.integers(16));
   }
 
   private static Map<String, ContributorInsights> insights(FieldReader fields) {

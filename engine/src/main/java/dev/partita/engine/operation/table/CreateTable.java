@@ -26,6 +26,7 @@ import dev.partita.model.api.KeySchemaElement;
 import dev.partita.model.api.LocalSecondaryIndex;
 import dev.partita.model.api.Operation;
 import dev.partita.model.api.RequestContext;
+import dev.partita.model.api.TableStatus;
 import dev.partita.model.api.Tag;
 import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
@@ -147,6 +148,9 @@ public final class CreateTable implements Operation<CreateTableRequest> {
         maker -> {
           TableDescriptor present = catalog.find(request.tableName());
           if (present != null) {
+            if (present.status() == TableStatus.CREATING && present.derived().load() == null) {
+              ExistingTables.checkChangeable(present);
+            }
             String reason =
                 present.derived().load() == null
                     ? "Table already exists: "

@@ -19,11 +19,13 @@ public final class DescribeContributorInsights
   private static final double MILLIS_PER_SECOND = 1_000;
 
   private final RequestRouter router;
+  private final InsightsStatus status;
 
   /** What is asked for. */
   public record Request(String table, @Nullable String index) {}
 
-  public DescribeContributorInsights(RequestRouter router) {
+  public DescribeContributorInsights(RequestRouter router, InsightsStatus status) {
+    this.status = status;
     this.router = router;
   }
 
@@ -59,7 +61,7 @@ public final class DescribeContributorInsights
     callback.completed(
         answer
             .addTexts("ContributorInsightsRuleList", rules)
-            .add("ContributorInsightsStatus", "ENABLED")
+            .add("ContributorInsightsStatus", status.of(table.name(), insights))
             .add("LastUpdateDateTime", insights.since() / MILLIS_PER_SECOND)
             .add("ContributorInsightsMode", insights.mode()));
   }

@@ -92,12 +92,7 @@ final class IndexDescriptions {
   }
 
   private static AnswerMembers warmThroughput(TableDescriptor table, GlobalIndex index) {
-    WarmUnits units =
-        WarmUnits.of(
-            table.settings().billingMode(),
-            index.readCapacityUnits(),
-            index.writeCapacityUnits(),
-            index.warmThroughput());
+    WarmUnits units = WarmUnits.ofIndex(index, table.settings().billingMode());
     boolean raising =
         index.warmThroughput() != null
             && (index.status() == IndexStatus.CREATING

@@ -21,12 +21,15 @@ public final class ListContributorInsights implements Operation<ListContributorI
 
   private final TableCatalog catalog;
   private final RequestRouter router;
+  private final InsightsStatus status;
 
   /** Which page is asked for. */
   public record Request(
       @Nullable String table, @Nullable String after, @Nullable Integer resultsMax) {}
 
-  public ListContributorInsights(TableCatalog catalog, RequestRouter router) {
+  public ListContributorInsights(
+      TableCatalog catalog, RequestRouter router, InsightsStatus status) {
+    this.status = status;
     this.catalog = catalog;
     this.router = router;
   }
@@ -68,7 +71,7 @@ public final class ListContributorInsights implements Operation<ListContributorI
                   new AnswerMembers()
                       .add("TableName", table.name())
                       .add("IndexName", index.isEmpty() ? null : index)
-                      .add("ContributorInsightsStatus", "ENABLED")
+                      .add("ContributorInsightsStatus", status.of(table.name(), insights))
                       .add("ContributorInsightsMode", insights.mode())));
       next = table.name();
     }

@@ -209,7 +209,7 @@ public final class TableDescriptions {
 
   private static AnswerMembers warmThroughput(TableDescriptor table) {
     return warmThroughput(
-        TableSettingsRules.warmUnits(table.settings()),
+        TableSettingsRules.warmUnits(table),
         table.status() == TableStatus.ACTIVE
                 && !table.partitionMap().gives(table.settings().warmThroughput())
             ? TableStatus.UPDATING

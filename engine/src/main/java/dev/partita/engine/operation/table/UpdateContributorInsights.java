@@ -1,6 +1,5 @@
 package dev.partita.engine.operation.table;
 
-import dev.partita.base.Clock;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.TableChange;
 import dev.partita.engine.metadata.ContributorInsights;
@@ -8,6 +7,7 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ContributorInsightsAction;
 import dev.partita.model.api.ContributorInsightsMode;
 import dev.partita.model.api.Operation;
@@ -23,7 +23,7 @@ public final class UpdateContributorInsights
     implements Operation<UpdateContributorInsights.Request> {
   private final RequestRouter router;
   private final ControlPlane controlPlane;
-  private final Clock clock;
+  private final InsightsStatus status;
 
   /** What is to be counted. */
   public record Request(
@@ -32,10 +32,11 @@ public final class UpdateContributorInsights
       ContributorInsightsAction action,
       @Nullable ContributorInsightsMode mode) {}
 
-  public UpdateContributorInsights(RequestRouter router, ControlPlane controlPlane, Clock clock) {
+  public UpdateContributorInsights(
+      RequestRouter router, ControlPlane controlPlane, InsightsStatus status) {
     this.router = router;
     this.controlPlane = controlPlane;
-    this.clock = clock;
+    this.status = status;
   }
 
   @Override
@@ -79,14 +80,24 @@ public final class UpdateContributorInsights
             request.mode == null
                 ? ContributorInsightsMode.ACCESSED_AND_THROTTLED_KEYS
                 : request.mode;
-        if (present == null || present.mode() != mode) {
-          insights.put(target.key(), new ContributorInsights(mode, clock.wallMillis()));
-        }
+        ContributorInsights enabled =
+            present != null && present.mode() == mode
+                ? present
+                : new ContributorInsights(mode, status.clock().wallMillis());
+        insights.put(target.key(), enabled);
         answer
-            .add("ContributorInsightsStatus", present == null ? "ENABLING" : "ENABLED")
+            .add(
+                "ContributorInsightsStatus",
+                present == null ? "ENABLING" : status.of(table.name(), enabled))
             .add("ContributorInsightsMode", mode);
       }
       case DISABLE -> {
+        if (present != null && status.isEnabling(table.name(), present)) {
+          throw ApiException.validation(
+              "Table or Index is not in a valid state to update Key Access Insights:"
+                  + " ContributorInsights Status must be ENABLED or FAILED to perform DISABLE"
+                  + " operation.");
+        }
         insights.remove(target.key());
         answer.add("ContributorInsightsStatus", present == null ? "DISABLED" : "DISABLING");
       }

@@ -217,7 +217,7 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
       TableMaker maker,
       long now) {
     TableSettings before = table.settings();
-    TableSettings settings = settingsRules.update(before, request, now);
+    TableSettings settings = settingsRules.update(table, request, now, router.format());
     IndexThroughputRules.Billing billing =
         new IndexThroughputRules.Billing(before.billingMode(), settings.billingMode(), now);
     DerivedData derived = indexUpdates.apply(billing, maker);

@@ -1,6 +1,7 @@
 package dev.partita.engine.operation.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.engine.Engine;
 import dev.partita.engine.MemoryEngine;
@@ -20,7 +21,8 @@ class TableAnswersTest {
   private static final String ARN = "arn:aws:dynamodb:us-east-1:000000000000:table/abc";
   private static final String INVALID = "One or more parameter values were invalid: ";
 
-  private final MemoryEngine memory = new MemoryEngine();
+  private Duration transition = Duration.ZERO;
+  private final MemoryEngine memory = new MemoryEngine(_ -> transition);
   private final Engine engine = memory.engine();
   private final JsonProtocol protocol = new JsonProtocol(engine, engine.operations());
 
@@ -120,6 +122,54 @@ class TableAnswersTest {
     answers("UpdateTimeToLive", "{'TableName':'abc'," + specification, "{" + specification);
     refuses(
         "UpdateTimeToLive", "{'TableName':'abc'," + specification, "TimeToLive is already enabled");
+  }
+
+  private void assertContains(String operation, String json, String part) {
+    String answer = answer(operation, json);
+    assertTrue(answer.contains(part), answer);
+  }
+
+  @Test
+  void insightsCannotBeDisabledWhileEnabling() {
+    memory.node.create("abc", 1, DerivedData.NONE);
+    transition = Duration.ofSeconds(5);
+    String update = "UpdateContributorInsights";
+    String action = "{'TableName':'abc','ContributorInsightsAction':'%s'}";
+    assertContains(update, action.formatted("ENABLE"), "'ENABLING'");
+    assertContains("ListContributorInsights", "{}", "'ENABLING'");
+    refuses(
+        update,
+        action.formatted("DISABLE"),
+        "Table or Index is not in a valid state to update Key Access Insights: ContributorInsights"
+            + " Status must be ENABLED or FAILED to perform DISABLE operation.");
+    memory.node.scheduler.advance(transition);
+    assertContains("DescribeContributorInsights", "{'TableName':'abc'}", "'ENABLED'");
+    assertContains(update, action.formatted("DISABLE"), "'DISABLING'");
+  }
+
+  @Test
+  void aNameIsInUseWhileItsTableIsCreated() {
+    transition = Duration.ofSeconds(5);
+    String request =
+        "{'TableName':'abc','AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
+            + "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],"
+            + "'BillingMode':'PAY_PER_REQUEST'}";
+    answer("CreateTable", request);
+    assertContains("CreateTable", request, "still in use: Table is being created: abc'");
+    memory.node.scheduler.advance(transition);
+    assertContains("CreateTable", request, "'Table already exists: abc'");
+  }
+
+  @Test
+  void warmThroughputGrowsWithPartitions() {
+    memory.node.create("abc", 6, DerivedData.NONE);
+    memory.node.create("many", 20, DerivedData.NONE);
+    String warm = "'WarmThroughput':{'ReadUnitsPerSecond':%d,'WriteUnitsPerSecond':%d,";
+    assertContains("DescribeTable", "{'TableName':'abc'}", warm.formatted(18_000, 6_000));
+    assertContains("DescribeTable", "{'TableName':'many'}", warm.formatted(40_000, 20_000));
+    String update = "{'TableName':'abc','WarmThroughput':{'WriteUnitsPerSecond':%d}}";
+    assertContains("UpdateTable", update.formatted(5_000), "decreasing WarmThroughput");
+    assertContains("UpdateTable", update.formatted(7_000), warm.formatted(18_000, 7_000));
   }
 
   @Test

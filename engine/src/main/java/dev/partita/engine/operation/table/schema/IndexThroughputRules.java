@@ -112,7 +112,7 @@ public final class IndexThroughputRules {
     ProvisionedThroughput throughput = asked == null ? null : asked.provisionedThroughput();
     checkThroughput(index, throughput, asked, billing);
     WarmThroughput askedWarm = asked == null ? null : asked.warmThroughput();
-    WarmUnits warm = warmUnits(index, billing.before);
+    WarmUnits warm = WarmUnits.ofIndex(index, billing.before);
     warm.checkUpdate(askedWarm, index.name());
     OnDemandThroughput bounds =
         ThroughputBounds.update(
@@ -142,11 +142,6 @@ public final class IndexThroughputRules {
     return changed.status() == IndexStatus.ACTIVE
         ? changed.withStatus(IndexStatus.UPDATING, false)
         : changed;
-  }
-
-  private static WarmUnits warmUnits(GlobalIndex index, BillingMode billingMode) {
-    return WarmUnits.of(
-        billingMode, index.readCapacityUnits(), index.writeCapacityUnits(), index.warmThroughput());
   }
 
   private static void checkThroughput(

@@ -1,5 +1,6 @@
 package dev.partita.engine.operation.table.schema;
 
+import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableSettings;
 import dev.partita.engine.metadata.ThroughputChanges;
 import dev.partita.engine.router.ServerIdentity;
@@ -130,8 +131,14 @@ public final class TableSettingsRules {
     return request.billingMode() == null ? present.billingMode() : request.billingMode();
   }
 
-  /** The settings after UpdateTable. */
-  public TableSettings update(TableSettings present, UpdateTableRequest request, long now) {
+  /**
+   * The settings after UpdateTable.
+   *
+   * @param format that all nodes can read
+   */
+  public TableSettings update(
+      TableDescriptor table, UpdateTableRequest request, long now, int format) {
+    TableSettings present = table.settings();
     BillingMode billingMode = billingModeAfter(present, request);
     boolean switched = billingMode != present.billingMode();
     boolean onDemand = billingMode == BillingMode.PAY_PER_REQUEST;
@@ -150,7 +157,7 @@ public final class TableSettingsRules {
       read = throughput.readCapacityUnits();
       write = throughput.writeCapacityUnits();
     }
-    WarmUnits warm = warmUnits(present);
+    WarmUnits warm = warmUnits(table);
     warm.checkUpdate(request.warmThroughput(), null);
     boolean provisionedBefore = present.billingMode() == BillingMode.PROVISIONED;
     boolean increased = read > present.readCapacityUnits() || write > present.writeCapacityUnits();
@@ -181,16 +188,21 @@ public final class TableSettingsRules {
         request.deletionProtectionEnabled() == null
             ? present.deletionProtectionEnabled()
             : request.deletionProtectionEnabled(),
-        present.insights());
+        present.insights(),
+        format < TableSettings.CLASS_CHANGES_FORMAT
+            ? List.of()
+            : present.classChangesAfter(tableClass, now));
   }
 
   /** What a table takes at once. */
-  public static WarmUnits warmUnits(TableSettings settings) {
+  public static WarmUnits warmUnits(TableDescriptor table) {
+    TableSettings settings = table.settings();
     return WarmUnits.of(
-        settings.billingMode(),
-        settings.readCapacityUnits(),
-        settings.writeCapacityUnits(),
-        settings.warmThroughput());
+            settings.billingMode(),
+            settings.readCapacityUnits(),
+            settings.writeCapacityUnits(),
+            settings.warmThroughput())
+        .grownBy(table.partitionMap(), settings.billingMode());
   }
 
   private static void checkChanges(

@@ -13,6 +13,7 @@ import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.OnDemandThroughput;
+import dev.partita.model.api.TableClass;
 import dev.partita.model.api.WarmThroughput;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How much throughput an account may ask for, and how often it may lower it or change the billing
- * mode. Holds only where limits are enforced: elsewhere such a table costs nobody anything.
+ * mode or the table class. Holds only where limits are enforced: elsewhere such a table costs
+ * nobody anything.
  *
  * <p>Source: AWS, "Quotas in Amazon DynamoDB"; texts as AWS answered in October 2026, but for the
  * billing mode, whose text is of 2019.
@@ -34,6 +36,7 @@ public final class ThroughputQuotas {
   private static final int DECREASES_MAX = 4;
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+  private static final long CLASS_PERIOD_MILLIS = Duration.ofDays(30).toMillis();
   private static final String READ = "Read";
   private static final String WRITE = "Write";
   private static final String HIGHER_LIMITS =
@@ -77,6 +80,9 @@ public final class ThroughputQuotas {
       return;
     }
     checkSwitches(before, after, now);
+    if (before != null) {
+      checkClass(before.settings(), after.settings(), now);
+    }
     checkThroughput(
         null,
         before == null ? null : Throughput.of(before.settings()),
@@ -101,6 +107,18 @@ public final class ThroughputQuotas {
       String index = reads.name().isEmpty() ? null : reads.name();
       checkUnits(READ, index, 0, reads.units() == null ? 0 : reads.units());
       checkAsked("MaxReadRequestUnits for OnDemandThroughput", READ, index, reads.maximum());
+    }
+  }
+
+  private static void checkClass(TableSettings before, TableSettings after, long now) {
+    boolean changes =
+        (before.tableClass() == TableClass.STANDARD_INFREQUENT_ACCESS)
+            != (after.tableClass() == TableClass.STANDARD_INFREQUENT_ACCESS);
+    long recent =
+        before.classChanges().stream().filter(time -> now - time < CLASS_PERIOD_MILLIS).count();
+    if (changes && recent >= TableSettings.CLASS_CHANGES_KEPT) {
+      throw OneIndexAtATime.limitExceeded(
+          "Updates to TableClass are limited to 2 times in 30 day(s).");
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.partita.engine.operation.table.schema;
 
+import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.metadata.GlobalIndex;
+import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.BillingMode;
 import dev.partita.model.api.WarmThroughput;
@@ -29,6 +32,35 @@ public record WarmUnits(long read, long write) {
       @Nullable WarmThroughput warm) {
     WarmUnits units = initial(billingMode, readCapacityUnits, writeCapacityUnits);
     return warm == null ? units : units.raisedTo(warm);
+  }
+
+  /**
+   * These units, or those of the partitions if an on-demand table or index has more than these
+   * units need. They grow up to the quota of a table.
+   */
+  WarmUnits grownBy(PartitionMap map, BillingMode billingMode) {
+    Capacities.Settings each = Capacities.Settings.OBSERVED;
+    long count = map.partitions().size();
+    long needed =
+        Math.max(
+            Math.ceilDiv(read, each.partitionReadUnits()),
+            Math.ceilDiv(write, each.partitionWriteUnits()));
+    return billingMode == BillingMode.PROVISIONED || count <= needed
+        ? this
+        : raisedTo(
+            new WarmThroughput(
+                Math.min(count * each.partitionReadUnits(), Capacities.TABLE_UNITS_MAX),
+                Math.min(count * each.partitionWriteUnits(), Capacities.TABLE_UNITS_MAX)));
+  }
+
+  /** Those of a global index in a table with this billing mode. */
+  public static WarmUnits ofIndex(GlobalIndex index, BillingMode billingMode) {
+    return of(
+            billingMode,
+            index.readCapacityUnits(),
+            index.writeCapacityUnits(),
+            index.warmThroughput())
+        .grownBy(index.partitionMap(), billingMode);
   }
 
   private static WarmUnits initial(BillingMode billingMode, long read, long write) {
