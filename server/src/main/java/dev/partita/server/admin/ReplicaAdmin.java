@@ -89,6 +89,7 @@ public final class ReplicaAdmin {
     if (health != null) {
       status.put("VoterCount", health.members().voters().size());
       status.put("BehindMilliseconds", health.millisBehind());
+      status.put("Repairs", health.repairs());
       if (health.fault() != null) {
         status.put("Fault", health.fault());
       }

@@ -1,6 +1,5 @@
-// Nodes by zone, and the leader and lag of every replica.
+// Nodes by zone, and the leader, lag and repairs of every replica.
 
-import { h } from 'preact';
 import { code, div, li, span, strong, ul } from '../ui/dom.js';
 import { bytes, counted, duration, number } from '../ui/format.js';
 import { useApi, useLoad } from '../ui/hooks.js';
@@ -8,6 +7,15 @@ import { badge, card, empty, figures, heading, listing, loaded, note } from '../
 
 /** A replica that has never caught up reports at least this lag. */
 const NEVER_MILLIS = 86_400_000;
+
+/** Nodes of an earlier release do not report their repairs. @param {NodeStatus} status */
+function repairsView({ Groups }) {
+  if (Groups.every(({ Repairs }) => Repairs === undefined)) return null;
+  const repaired = Groups.filter(({ Repairs }) => Repairs).map(
+    ({ Group, Repairs = 0 }) => `group ${Group} (${counted(Repairs, 'time')})`,
+  );
+  return div('note', `Repaired since its start: ${repaired.join(', ') || 'nothing'}`);
+}
 
 /** @param {ClusterNode} node */
 function nodeView({ Node, State, Address, Status }) {
@@ -21,6 +29,7 @@ function nodeView({ Node, State, Address, Status }) {
         'note',
         `Leads ${leads} of its ${counted(Status.Groups.length, 'group')} · up ${duration(Status.UptimeSeconds)}`,
       ),
+    Status && repairsView(Status),
   );
 }
 
@@ -101,27 +110,6 @@ const serverView = (status) => [
   ),
 ];
 
-/** @param {string} metrics in the text format of Prometheus */
-function repairsText(metrics) {
-  const repairs = [...metrics.matchAll(/^partita_group_repairs_total\{group="(\d+)"\} (\S+)$/gm)]
-    .filter(([, , count]) => Number(count) > 0)
-    .map(([, group, count]) => `group ${group} (${counted(Number(count), 'time')})`);
-  return `Replicas repaired since the node that serves this page started: ${repairs.join(', ') || 'none'}.`;
-}
-
-/** Counting repairs needs another permission, so it loads separately. */
-function Repairs() {
-  const api = useApi();
-  return loaded(
-    useLoad(
-      () => api.admin('metrics'),
-      [],
-      () => 30_000,
-    ),
-    (metrics) => note(repairsText(metrics)),
-  );
-}
-
 export function Cluster() {
   const api = useApi();
   const state = useLoad(
@@ -134,8 +122,6 @@ export function Cluster() {
   );
   return [
     heading('Cluster', span('note', state.data?.status.Cluster)),
-    loaded(state, ({ status, cluster }) =>
-      cluster ? [clusterView(cluster), h(Repairs, null)] : serverView(status),
-    ),
+    loaded(state, ({ status, cluster }) => (cluster ? clusterView(cluster) : serverView(status))),
   ];
 }
