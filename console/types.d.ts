@@ -21,8 +21,15 @@ interface Item {
 
 interface Credentials {
   id: string;
-  secret: string;
   token: string;
+  /** The bytes of the signing key of each day, such as 20260131. */
+  dayKeys: Record<string, number[] | undefined>;
+}
+
+/** An action of many requests, which the user can watch and cancel. */
+interface Task {
+  signal: AbortSignal;
+  retrying: (error: Error) => void;
 }
 
 type KeySchema = { AttributeName: string; KeyType: string }[];
@@ -181,6 +188,7 @@ interface ReplicaStatus {
   Votes?: boolean;
   BehindMilliseconds?: number;
   Fault?: string;
+  Repairs?: number;
 }
 
 interface NodeStatus {
@@ -230,5 +238,4 @@ interface AdminResponses {
   cluster: ClusterStatus;
   heat: TableHeat;
   regions: RegionStatus;
-  metrics: string;
 }

@@ -1,12 +1,16 @@
 // The client of DynamoDB, Streams, CloudWatch and the admin API.
 
-import { canonicalQuery, signedHeaders } from './signature.js';
+import { SignInExpired, canonicalQuery, signedHeaders } from './signature.js';
 
 const TIMEOUT_MILLIS = 60_000;
+const RETRIES_MILLIS = 300_000;
+const FIRST_PAUSE_MILLIS = 100;
+const PAUSE_MILLIS_MAX = 5000;
 const STREAMS = ['DescribeStream', 'GetShardIterator', 'GetRecords'];
 const CLOUDWATCH = ['GetMetricData', 'DescribeAlarms', 'DescribeAlarmHistory'];
 const UNAUTHENTICATED =
   /^(MissingAuthenticationToken|UnrecognizedClient|InvalidSignature|IncompleteSignature|ExpiredToken)/;
+const THROTTLED = /^(Throttling|ProvisionedThroughputExceeded|RequestLimitExceeded)/;
 
 /** An error response. */
 export class ApiError extends Error {
@@ -23,7 +27,13 @@ export const isError = (error, type) => error instanceof ApiError && error.type 
 
 /** Whether the server rejected the caller's identity, as opposed to a permission. @param {unknown} error */
 export const isUnauthenticated = (error) =>
-  error instanceof ApiError && UNAUTHENTICATED.test(error.type);
+  error instanceof SignInExpired || (error instanceof ApiError && UNAUTHENTICATED.test(error.type));
+
+/** Whether the same request may succeed later. @param {unknown} error */
+export const isTransient = (error) =>
+  error instanceof ApiError
+    ? error.status >= 500 || THROTTLED.test(error.type)
+    : !(error instanceof SignInExpired);
 
 /** @param {Response} response @param {string} text */
 function errorOf(response, text) {
@@ -37,11 +47,45 @@ function errorOf(response, text) {
   }
 }
 
+/** Ends early if `signal` is aborted. @param {number} millis @param {AbortSignal} signal */
+async function pause(millis, signal) {
+  const { promise, resolve } = Promise.withResolvers();
+  const timer = setTimeout(resolve, signal.aborted ? 0 : millis);
+  signal.addEventListener('abort', resolve);
+  await promise;
+  signal.removeEventListener('abort', resolve);
+  clearTimeout(timer);
+}
+
+/**
+ * Repeats a request after transient errors, with exponential backoff and jitter.
+ *
+ * @param {() => Promise<string>} send
+ * @param {Task} task
+ */
+async function withRetries(send, { signal, retrying }) {
+  const deadline = performance.now() + RETRIES_MILLIS;
+  for (let millis = FIRST_PAUSE_MILLIS; ; millis = Math.min(2 * millis, PAUSE_MILLIS_MAX)) {
+    signal.throwIfAborted();
+    try {
+      return await send();
+    } catch (error) {
+      if (!isTransient(error) || performance.now() > deadline) throw error;
+      retrying(/** @type {Error} */ (error));
+      await pause((millis * (1 + Math.random())) / 2, signal);
+    }
+  }
+}
+
 /**
  * A client is bound to one region and identity, so that a running action cannot continue in
- * another region when the user navigates. It never retries: users should see throttling.
+ * another region when the user navigates. It retries only for a task: users should see that a
+ * single request was throttled.
  */
 export class Api {
+  /** @type {Task | undefined} */
+  #task;
+
   /**
    * @param {string} region empty to send admin requests unsigned, to the default region
    * @param {Credentials | null} credentials
@@ -49,6 +93,17 @@ export class Api {
   constructor(region, credentials) {
     this.region = region;
     this.credentials = credentials;
+  }
+
+  /**
+   * A client that retries until the task is cancelled. Its requests must be safe to repeat.
+   *
+   * @param {Task} task
+   */
+  forTask(task) {
+    const api = new Api(this.region, this.credentials);
+    api.#task = task;
+    return api;
   }
 
   /**
@@ -83,25 +138,38 @@ export class Api {
   async admin(command, parameters = {}) {
     const path = `/_partita/${command}`;
     const query = canonicalQuery(parameters);
-    const text = await this.#send({ method: 'GET', path, query, headers: {}, body: '' }, 'partita');
-    return command === 'metrics' ? /** @type {AdminResponses[Command]} */ (text) : JSON.parse(text);
+    const request = { method: 'GET', path, query, headers: {}, body: '' };
+    return JSON.parse(await this.#send(request, 'partita'));
   }
 
   /** @param {import('./signature.js').UnsignedRequest} request @param {string} service */
-  async #send(request, service) {
+  #send(request, service) {
+    const send = () => this.#sendOnce(request, service);
+    return this.#task ? withRetries(send, this.#task) : send();
+  }
+
+  /** @param {import('./signature.js').UnsignedRequest} request @param {string} service */
+  async #sendOnce(request, service) {
     const headers = this.region
       ? await signedHeaders(request, service, this.region, this.credentials)
       : request.headers;
-    const response = await fetch(request.path + (request.query && `?${request.query}`), {
-      method: request.method,
-      headers,
-      body: request.body || null,
-      cache: 'no-store',
-      signal: AbortSignal.timeout(TIMEOUT_MILLIS),
-    }).catch(() => {
-      throw new Error(`No response from ${location.host}. Check that the server is running.`);
-    });
-    const text = await response.text();
+    let response;
+    let text;
+    try {
+      response = await fetch(request.path + (request.query && `?${request.query}`), {
+        method: request.method,
+        headers,
+        body: request.body || null,
+        cache: 'no-store',
+        signal: AbortSignal.timeout(TIMEOUT_MILLIS),
+      });
+      text = await response.text();
+    } catch (cause) {
+      const problem = response ? 'Incomplete response' : 'No response';
+      throw new Error(`${problem} from ${location.host}. Check that the server is running.`, {
+        cause,
+      });
+    }
     if (!response.ok) throw errorOf(response, text);
     return text;
   }

@@ -1,6 +1,14 @@
 // AWS Signature Version 4, computed with WebCrypto.
 
 const encoder = new TextEncoder();
+const DAY_MILLIS = 86_400_000;
+
+/** The credentials have no key for today. */
+export class SignInExpired extends Error {
+  constructor() {
+    super('The sign-in has expired. Reload the page and sign in again.');
+  }
+}
 
 /** Browsers provide WebCrypto only over HTTPS and on loopback addresses. */
 export const canSign = () => globalThis.crypto?.subtle !== undefined;
@@ -17,6 +25,26 @@ async function hmac(key, text) {
   const algorithm = { name: 'HMAC', hash: 'SHA-256' };
   const imported = await crypto.subtle.importKey('raw', key, algorithm, false, ['sign']);
   return crypto.subtle.sign('HMAC', imported, encoder.encode(text));
+}
+
+/** Such as 20260131T120000Z. @param {number} millis since 1970 */
+const timestamp = (millis) => new Date(millis).toISOString().replace(/[-:]|\.\d+/g, '');
+
+/**
+ * Replaces the secret with the signing keys of today and tomorrow (UTC). Browsers may write session
+ * storage to disk; these keys expire, and the secret cannot be derived from them.
+ *
+ * @param {string} id @param {string} secret @param {string} token
+ * @returns {Promise<Credentials>}
+ */
+export async function credentialsOf(id, secret, token) {
+  const now = Date.now();
+  /** @type {Credentials['dayKeys']} */
+  const dayKeys = {};
+  for (const day of [now, now + DAY_MILLIS].map((millis) => timestamp(millis).slice(0, 8))) {
+    dayKeys[day] = [...new Uint8Array(await hmac(encoder.encode(`AWS4${secret}`), day))];
+  }
+  return { id, token, dayKeys };
 }
 
 /** @param {string} text */
@@ -53,7 +81,7 @@ export const canonicalQuery = (parameters) =>
  * @returns {Promise<Record<string, string>>}
  */
 export async function signedHeaders(request, service, region, credentials) {
-  const time = new Date().toISOString().replace(/[-:]|\.\d+/g, '');
+  const time = timestamp(Date.now());
   /** @type {Record<string, string>} */
   const headers = { ...request.headers, 'x-amz-date': time };
   if (credentials?.token) headers['x-amz-security-token'] = credentials.token;
@@ -61,6 +89,8 @@ export async function signedHeaders(request, service, region, credentials) {
   const scope = [time.slice(0, 8), region, service, 'aws4_request'];
   let signature = '0'.repeat(64);
   if (credentials) {
+    const dayKey = credentials.dayKeys[scope[0]];
+    if (!dayKey) throw new SignInExpired();
     const canonical = [
       request.method,
       request.path,
@@ -71,8 +101,8 @@ export async function signedHeaders(request, service, region, credentials) {
       await sha256(request.body),
     ].join('\n');
     /** @type {BufferSource} */
-    let key = encoder.encode(`AWS4${credentials.secret}`);
-    for (const part of scope) key = await hmac(key, part);
+    let key = new Uint8Array(dayKey);
+    for (const part of scope.slice(1)) key = await hmac(key, part);
     const text = ['AWS4-HMAC-SHA256', time, scope.join('/'), await sha256(canonical)].join('\n');
     signature = hex(await hmac(key, text));
   }

@@ -31,21 +31,67 @@ export const EMPTY_FILTER = { path: '', op: '=', type: 'S', value: '', value2: '
 /** @typedef {typeof EMPTY_FILTER} Filter */
 /** @typedef {typeof DEFAULTS & {filters: Filter[]}} Search */
 
+/** @type {Record<string, string[] | undefined>} */
+const CHOICES = {
+  mode: ['scan', 'query'],
+  op: KEY_OPERATORS,
+  order: ['ascending', 'descending'],
+  read: ['eventual', 'strong'],
+  match: ['all', 'any'],
+};
+const FILTER_TYPES = ['S', 'N', 'B', 'BOOL', 'NULL'];
+
+/** A parameter of the address that the console cannot have written. */
+export class AddressError extends Error {
+  /** @param {string} parameter */
+  constructor(parameter) {
+    super(`Its parameter "${parameter}" is not valid. The link may be incomplete.`);
+  }
+}
+
+/** @param {string} parameter @param {string} text @returns {unknown} */
+function jsonOf(parameter, text) {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new AddressError(parameter);
+  }
+}
+
+/** @param {string} text @returns {Filter} */
+function filterOf(text) {
+  const parts = jsonOf('filter', text);
+  if (Array.isArray(parts) && parts.every((part) => typeof part === 'string')) {
+    const [path = '', op = '=', type = 'S', value = '', value2 = ''] = parts;
+    if (path && FILTER_OPERATORS.includes(op) && FILTER_TYPES.includes(type)) {
+      return { path, op, type, value, value2 };
+    }
+  }
+  throw new AddressError('filter');
+}
+
 /** @param {URLSearchParams} parameters @returns {Search} */
 export function searchOf(parameters) {
-  const fields = Object.entries(DEFAULTS).map(([name, value]) => [
-    name,
-    parameters.get(name) ?? value,
-  ]);
-  const filters = parameters.getAll('filter').map((text) => {
-    const parts = JSON.parse(text);
-    if (!Array.isArray(parts)) throw new Error('Invalid filter in the address');
-    const [path = '', op = '=', type = 'S', value = '', value2 = ''] = parts.map(String);
-    return { path, op, type, value, value2 };
+  const fields = Object.entries(DEFAULTS).map(([name, fallback]) => {
+    const value = parameters.get(name) ?? fallback;
+    if (CHOICES[name]?.includes(value) === false) throw new AddressError(name);
+    return [name, value];
   });
-  if (filters.length > FILTERS_MAX)
-    throw new Error(`More than ${FILTERS_MAX} filters in the address`);
-  return { ...Object.fromEntries(fields), filters };
+  const filters = parameters.getAll('filter');
+  if (filters.length > FILTERS_MAX) throw new AddressError('filter');
+  return { ...Object.fromEntries(fields), filters: filters.map(filterOf) };
+}
+
+/** @param {unknown} value @returns {value is object} */
+const isMap = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** The exclusive start key. The server checks it against the schema. @param {URLSearchParams} parameters */
+export function startOf(parameters) {
+  const text = parameters.get('start');
+  if (!text) return undefined;
+  const key = jsonOf('start', text);
+  if (!isMap(key) || !Object.values(key).every(isMap)) throw new AddressError('start');
+  return /** @type {Item} */ (key);
 }
 
 /** @param {Search} search @param {Item} [start] the exclusive start key */
@@ -101,7 +147,6 @@ class Expressions {
 
   /** @param {string} subject @param {Omit<Filter, 'path'>} condition */
   condition(subject, { op, type, value, value2 }) {
-    if (!FILTER_OPERATORS.includes(op)) throw new Error(`Unknown operator ${op}`);
     if (op === 'exists') return `attribute_exists(${subject})`;
     if (op === 'not exists') return `attribute_not_exists(${subject})`;
     const operand = this.value(type, value);

@@ -1,6 +1,7 @@
 // The single-table view: items grouped by item collection, as the table or an index has them.
 
 import { h } from 'preact';
+import { startOf } from '../data/query.js';
 import { indexesOf, keyNames, keyOf, sourceOf, sourceOptions } from '../data/schema.js';
 import { attribute, orderedEntries, valueText } from '../data/values.js';
 import { action, segments } from '../ui/controls.js';
@@ -9,6 +10,7 @@ import { counted, shortened } from '../ui/format.js';
 import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { valueView } from '../ui/item-grid.js';
 import { empty, loaded } from '../ui/layout.js';
+import { ResultBar } from '../ui/result-actions.js';
 import { go, href, setParameter } from '../ui/route.js';
 import { ItemEditor } from './item-editor.js';
 
@@ -90,16 +92,14 @@ export function Collections({ table, parameters }) {
   const { element, open, close } = useDialog();
   const index = parameters.get('index') ?? '';
   const start = parameters.get('start');
-  const result = useLoad(
-    async () =>
-      api.call('Scan', {
-        TableName: table.TableName,
-        IndexName: index || undefined,
-        Limit: PAGE_SIZE,
-        ExclusiveStartKey: start ? JSON.parse(start) : undefined,
-      }),
-    [index, start],
-  );
+  const request = {
+    TableName: table.TableName,
+    IndexName: index || undefined,
+    Limit: PAGE_SIZE,
+    ExclusiveStartKey: startOf(parameters),
+    ReturnConsumedCapacity: 'TOTAL',
+  };
+  const result = useLoad(() => api.call('Scan', request), [index, start]);
   /** @param {Item} item */
   const edit = (item) => open(h(ItemEditor, { table, item, saved: result.reload, close }));
   /** @param {string} name */
@@ -107,16 +107,17 @@ export function Collections({ table, parameters }) {
   const more = result.data?.LastEvaluatedKey;
   return [
     div('row', segments('Table or index', { value: index, set }, sourceOptions(indexesOf(table)))),
-    loaded(result, ({ Items = [] }) =>
-      Items.length === 0
-        ? empty(
+    loaded(result, (page) => [
+      h(ResultBar, { sent: { operation: 'Scan', request }, page }),
+      page.Items?.length
+        ? collectionTable(table, index, page.Items, edit)
+        : empty(
             'No items',
             index
               ? 'An index contains only the items that have its key attributes.'
               : 'Nothing was found here.',
-          )
-        : collectionTable(table, index, Items, edit),
-    ),
+          ),
+    ]),
     (start || more) &&
       div(
         'row end',

@@ -3,17 +3,16 @@
 import { h } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { deleteItems } from '../data/edit.js';
-import { cliCommand } from '../data/export.js';
-import { parametersOf, readOf, searchOf } from '../data/query.js';
+import { parametersOf, readOf, searchOf, startOf } from '../data/query.js';
 import { keyNames, sourceOf } from '../data/schema.js';
 import { action } from '../ui/controls.js';
 import { Confirmation } from '../ui/dialog.js';
-import { div, span } from '../ui/dom.js';
-import { counted, number } from '../ui/format.js';
+import { div } from '../ui/dom.js';
+import { counted } from '../ui/format.js';
 import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { itemGrid } from '../ui/item-grid.js';
 import { empty, loaded } from '../ui/layout.js';
-import { DownloadDialog, TextDialog } from '../ui/result-actions.js';
+import { DownloadDialog, ResultBar } from '../ui/result-actions.js';
 import { href } from '../ui/route.js';
 import { ItemEditor } from './item-editor.js';
 import { SearchForm } from './search-form.js';
@@ -65,7 +64,7 @@ function Result({ table, read, page, keys, refresh }) {
       title: `Delete ${counted(selected.length, 'item')}?`,
       text: `They are deleted from ${table.TableName} in ${api.region}. This cannot be undone.`,
       verb: 'Delete',
-      submit: () => deleteItems(api, table, selected).finally(refresh),
+      submit: (task) => deleteItems(api.forTask(task), table, selected).finally(refresh),
       close,
     });
   const download = () =>
@@ -73,33 +72,19 @@ function Result({ table, read, page, keys, refresh }) {
       name: table.TableName,
       items: selected.length > 0 ? selected : items,
       keys,
-      pages: () => allPages(api, read),
+      pages: (task) => allPages(api.forTask(task), read),
       close,
     });
-  const command = () =>
-    h(TextDialog, {
-      title: 'AWS CLI command',
-      text: cliCommand(read.operation, read.request, api.region),
-      close,
-    });
-  const units = counted(page.ConsumedCapacity?.CapacityUnits ?? 0, 'read unit');
   return [
-    div(
-      'row between',
-      span(
-        { role: 'status' },
-        `${number(items.length)} returned of ${number(page.ScannedCount)} read · ${units}`,
-      ),
-      div(
-        'row',
-        selected.length > 0 &&
-          action(`Delete ${counted(selected.length, 'item')}`, () => open(remove()), {
-            class: 'danger',
-          }),
-        action('Download', () => open(download())),
-        action('Copy as CLI', () => open(command())),
-        action('Create item', () => edit()),
-      ),
+    h(
+      ResultBar,
+      { sent: read, page },
+      selected.length > 0 &&
+        action(`Delete ${counted(selected.length, 'item')}`, () => open(remove()), {
+          class: 'danger',
+        }),
+      action('Create item', () => edit()),
+      action('Download', () => open(download())),
     ),
     items.length === 0
       ? emptyPage(page)
@@ -114,10 +99,11 @@ export function Items({ table, parameters, changed }) {
   const search = searchOf(parameters);
   const query = parametersOf(search).toString();
   const start = parameters.get('start');
+  const startKey = startOf(parameters);
   const [runs, setRuns] = useState(0);
   const result = useLoad(async () => {
     const keys = [...keyNames(sourceOf(table, search.index)), ...keyNames(table)];
-    const read = readOf(table, search, start ? JSON.parse(start) : undefined);
+    const read = readOf(table, search, startKey);
     return { read, keys, page: await api.call(read.operation, read.request) };
   }, [query, start, runs]);
   /** The address of the page before each visited page. */

@@ -3,16 +3,15 @@
 import { h } from 'preact';
 import { useState } from 'preact/hooks';
 import { store, stored } from '../api/storage.js';
-import { cliCommand } from '../data/export.js';
 import { itemText } from '../data/values.js';
 import { action, submitOnControlEnter, submitting } from '../ui/controls.js';
 import { Confirmation } from '../ui/dialog.js';
 import { button, div, form, li, span, textarea, ul } from '../ui/dom.js';
-import { counted, number, shortened } from '../ui/format.js';
+import { shortened } from '../ui/format.js';
 import { useAction, useApi, useDialog } from '../ui/hooks.js';
 import { itemGrid } from '../ui/item-grid.js';
 import { card, empty, errorBox, heading, note } from '../ui/layout.js';
-import { DownloadDialog, TextDialog } from '../ui/result-actions.js';
+import { DownloadDialog, ResultBar, TextDialog } from '../ui/result-actions.js';
 
 const HISTORY_MAX = 50;
 const PAGE_SIZE = 100;
@@ -45,42 +44,31 @@ function useHistory(api) {
 
 /** @param {{request: Execution, page: Page, next: () => void}} properties */
 function Result({ request, page, next }) {
-  const api = useApi();
   const { element, open, close } = useDialog();
   const items = page.Items ?? [];
   const isSelect = verbOf(request.Statement) === 'SELECT';
-  /** @param {string} title @param {string} text */
-  const show = (title, text) => open(h(TextDialog, { title, text, close }));
-  const units = counted(page.ConsumedCapacity?.CapacityUnits ?? 0, 'unit');
   return [
-    div(
-      'row between',
-      span(
-        { role: 'status' },
-        `${isSelect ? `${number(items.length)} returned` : 'Statement executed'} · ${units}`,
-      ),
-      div(
-        'row',
-        items.length > 0 &&
-          action('Download', () =>
-            open(h(DownloadDialog, { name: 'result', items, keys: [], close })),
-          ),
-        action('Copy as CLI', () =>
-          show('AWS CLI command', cliCommand('ExecuteStatement', request, api.region)),
+    h(
+      ResultBar,
+      { sent: { operation: 'ExecuteStatement', request }, page, isWrite: !isSelect },
+      page.NextToken && action('Next page', next),
+      items.length > 0 &&
+        action('Download', () =>
+          open(h(DownloadDialog, { name: 'result', items, keys: [], close })),
         ),
-        page.NextToken && action('Next page', next),
-      ),
     ),
     items.length > 0
       ? itemGrid(items, [], {
           verb: 'View',
-          open: (item) => show('Item', itemText(item, false, [])),
+          open: (item) =>
+            open(h(TextDialog, { title: 'Item', text: itemText(item, false, []), close })),
         })
       : isSelect &&
         empty(
           'No items',
           page.NextToken ? 'More items remain: continue with the next page.' : 'Nothing matches.',
         ),
+    isSelect && note('PartiQL does not report how many items a statement read.'),
     element,
   ];
 }

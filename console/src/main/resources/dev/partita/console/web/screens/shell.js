@@ -4,6 +4,7 @@ import { h } from 'preact';
 import { useEffect, useErrorBoundary, useMemo, useRef, useState } from 'preact/hooks';
 import { Api } from '../api/client.js';
 import { store, stored } from '../api/storage.js';
+import { AddressError } from '../data/query.js';
 import { action, field, selectField } from '../ui/controls.js';
 import { a, aside, div, img, input, main, nav, span } from '../ui/dom.js';
 import { ApiContext } from '../ui/hooks.js';
@@ -73,6 +74,10 @@ function Screen(route) {
   useEffect(() => {
     if (error) retry();
   }, [route.parameters]);
+  if (error instanceof AddressError) {
+    const link = a({ href: href(route.path) }, 'Open the page without parameters');
+    return empty('Invalid address', error.message, ' ', link);
+  }
   if (error) return errorBox(error, retry);
   const [section = 'tables', table] = route.path;
   if (section === 'tables' && table) return h(TableScreen, route);

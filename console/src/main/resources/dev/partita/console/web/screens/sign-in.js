@@ -1,7 +1,7 @@
 // Asks for an access key when the server requires signatures.
 
 import { DEFAULT_REGION, signIn } from '../api/session.js';
-import { canSign } from '../api/signature.js';
+import { canSign, credentialsOf } from '../api/signature.js';
 import { submitting, textField } from '../ui/controls.js';
 import { button, code, form, h1, img, main } from '../ui/dom.js';
 import { useAction, useForm } from '../ui/hooks.js';
@@ -19,7 +19,7 @@ export function SignIn({ done }) {
   const { busy, error, run } = useAction();
   async function submit() {
     const [id, secret, token] = [values.id, values.secret, values.token].map((text) => text.trim());
-    done(await signIn({ id, secret, token }, values.region));
+    done(await signIn(await credentialsOf(id, secret, token), values.region));
   }
   const fields = [
     textField('Access key ID', bind('id'), {
@@ -33,7 +33,7 @@ export function SignIn({ done }) {
     errorBox(error),
     button({ class: 'primary', 'aria-busy': busy }, 'Sign in'),
     note(
-      'The secret stays in this tab and is never sent. The first key is in ',
+      'The secret is neither sent nor stored. The first key is in ',
       code('', 'administrator.credentials'),
       ' in the data directory.',
     ),

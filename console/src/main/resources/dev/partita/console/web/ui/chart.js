@@ -20,6 +20,14 @@ const TEXT = '#7d8596';
 const GRID = { stroke: '#8882', width: 1 };
 const HEIGHT = 200;
 
+/** Ticks on a 24-hour clock, with the date at the first tick of each day. @param {number[]} ticks */
+function timeLabels(ticks) {
+  const parts = ticks.map((tick) => time(tick).split(' '));
+  return parts.map(([date, clock], i) =>
+    date === parts[i - 1]?.[0] ? clock.slice(0, 5) : `${clock.slice(0, 5)}\n${date}`,
+  );
+}
+
 /** @typedef {{label: string, values: (number | null)[], dashed?: boolean}} Line */
 
 /** @param {Line[]} lines @param {number} width @returns {uPlot.Options} */
@@ -29,7 +37,13 @@ const options = (lines, width) => ({
   cursor: { drag: { x: false, y: false } },
   scales: { y: { range: (_plot, _min, max) => [0, max > 0 ? max * 1.1 : 1] } },
   axes: [
-    { stroke: TEXT, grid: GRID, ticks: GRID, space: 70 },
+    {
+      stroke: TEXT,
+      grid: GRID,
+      ticks: GRID,
+      space: 80,
+      values: (_plot, ticks) => timeLabels(ticks),
+    },
     {
       stroke: TEXT,
       grid: GRID,

@@ -1,7 +1,7 @@
 // Modal dialogs. The native element traps the focus and closes on Escape.
 
 import { h } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { action, submitting, textField } from './controls.js';
 import { button, dialog, div, form, h2, p } from './dom.js';
 import { useAction } from './hooks.js';
@@ -26,7 +26,8 @@ export function Dialog({ title, close, wide, children }) {
  * @typedef {object} FormProperties
  * @property {string} title
  * @property {string} verb the text of the submit button
- * @property {() => unknown} submit the dialog closes when it succeeds and shows its error otherwise
+ * @property {(task: Task) => unknown} submit the dialog closes when it succeeds and shows its error
+ *   otherwise; closing the dialog cancels the task
  * @property {() => void} close
  * @property {boolean} [wide]
  * @property {boolean} [destructive]
@@ -37,10 +38,16 @@ export function Dialog({ title, close, wide, children }) {
 /** @param {FormProperties} properties */
 export function FormDialog({ title, verb, submit, close, wide, destructive, disabled, children }) {
   const { busy, error, run } = useAction();
+  const [retried, retrying] = useState(/** @type {Error | null} */ (null));
+  const cancellation = useMemo(() => new AbortController(), []);
+  useLayoutEffect(() => () => cancellation.abort(), []);
   const onSubmit = submitting(() =>
     run(async () => {
-      await submit();
-      close();
+      const { signal } = cancellation;
+      retrying(null);
+      await submit({ signal, retrying });
+      // Another dialog may be open by now.
+      if (!signal.aborted) close();
     }),
   );
   return h(
@@ -52,6 +59,12 @@ export function FormDialog({ title, verb, submit, close, wide, destructive, disa
       div(
         'dialog-footer stack',
         errorBox(error),
+        busy &&
+          retried &&
+          div(
+            { class: 'notice warning', role: 'status' },
+            `Retrying. Last error: ${retried.message}`,
+          ),
         div(
           'row end',
           action('Cancel', close),

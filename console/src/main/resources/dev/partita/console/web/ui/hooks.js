@@ -2,7 +2,7 @@
 
 import { createContext } from 'preact';
 import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { Api, ApiError } from '../api/client.js';
+import { Api, isTransient } from '../api/client.js';
 
 const RETRY_MILLIS = 5000;
 
@@ -28,7 +28,7 @@ const asError = (thrown) => (thrown instanceof Error ? thrown : new Error(String
  * @template T
  * @param {() => Promise<T>} load
  * @param {unknown[]} inputs
- * @param {(data: T) => number} [refreshMillis] the pause before loading again; a client error stops it
+ * @param {(data: T) => number} [refreshMillis] the pause before loading again; a permanent error stops it
  * @returns {Loading<T>}
  */
 export function useLoad(load, inputs, refreshMillis) {
@@ -51,8 +51,7 @@ export function useLoad(load, inputs, refreshMillis) {
           data: old.key === key ? old.data : undefined,
           error: asError(thrown),
         }));
-        const isPermanent = thrown instanceof ApiError && thrown.status < 500;
-        if (refreshMillis && !isPermanent) timer = setTimeout(run, RETRY_MILLIS);
+        if (refreshMillis && isTransient(thrown)) timer = setTimeout(run, RETRY_MILLIS);
       }
     }
     void run();

@@ -1,13 +1,13 @@
-// The dialogs that every result offers: its CLI command and its download.
+// What every result offers: its cost, its CLI command and its download.
 
 import { h } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
-import { csv, jsonLines } from '../data/export.js';
+import { useRef, useState } from 'preact/hooks';
+import { cliCommand, csv, jsonLines } from '../data/export.js';
 import { action, selectField } from './controls.js';
 import { Dialog, FormDialog } from './dialog.js';
 import { div, pre, span } from './dom.js';
 import { counted, number } from './format.js';
-import { useForm } from './hooks.js';
+import { useApi, useDialog, useForm } from './hooks.js';
 import { note } from './layout.js';
 
 const DOWNLOAD_ITEMS_MAX = 100_000;
@@ -39,13 +39,47 @@ export function TextDialog({ title, text, close }) {
   );
 }
 
-/** @param {AsyncIterable<Item[]>} pages @param {{current: boolean}} cancelled */
-async function collect(pages, cancelled) {
+/** Items returned against items read. PartiQL does not report the latter. @param {Page} page */
+function countsText({ Items = [], ScannedCount }) {
+  const returned = `${number(Items.length)} returned`;
+  return ScannedCount === undefined ? returned : `${returned} of ${number(ScannedCount)} read`;
+}
+
+/**
+ * The line above a result: what it read and cost, its actions, and its CLI command.
+ *
+ * @param {object} properties
+ * @param {{operation: string, request: Record<string, unknown>}} properties.sent
+ * @param {Page} properties.page
+ * @param {boolean} [properties.isWrite]
+ * @param {Children} [properties.children] further actions
+ */
+export function ResultBar({ sent, page, isWrite, children }) {
+  const api = useApi();
+  const { element, open, close } = useDialog();
+  const units = page.ConsumedCapacity?.CapacityUnits;
+  const summary = [
+    isWrite ? 'Statement executed' : countsText(page),
+    units !== undefined && counted(units, isWrite ? 'write unit' : 'read unit'),
+  ];
+  function showCommand() {
+    const text = cliCommand(sent.operation, sent.request, api.region);
+    open(h(TextDialog, { title: 'AWS CLI command', text, close }));
+  }
+  return div(
+    'row between',
+    span({ role: 'status' }, summary.filter(Boolean).join(' · ')),
+    div('row', children, action('Copy as CLI', showCommand)),
+    element,
+  );
+}
+
+/** @param {AsyncIterable<Item[]>} pages */
+async function collect(pages) {
   /** @type {Item[]} */
   const items = [];
   let characters = 0;
   for await (const page of pages) {
-    if (cancelled.current) break;
     for (const item of page) items.push(item);
     characters += JSON.stringify(page).length;
     if (items.length > DOWNLOAD_ITEMS_MAX || characters > DOWNLOAD_CHARACTERS_MAX) {
@@ -71,21 +105,15 @@ function save(name, content) {
  * @param {string} properties.name of the file, without its extension
  * @param {Item[]} properties.items
  * @param {string[]} properties.keys
- * @param {() => AsyncIterable<Item[]>} [properties.pages] reads the whole result
+ * @param {(task: Task) => AsyncIterable<Item[]>} [properties.pages] reads the whole result
  * @param {() => void} properties.close
  */
 export function DownloadDialog({ name, items, keys, pages, close }) {
   const { values, bind } = useForm({ format: 'csv', scope: 'page' });
-  const cancelled = useRef(false);
-  useEffect(
-    () => () => {
-      cancelled.current = true;
-    },
-    [],
-  );
-  async function submit() {
-    const all = pages && values.scope === 'all' ? await collect(pages(), cancelled) : items;
-    if (cancelled.current) return;
+  /** @param {Task} task */
+  async function submit(task) {
+    const all = pages && values.scope === 'all' ? await collect(pages(task)) : items;
+    task.signal.throwIfAborted();
     if (values.format === 'csv') save(`${name}.csv`, csv(all, keys));
     else save(`${name}.jsonl`, jsonLines(all, values.format === 'typed'));
   }
