@@ -5,19 +5,61 @@ window.drive = (() => {
   addEventListener('securitypolicyviolation', (e) =>
     violations.push(`${e.violatedDirective} ${e.blockedURI}`),
   );
-  const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  const realTimeout = setTimeout.bind(window);
+  const realClear = clearTimeout.bind(window);
+  const frame = () => new Promise((resolve) => requestAnimationFrame(() => realTimeout(resolve)));
   const scope = () => document.querySelector('dialog[open]') ?? document;
   const text = () => document.body?.innerText ?? '';
+
+  // The console's pauses between polls and retries. A test that waits ends them early.
+  const pauses = new Map();
+  const SKIP_PAUSES_MILLIS = 100;
+  window.clearTimeout = (id) => {
+    pauses.delete(id);
+    realClear(id);
+  };
+  window.setTimeout = (callback, millis) => {
+    if (!(millis > SKIP_PAUSES_MILLIS && millis <= 30_000)) return realTimeout(callback, millis);
+    const end = () => {
+      clearTimeout(id);
+      callback();
+    };
+    const id = realTimeout(end, millis);
+    pauses.set(id, end);
+    return id;
+  };
+
+  /** Resolves to true when the page changes, or to false if it stays the same for a while. */
+  const change = () =>
+    new Promise((resolve) => {
+      const end = (changed) => {
+        observer.disconnect();
+        realClear(timer);
+        realTimeout(() => resolve(changed));
+      };
+      const observer = new MutationObserver(() => end(true));
+      const timer = realTimeout(() => end(false), SKIP_PAUSES_MILLIS);
+      const everything = { subtree: true, childList: true, attributes: true, characterData: true };
+      observer.observe(document, everything);
+    });
 
   async function until(what, find) {
     const deadline = performance.now() + window.patienceMillis;
     for (;;) {
-      const found = await find();
+      const found = find();
       if (found) return found;
       if (performance.now() > deadline)
         throw new Error(`Timed out waiting for ${what} in:\n${text().slice(0, 2000)}`);
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      if (!(await change()) && !find()) Array.from(pauses.values()).forEach((end) => end());
     }
+  }
+
+  // The browser reports a new address in a later task. Until then the old screen is shown.
+  let reported = location.href;
+  addEventListener('hashchange', (event) => (reported = event.newURL));
+  async function rendered() {
+    do await frame();
+    while (reported !== location.href);
   }
 
   // The last match wins: the content comes after the navigation, and new rows after old ones.
@@ -30,11 +72,36 @@ window.drive = (() => {
       ),
     );
 
+  // Tests share the page, so each one's replacements of built-in functions are undone.
+  const undos = [];
+  function replace(object, name, replacement) {
+    const original = object[name];
+    undos.push(() => (object[name] = original));
+    object[name] = replacement;
+  }
+  const drawn = [];
+
   return {
-    violations: () => violations,
+    drawn,
+    recordCanvasText: () =>
+      replace(CanvasRenderingContext2D.prototype, 'fillText', (label) => drawn.push(label)),
+    breakResponses: () =>
+      replace(Response.prototype, 'text', () => Promise.reject(new TypeError('terminated'))),
+    shiftClock: (millis) => replace(Date, 'now', () => new Date().getTime() + millis),
+
+    /** Goes to a page without requests, and returns the violations of the security policy. */
+    async leave() {
+      location.hash = '/left';
+      await rendered();
+      undos.splice(0).forEach((undo) => undo());
+      return violations.splice(0).join();
+    },
     see: async (wanted) => Boolean(await until(`"${wanted}"`, () => text().includes(wanted))),
     gone: (unwanted) => until(`no "${unwanted}"`, () => !text().includes(unwanted)),
-    closed: () => until('the dialog to close', () => scope() === document),
+    async closed() {
+      await until('the dialog to close', () => scope() === document);
+      if (reported !== location.href) await rendered();
+    },
     value: async (label) => (await control(label)).value,
     async settled() {
       await until(
@@ -45,7 +112,7 @@ window.drive = (() => {
     },
     async go(hash) {
       location.hash = hash;
-      await frame();
+      await rendered();
     },
     async click(name) {
       const usable = (e) =>
@@ -53,7 +120,7 @@ window.drive = (() => {
       const element = await until(`the button ${name}`, () => last('button, a, input', usable));
       element.focus();
       element.click();
-      await frame();
+      await rendered();
     },
     async fill(label, value) {
       const element = await control(label);
@@ -63,7 +130,7 @@ window.drive = (() => {
       element.dispatchEvent(
         new Event(element.tagName === 'SELECT' ? 'change' : 'input', { bubbles: true }),
       );
-      await Promise.resolve();
+      await (reported === location.href ? Promise.resolve() : rendered());
     },
     async call(operation, request) {
       const { Api } = await import('/console/api/client.js');

@@ -53,6 +53,8 @@ final class Chromium implements AutoCloseable {
             "--disable-background-networking",
             "--disable-component-update",
             "--disable-sync",
+            "--disable-extensions",
+            "--disable-features=BackForwardCache,SpareRendererForSitePerProcess",
             "--no-proxy-server",
             "--host-resolver-rules=MAP %s 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
                 .formatted(REMOTE_HOST),

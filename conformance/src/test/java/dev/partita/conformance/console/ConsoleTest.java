@@ -1,6 +1,7 @@
 package dev.partita.conformance.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,7 @@ import java.io.Reader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +38,10 @@ import software.amazon.awssdk.auth.credentials.AwsCredentials;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleTest {
+  // The tests of the shared server run first and share one load of the page.
+  private static final int CLUSTER = Order.DEFAULT + 1;
+  private static final int OTHER_SERVERS = Order.DEFAULT + 2;
+
   private final int daxPort = FreePorts.first(1);
   private Chromium browser;
   private Page page;
@@ -123,6 +129,19 @@ class ConsoleTest {
   }
 
   @Test
+  void retriesThrottledTasksAndExplainsFailures() throws IOException {
+    ItemScreens items = new ItemScreens(open(), "Busy").withOrders();
+    items.retryThrottledRequests((operation, count) -> {
+      String control =
+          "{'TableName':'Busy','Error':'throttle','Operation':'%s','Count':%d}"
+              .formatted(operation, count);
+      assertEquals(200, client.postToAdmin("test-controls/fail", control).status());
+    });
+    items.rejectMalformedAddresses();
+    items.reportABrokenResponse();
+  }
+
+  @Test
   void showsCollectionsAndRunsStatements() {
     ItemScreens items = new ItemScreens(open(), "Shop").withOrders();
     items.groupCollections();
@@ -162,6 +181,7 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(OTHER_SERVERS)
   void addsAReplicaAndShowsItsLink() {
     try (TestRegions regions = TestRegions.start("us-east-1", "eu-west-1")) {
       page.open(regions.endpoint("us-east-1")).see("No tables yet").inspect("no-tables");
@@ -180,6 +200,7 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(OTHER_SERVERS)
   void explainsWhyItCannotStartUnderAnUnknownName() {
     page.visit(URI.create("http://" + Chromium.REMOTE_HOST + ":" + server.address().getPort()));
     Patience.await(
@@ -193,6 +214,7 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(OTHER_SERVERS)
   void aUserHasOnlyTheirOwnPermissions() throws Exception {
     try (ClosedServer closed = ClosedServer.start(node -> node.allowedOrigins(List.of("*")))) {
       URI address = closed.endpoint();
@@ -201,6 +223,8 @@ class ConsoleTest {
       AwsCredentials administrator = closed.administrator();
       signIn(administrator.accessKeyId(), administrator.secretAccessKey()).see("No tables yet");
       new ItemScreens(page, "Private").withOrders();
+      String stored = page.evaluate("JSON.stringify(sessionStorage)").asText();
+      assertFalse(stored.contains(administrator.secretAccessKey()), stored);
       page.click("Sign out").see("Sign in to Partita");
       assertEquals(0, page.evaluate("sessionStorage.length").asInt());
 
@@ -214,15 +238,17 @@ class ConsoleTest {
       signIn(reader.accessKeyId(), reader.secretAccessKey()).see("10 returned");
       page.click("Select all").click("Delete 10 items").click("Delete").see("Deleted 0 of 10");
       page.submit("Cancel").click("Heat").see("AccessDeniedException").screenshot("denied");
+      page.drive("shiftClock", Duration.ofDays(2).toMillis());
+      page.click("Items").see("The sign-in has expired");
     }
   }
 
   @Test
-  @Order(Integer.MAX_VALUE)
+  @Order(CLUSTER)
   void worksOnAClusterWithAccessControl() throws IOException {
     ServerCluster cluster = startingCluster.join();
     Path file = cluster.dataDirectory(0).resolve("administrator.credentials");
-    Patience.await("the first key exists", () -> Files.exists(file));
+    Patience.await("the first key exists", () -> file.toFile().length() > 0);
     Properties key = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
       key.load(reader);
@@ -231,7 +257,10 @@ class ConsoleTest {
     page.open(cluster.nodes().getFirst().address()).inspect("sign-in");
     signIn(id, "wrong").see("InvalidSignatureException");
     signIn(id, key.getProperty("aws_secret_access_key")).click("Cluster").see("Healthy");
-    page.see("node2").see("Leader").see("repaired since").inspect("cluster");
+    page.see("node2").see("Leader").inspect("cluster");
+    Patience.await(
+        "every node reports its repairs",
+        () -> page.evaluate("document.body.innerText.split('start: nothing').length").asInt() == 4);
 
     ItemScreens items = new ItemScreens(page, "Clustered");
     items.editEveryType();
@@ -246,5 +275,6 @@ class ConsoleTest {
     }
     cluster.kill(2);
     page.click("Cluster").see("node node2 does not respond").see("Down").screenshot("degraded");
+    cluster.killAll(); // Idle nodes would slow down the remaining tests.
   }
 }

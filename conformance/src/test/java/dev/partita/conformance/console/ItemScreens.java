@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Scenarios for the screens that show and change items. */
 final class ItemScreens {
@@ -151,10 +154,10 @@ final class ItemScreens {
   void queryFilterAndPage() throws IOException {
     page.click("Run").see("10 returned of 10 read").inspect("scan");
     page.click("Query").fill("Partition key pk", "CUSTOMER#ada").fill("Sort key sk", "ORDER#2");
-    Map<String, Integer> counts =
-        Map.of("=", 1, "<", 1, "<=", 2, ">", 3, ">=", 4, "begins with", 1);
-    counts.forEach((operator, count) ->
-        page.fill("Condition", operator).click("Run").see(count + " returned of " + count));
+    for (String test : List.of("=:1", "<=:2", "<:1", ">:3", "begins with:1", ">=:4")) {
+      String[] parts = test.split(":", -1);
+      page.fill("Condition", parts[0]).click("Run").see(parts[1] + " returned of " + parts[1]);
+    }
     page.fill("Condition", "between").fill("And", "ORDER#4").click("Add filter");
     page.fill("Attribute", "ship.zip").fill("Operator", "<>").fill("Value", "z3");
     page.click("Run").see("2 returned of 3 read · 1 read unit").inspect("query");
@@ -178,14 +181,60 @@ final class ItemScreens {
     page.go("/tables/" + table + "/items?index=none").see("The table has no index none");
   }
 
+  /** {@code throttle} makes the next requests of an operation fail. */
+  void retryThrottledRequests(BiConsumer<String, Integer> throttle) throws IOException {
+    throttle.accept("Scan", 1);
+    page.click("Run").see("ThrottlingException").click("Retry").see("10 returned");
+    throttle.accept("Scan", 2);
+    page.click("Download").fill("Format", "plain").fill("Items", "all").submit("Download");
+    assertEquals(10, page.downloaded(table + ".jsonl").lines().count());
+
+    throttle.accept("DeleteItem", 1_000_000);
+    page.click("Select all").click("Delete 10 items").click("Delete").see("Retrying");
+    set("late", "1", "note", "{'S':'shown when the deletion has ended'}");
+    page.inspect("retrying").submit("Cancel").see("11 returned");
+    throttle.accept("DeleteItem", 3);
+    page.click("Select all").click("Delete 11 items").submit("Delete").see("No items");
+  }
+
+  void rejectMalformedAddresses() {
+    for (String address :
+        List.of(
+            "items?filter=[\"a\",",
+            "items?start={",
+            "items?filter=[\"a\",\"~\"]",
+            "items?mode=other",
+            "collections?start=[1]")) {
+      String[] parts = address.split("[?=]", -1);
+      page.go(
+          "/tables/%s/%s?%s=%s"
+              .formatted(table, parts[0], parts[1], URLEncoder.encode(parts[2], UTF_8)));
+      page.see("\"" + parts[1] + "\" is not valid").inspect("invalid-address");
+      page.click("Open the page without parameters").see("0 returned of 0 read");
+    }
+  }
+
+  /** A response that breaks off must not show the browser's own words. */
+  void reportABrokenResponse() {
+    page.drive("breakResponses");
+    page.click("Items").see("Incomplete response from 127.0.0.1");
+  }
+
+  private String copiedCommand() {
+    page.click("Copy as CLI").inspect("command");
+    String command = page.evaluate("document.querySelector('dialog pre').textContent").asText();
+    page.submit("Close");
+    return command;
+  }
+
   void runCopiedCommand() throws IOException, InterruptedException {
     Chromium.program("aws");
     String pk = "it's $(echo x) `echo y` \\ é";
     page.click("Create item");
     page.fill("Item", Chromium.JSON.writeValueAsString(Map.of("pk", pk, "sk", "1"))).submit("Save");
     page.click("Query").fill("Partition key pk", pk).fill("Order", "descending").click("Run");
-    page.see("1 returned").click("Copy as CLI").inspect("command");
-    String command = page.evaluate("document.querySelector('dialog pre').textContent").asText();
+    page.see("1 returned");
+    String command = copiedCommand();
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", command + " --output json");
     Map<String, String> environment = shell.redirectErrorStream(true).environment();
     environment.keySet().removeIf(name -> name.startsWith("AWS_"));
@@ -202,6 +251,9 @@ final class ItemScreens {
   void groupCollections() {
     page.click("Collections").see("5 items").see("ada@example.com").inspect(table + "-collections");
     page.click("byStatus").see("6 items").gone("ada@example.com").inspect(table + "-index-view");
+    page.see("8 returned of 8 read · 2 read units");
+    String command = copiedCommand();
+    assertTrue(command.matches("(?s)aws dynamodb scan .*--index-name byStatus .*"), command);
     page.click("open").see("2 returned of 2 read");
   }
 
@@ -209,6 +261,7 @@ final class ItemScreens {
     String select = "SELECT email FROM " + table + " WHERE pk = 'CUSTOMER#ada' AND sk = 'PROFILE'";
     page.click("PartiQL").fill("Statement", "SELEC").click("Run").see("ValidationException");
     page.fill("Statement", select).press("Enter", 13, true).see("ada@example.com");
+    page.see("1 returned · 0.5 read units").see("does not report how many items");
     page.inspect(table + "-partiql").fill("Statement", select.replace("SELECT email", "DELETE"));
     page.click("Run").see("Run this DELETE?").submit("Delete").see("Statement executed");
     page.reload().click(select);

@@ -100,6 +100,13 @@ final class MonitoringScreens {
     page.go("/tables/" + table + "/charts").see("PutItem").see("Consumed").inspect("charts");
     String description = page.evaluate("document.querySelectorAll('.chart')[1].ariaLabel").asText();
     assertTrue(description.matches("Write units per second: Consumed up to 0\\.\\d+"), description);
+    page.drive("recordCanvasText");
+    page.fill("Time range", "24h");
+    Patience.await(
+        "the time axis has a 24-hour clock",
+        () ->
+            page.evaluate("drive.drawn.some((text) => /^(1[3-9]|2\\d):00$/.test(text))")
+                .asBoolean());
 
     // One read and one write unit are the minimum: 730 hours * ($0.00013 + $0.00065).
     page.click("Cost").see("$0.57").inspect("cost").fill("Write unit per hour", "1").see("$730.09");

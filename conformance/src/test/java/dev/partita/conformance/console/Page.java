@@ -49,9 +49,10 @@ final class Page {
     }
   }
 
-  /** Loads the console of a server, and waits until it has started. */
+  /** Shows the first screen of a server's console, which is loaded only if it is not open. */
   Page open(URI server) {
-    return visit(server).step("settled");
+    boolean isOpen = server.resolve("/").equals(URI.create(evaluate("origin").asText() + "/"));
+    return (isOpen ? go("/") : visit(server)).step("settled");
   }
 
   Page visit(URI server) {
@@ -154,10 +155,11 @@ final class Page {
     return this;
   }
 
-  /** Checks that no script failed or violated the content security policy, and leaves the page. */
+  /**
+   * Checks that no script failed or violated the content security policy, and leaves the screen.
+   */
   void leave() {
-    String violations = evaluate("window.drive?.violations().join() ?? ''").asText();
-    browser.send("Page.navigate", Map.of("url", "about:blank"));
+    String violations = evaluate("window.drive?.leave() ?? ''").asText();
     assertEquals(List.of(), browser.takeExceptions());
     assertEquals("", violations);
   }
