@@ -10,8 +10,8 @@ import pytest
 @pytest.fixture(scope="session")
 def endpoint() -> Iterator[str]:
     command = [os.environ.get("PARTITA", "partita"), "start", "--in-memory", "--port", "0"]
-    # A partition accepts 100 write units a second instead of 1,000.
-    command += ["--capacity", "enforced", "--partition-limit", "100"]
+    # A partition accepts 10 write units a second instead of 1,000.
+    command += ["--capacity", "enforced", "--partition-limit", "10"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
         try:
             ready = next((line for line in server.stdout or [] if line.startswith("ready ")), None)

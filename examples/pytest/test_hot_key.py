@@ -9,7 +9,7 @@ from botocore.exceptions import ClientError
 
 DAY = "2026-12-06"
 SHARDS = 4
-# 350 write units: a partition that accepts one is in debt for seconds.
+# 350 write units: a partition that accepts one is in debt for half a minute.
 REPORT = "x" * 350 * 1024
 
 
@@ -27,7 +27,7 @@ def table(endpoint: str, request: pytest.FixtureRequest) -> Any:
         ],
     )
     created.meta.client.get_waiter("table_exists").wait(
-        TableName=created.name, WaiterConfig={"Delay": 1}
+        TableName=created.name, WaiterConfig={"Delay": 0.05, "MaxAttempts": 6000}
     )
     return created
 
