@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,17 +48,27 @@ class ChildServerTest {
             .start();
     try {
       URI endpoint = URI.create(parent.inputReader(UTF_8).readLine());
-      List<ProcessHandle> children = parent.children().toList();
-      assertEquals(1, children.size());
-      parent.destroyForcibly().waitFor();
-      // An orphan that nobody reaps counts as alive, but has no command.
-      while (children.get(0).info().command().isPresent()) {
+      assertTrue(accepts(endpoint));
+      // The processes of the failed starts may still be ending.
+      while (parent.children().count() > 1) {
         Thread.sleep(20);
       }
-      assertThrows(
-          ConnectException.class, () -> new Socket(endpoint.getHost(), endpoint.getPort()).close());
+      ProcessHandle child = parent.children().findAny().orElseThrow();
+      parent.destroyForcibly().waitFor();
+      // An orphan that nobody reaps counts as alive, but has no command. Its port closes later.
+      while (child.info().command().isPresent() || accepts(endpoint)) {
+        Thread.sleep(20);
+      }
     } finally {
       parent.destroyForcibly();
+    }
+  }
+
+  private static boolean accepts(URI endpoint) throws IOException {
+    try (Socket socket = new Socket(endpoint.getHost(), endpoint.getPort())) {
+      return socket.isConnected();
+    } catch (SocketException refusedOrReset) {
+      return false;
     }
   }
 }
