@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -94,6 +95,13 @@ public final class HttpRequest {
    */
   public @Nullable String header(CharSequence name) {
     return headers.get(name);
+  }
+
+  /** The value of a header that was sent exactly once; otherwise null. */
+  public @Nullable String onlyHeader(CharSequence name) {
+    Iterator<? extends CharSequence> values = headers.valueCharSequenceIterator(name);
+    CharSequence value = values.hasNext() ? values.next() : null;
+    return value == null || values.hasNext() ? null : value.toString();
   }
 
   /** All values of a header in the order sent; may be empty. */

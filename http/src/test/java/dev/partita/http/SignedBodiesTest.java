@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,6 +50,24 @@ class SignedBodiesTest {
         client.post("/", "", body);
         assertEquals("-", client.read().text());
       }
+    }
+  }
+
+  @Test
+  void aRepeatedHeaderHasNoOnlyValue() throws Exception {
+    RequestHandler handler =
+        (request, responder) -> {
+          String value = String.valueOf(request.onlyHeader(HeaderNames.constant("a")));
+          responder.respond(() -> HttpResponse.text(200, "text/plain", value));
+        };
+    try (TestServer server = new TestServer(handler);
+        WireClient client = server.connect()) {
+      for (String headers : List.of("", "A: 1\r\na: 1\r\n", "a: 1\r\nB: 2\r\na:\r\n")) {
+        client.post("/", headers, new byte[0]);
+        assertEquals("null", client.read().text(), headers);
+      }
+      client.post("/", "A: 1\r\nB: 2\r\n", new byte[0]);
+      assertEquals("1", client.read().text());
     }
   }
 

@@ -102,6 +102,11 @@ public final class SignedHeaders {
   }
 
   private static boolean appendValues(StringBuilder out, HttpRequest request, CharSequence name) {
+    String only = request.onlyHeader(name);
+    if (only != null) {
+      out.append(trimmed(only));
+      return true;
+    }
     List<String> values = request.headerValues(name);
     for (int i = 0; i < values.size(); i++) {
       (i == 0 ? out : out.append(',')).append(trimmed(values.get(i)));
