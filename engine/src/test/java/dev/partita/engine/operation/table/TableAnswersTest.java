@@ -173,6 +173,21 @@ class TableAnswersTest {
   }
 
   @Test
+  void changesOfTheTableClassAreStoredFromFormat5On() throws Exception {
+    memory.node.catalog().useFormat(4);
+    memory.node.create("abc", 1, DerivedData.NONE);
+    String update = "{'TableName':'abc','TableClass':'%s'}";
+    assertContains("UpdateTable", update.formatted("STANDARD_INFREQUENT_ACCESS"), "'UPDATING'");
+    memory.node.catalog().useFormat(5);
+    memory.node.scheduler.advance(Duration.ofSeconds(1));
+    assertContains("UpdateTable", update.formatted("STANDARD"), "'UPDATING'");
+    memory.node.restart();
+    assertEquals(
+        List.of(memory.node.clock.wallMillis()),
+        memory.node.catalog().tables().get("abc").settings().classChanges());
+  }
+
+  @Test
   void pagesOfNames() {
     memory.node.create("abc", 1, DerivedData.NONE);
     memory.node.create("abd", 1, DerivedData.NONE);
