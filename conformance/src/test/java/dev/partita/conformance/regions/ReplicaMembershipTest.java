@@ -18,10 +18,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.Patience;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -30,10 +35,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexUpdate;
 import software.amazon.awssdk.services.dynamodb.model.IndexStatus;
+import software.amazon.awssdk.services.dynamodb.model.OperationType;
 import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
+import software.amazon.awssdk.services.dynamodb.model.Record;
 import software.amazon.awssdk.services.dynamodb.model.ReplicaStatus;
 import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.TableClass;
@@ -197,6 +205,37 @@ class ReplicaMembershipTest {
         .anyMatch(index ->
             index.indexStatus() == IndexStatus.ACTIVE
                 && index.keySchema().equals(List.of(hash(key))));
+  }
+
+  @Test
+  void anExpiryReplicatesAndNamesTheServiceOnlyAtItsOrigin() {
+    SdkGlobalTable table = SdkGlobalTable.of(regions, "expiring", AP, EU);
+    table
+        .in(AP)
+        .updateTimeToLive(r ->
+            r.tableName("expiring")
+                .timeToLiveSpecification(s -> s.attributeName("until").enabled(true)));
+    // Later than any clock that another test shifts.
+    long until = Instant.now().plus(Duration.ofDays(10)).getEpochSecond();
+    Map<String, AttributeValue> item =
+        Map.of("id", AttributeValue.fromS("a"), "until", AttributeValue.fromN("" + until));
+    table.in(AP).putItem(r -> r.tableName("expiring").item(item));
+    table.awaitIds(EU, Set.of("a"));
+    regions.post(AP, "test-controls/shift-clock", "{\"By\": \"11d\"}");
+    table.awaitIds(EU, Set.of());
+    assertEquals("Service", awaitRemoval(table, AP).userIdentity().type());
+    assertNull(awaitRemoval(table, EU).userIdentity());
+  }
+
+  private static Record awaitRemoval(SdkGlobalTable table, String region) {
+    String arn = table.describe(region).latestStreamArn();
+    Supplier<Optional<Record>> removal =
+        () ->
+            regions.records(region, arn).stream()
+                .filter(record -> record.eventName() == OperationType.REMOVE)
+                .findAny();
+    Patience.await("a removal in " + region, () -> removal.get().isPresent());
+    return removal.get().orElseThrow();
   }
 
   @Test

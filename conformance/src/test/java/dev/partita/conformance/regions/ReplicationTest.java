@@ -119,19 +119,9 @@ class ReplicationTest {
 
   private List<String> streamedValues(ReplicatedTable table, String region) {
     String arn = table.describe(region).path("LatestStreamArn").asText();
-    var streams = regions.streams(region);
-    List<String> values = new ArrayList<>();
-    for (var shard : streams.describeStream(r -> r.streamArn(arn)).streamDescription().shards()) {
-      String iterator =
-          streams
-              .getShardIterator(
-                  r -> r.streamArn(arn).shardId(shard.shardId()).shardIteratorType("TRIM_HORIZON"))
-              .shardIterator();
-      for (var record : streams.getRecords(r -> r.shardIterator(iterator)).records()) {
-        values.add(record.dynamodb().newImage().get("v").s());
-      }
-    }
-    return values;
+    return regions.records(region, arn).stream()
+        .map(record -> record.dynamodb().newImage().get("v").s())
+        .toList();
   }
 
   @Test

@@ -44,6 +44,7 @@ import software.amazon.awssdk.http.apache.ApacheHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.Record;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /**
@@ -223,6 +224,22 @@ public final class TestRegions implements AutoCloseable {
   /** As {@link #client}, for DynamoDB Streams. */
   public DynamoDbStreamsClient streams(String region) {
     return streams.computeIfAbsent(region, _ -> build(DynamoDbStreamsClient.builder(), region));
+  }
+
+  /** The first page of each shard of a stream. */
+  public List<Record> records(String region, String streamArn) {
+    DynamoDbStreamsClient client = streams(region);
+    List<Record> records = new ArrayList<>();
+    for (var shard :
+        client.describeStream(r -> r.streamArn(streamArn)).streamDescription().shards()) {
+      String iterator =
+          client
+              .getShardIterator(r ->
+                  r.streamArn(streamArn).shardId(shard.shardId()).shardIteratorType("TRIM_HORIZON"))
+              .shardIterator();
+      records.addAll(client.getRecords(r -> r.shardIterator(iterator)).records());
+    }
+    return records;
   }
 
   /** A client of any AWS service. The caller closes it. */
