@@ -203,7 +203,8 @@ final class DesiredTables {
             ? null
             : TableSettingsRules.keyArn(host.identity(), overrides.kmsKey()),
         present.deletionProtectionEnabled(),
-        present.insights());
+        present.insights(),
+        present.classChangesAfter(tableClass, now));
   }
 
   private ThroughputChanges changes(Throughput present, SharedSettings.Units units) {
