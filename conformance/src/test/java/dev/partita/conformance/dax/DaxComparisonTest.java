@@ -180,7 +180,7 @@ class DaxComparisonTest {
     int page = 0;
     while (page < PAGES_MAX && viaDax != null && viaHttp != null) {
       Outcome actual = call(sides.dax, name, viaDax, mayHit);
-      if (actual.text == null) {
+      if (actual.text == null || isKeyOfWrongType(actual, body)) {
         refusedByClient.incrementAndGet();
         break;
       }
@@ -210,6 +210,12 @@ class DaxComparisonTest {
       viaHttp = nextPage(viaHttp, (Json.ObjectOf) expected.response);
     }
     return page;
+  }
+
+  /** The optimizing compiler drops the message by which {@link #describe} knows this failure. */
+  private static boolean isKeyOfWrongType(Outcome actual, String body) {
+    return actual.text.equals(NullPointerException.class.getName())
+        && body.contains("{\"S\":\"wrong type\"}");
   }
 
   /** Whether both sides read an index that may lack the latest writes. */
