@@ -26,7 +26,7 @@ class AdminCommandTest {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
     return new PartitaCommand(
-            configuration -> {
+            (_, _) -> {
               throw new IOException("nothing is to be started");
             },
             Map.of(),

@@ -19,7 +19,7 @@ class UnreachableServerTest {
 
   private int run(String endpoint, String words) {
     return new PartitaCommand(
-            configuration -> {
+            (_, _) -> {
               throw new IOException("nothing is to be started");
             },
             Map.of("AWS_ENDPOINT_URL", endpoint),
