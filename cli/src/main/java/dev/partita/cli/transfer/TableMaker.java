@@ -70,12 +70,14 @@ final class TableMaker {
     List<String> skipped = new ArrayList<>(schema.skipped());
     for (Map.Entry<String, JsonTree> update : schema.updates().entrySet()) {
       String operation = update.getKey();
-      Map<String, Object> request = new LinkedHashMap<>(update.getValue().members());
+      JsonTree request = update.getValue();
       if (operation.equals("PutResourcePolicy")) {
-        request.put("ResourceArn", arn);
+        Map<String, Object> members = new LinkedHashMap<>(request.members());
+        members.put("ResourceArn", arn);
+        request = new JsonTree(members);
       }
       try {
-        client.send(operation, new JsonTree(request));
+        client.send(operation, request);
       } catch (ApiException refused) {
         if (!operation.equals(EXPIRY)) {
           skipped.add(
