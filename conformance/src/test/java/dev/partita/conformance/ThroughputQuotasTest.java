@@ -10,7 +10,10 @@ import java.time.ZoneOffset;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <p>Source: answers of AWS, October 2026.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThroughputQuotasTest {
   private static final String HIGHER_LIMITS =
       " Refer to the Amazon DynamoDB Developer Guide for current limits and how to request higher"
@@ -132,6 +136,7 @@ class ThroughputQuotasTest {
   }
 
   @Test
+  @Order(1) // It counts the units of all tables.
   void anAccountHasSoManyUnits() {
     assertEquals(
         "The requested ReadCapacityUnits, 40001, is above the per table maximum for the account in"

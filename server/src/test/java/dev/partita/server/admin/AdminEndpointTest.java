@@ -19,13 +19,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AdminEndpointTest {
   private static final String OWN_HOST = "Host: localhost:8000\r\n";
   private static final String JSON = "Content-Type: application/json\r\n";
@@ -108,6 +112,7 @@ class AdminEndpointTest {
   }
 
   @Test
+  @Order(1) // It counts the node's requests and partitions.
   void tellsFiguresThatPrometheusReads() throws Exception {
     assertEquals(200, api("ListTables", "{}").status());
     assertEquals(400, api("DescribeTable", "{\"TableName\":\"none\"}").status());
