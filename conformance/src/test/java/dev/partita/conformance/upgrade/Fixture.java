@@ -1,6 +1,7 @@
 package dev.partita.conformance.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.partita.base.Formats;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +120,13 @@ record Fixture(int format, Scenario scenario) {
   record Extracted(Program program, Instant time, JsonNode dump) {}
 
   Extracted extract(Path root) throws IOException {
-    return extract(archive(), root);
+    Extracted extracted = extract(archive(), root);
+    if (format >= 2 && format <= 4) {
+      // Those builds wrongly reported the warm throughput from before the split to 8 partitions.
+      ObjectNode warm = (ObjectNode) extracted.dump().at("/orders/Description/WarmThroughput");
+      warm.put("ReadUnitsPerSecond", 24_000).put("WriteUnitsPerSecond", 8_000);
+    }
+    return extracted;
   }
 
   static Extracted extract(Path archive, Path root) throws IOException {
