@@ -23,6 +23,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,7 +143,7 @@ class DaxComparisonTest {
       Patience.await(
           name + " is active",
           () ->
-              send(sides.http, "DescribeTable", request)
+              send(sides.http, "DescribeTable", request.print())
                   .text()
                   .contains("\"TableStatus\":\"ACTIVE\""));
     }
@@ -184,11 +185,13 @@ class DaxComparisonTest {
         refusedByClient.incrementAndGet();
         break;
       }
-      Outcome expected = call(sides.http, name, viaHttp, mayHit);
+      Outcome expected = call(sides.http, name, viaHttp.print(), mayHit);
       String wanted = String.valueOf(expected.text).replace(sides.viaHttp, sides.viaDax);
       // The client asks for the key schema first, so a missing table hides other errors.
       boolean bothMissTable = body.contains("-unknown\"") && expected.response == null;
-      if (!wanted.equals(actual.text) && !(bothMissTable && actual.response == null)) {
+      if (!wanted.equals(actual.text)
+          && !(bothMissTable && actual.response == null)
+          && !(expected.response == null && failsInAnotherOrder(sides, name, viaHttp, actual))) {
         if (mayLag(viaHttp, actual, expected)
             && differences.isEmpty()
             && System.nanoTime() - start < Patience.MAX.toNanos()) {
@@ -210,6 +213,32 @@ class DaxComparisonTest {
       viaHttp = nextPage(viaHttp, (Json.ObjectOf) expected.response);
     }
     return page;
+  }
+
+  /**
+   * Whether HTTP gives the same error for an invalid batch if another of its tables comes first.
+   * The DAX client does not keep their order, and the first invalid table is reported.
+   */
+  private static boolean failsInAnotherOrder(
+      Sides sides, String name, Json.ObjectOf request, Outcome actual)
+      throws ReflectiveOperationException {
+    if (actual.response != null
+        || !(request.members().get("RequestItems") instanceof Json.ObjectOf tables)) {
+      return false;
+    }
+    List<String> members = new ArrayList<>();
+    tables
+        .members()
+        .forEach((table, of) -> members.add(Json.text(table).print() + ":" + of.print()));
+    for (int rotation = 1; rotation < members.size(); rotation++) {
+      Collections.rotate(members, 1);
+      String body = request.print().replace(tables.print(), "{" + String.join(",", members) + "}");
+      String error = call(sides.http, name, body, false).text;
+      if (error.replace(sides.viaHttp, sides.viaDax).equals(actual.text)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The optimizing compiler drops the message by which {@link #describe} knows this failure. */
@@ -260,7 +289,7 @@ class DaxComparisonTest {
     }
   }
 
-  private static Outcome call(ApiClient client, String name, Json request, boolean mayHit)
+  private static Outcome call(ApiClient client, String name, String request, boolean mayHit)
       throws ReflectiveOperationException {
     ApiAnswer answer = send(client, name, request);
     Json.ObjectOf json = (Json.ObjectOf) Json.parse(answer.text());
@@ -281,9 +310,9 @@ class DaxComparisonTest {
     return new Outcome(describe(error), null);
   }
 
-  private static ApiAnswer send(ApiClient client, String name, Json request) {
+  private static ApiAnswer send(ApiClient client, String name, String request) {
     try {
-      return client.send(name, request.print());
+      return client.send(name, request);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
