@@ -12,6 +12,8 @@
   <properties>
     <!-- The tests mostly wait, for elections and for members that are gone. -->
     <test.forks>3</test.forks>
+    <!-- The tests mostly wait for elections, so the optimizing compiler does not pay off. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@ public final class Patience {
   public static final Duration MAX = Duration.ofSeconds(Long.getLong("partita.patience", 300));
 
   private static final long PAUSE_MILLIS = 10;
+  private static final long PAUSE_MILLIS_MAX = 100;
 
   private Patience() {}
 
@@ -34,7 +35,9 @@ public final class Patience {
     long start = System.nanoTime();
     while (!holds.getAsBoolean()) {
       assertTrue(System.nanoTime() - start < MAX.toNanos(), () -> "waited in vain: " + what.get());
-      pause();
+      // Polling takes processor time from the servers, so a long wait polls less often.
+      long waitedMillis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+      sleep(Math.clamp(waitedMillis / 20, PAUSE_MILLIS, PAUSE_MILLIS_MAX));
     }
   }
 
@@ -66,8 +69,12 @@ public final class Patience {
 
   /** Waits for a moment before something is tried again. */
   public static void pause() {
+    sleep(PAUSE_MILLIS);
+  }
+
+  private static void sleep(long millis) {
     try {
-      Thread.sleep(PAUSE_MILLIS);
+      Thread.sleep(millis);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(interrupted);

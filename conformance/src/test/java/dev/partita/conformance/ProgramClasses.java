@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -87,13 +88,17 @@ public final class ProgramClasses {
     String stamp = stamp(entries);
     if (!Files.exists(STAMP) || !Files.readString(STAMP).equals(stamp)) {
       Directories.empty(Files.createDirectories(DIRECTORY));
+      Set<String> own = new TreeSet<>();
       for (Path entry : entries) {
         if (Files.isDirectory(entry)) {
           pack(entry, jar(entry, entries));
+          own.addAll(classNames(entry));
         }
       }
       extractRocksDb();
-      dump(train(classPath), jars);
+      Set<String> classes = train(classPath);
+      classes.addAll(own);
+      dump(Files.write(DIRECTORY.resolve("classes.txt"), classes), jars);
       Files.writeString(STAMP, stamp);
     }
     return jvm(
@@ -138,8 +143,18 @@ public final class ProgramClasses {
     }
   }
 
-  /** Runs a cluster and some commands, and returns a file that lists the classes they loaded. */
-  private static Path train(String classPath) throws IOException, InterruptedException {
+  private static List<String> classNames(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files
+          .map(file -> directory.relativize(file).toString())
+          .filter(name -> name.endsWith(".class") && !name.endsWith("-info.class"))
+          .map(name -> name.substring(0, name.lastIndexOf('.')))
+          .toList();
+    }
+  }
+
+  /** Runs a cluster and some commands, and returns the lines of their class lists. */
+  private static Set<String> train(String classPath) throws IOException, InterruptedException {
     Path lists = Files.createDirectory(DIRECTORY.resolve("lists"));
     options = jvm("-XX:DumpLoadedClassList=" + lists.resolve("%p"), "-cp", classPath);
     Path data = Files.createDirectory(DIRECTORY.resolve("data"));
@@ -163,7 +178,7 @@ public final class ProgramClasses {
             .forEach(line -> classes.add(line.replaceFirst(" id: \\d+$", "")));
       }
     }
-    return Files.write(DIRECTORY.resolve("classes.txt"), classes);
+    return classes;
   }
 
   private static void dump(Path classes, String jars) throws IOException, InterruptedException {
