@@ -27,6 +27,10 @@ public final class ListContributorInsights implements Operation<ListContributorI
   public record Request(
       @Nullable String table, @Nullable String after, @Nullable Integer resultsMax) {}
 
+  public ListContributorInsights(TableCatalog catalog, RequestRouter router) {
+    this(catalog, router, InsightsStatus.IMMEDIATE);
+  }
+
   public ListContributorInsights(
       TableCatalog catalog, RequestRouter router, InsightsStatus status) {
     this.status = status;

@@ -1,7 +1,9 @@
 package dev.partita.engine.operation.table;
 
+import dev.partita.base.Clock;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.TableChange;
+import dev.partita.engine.controlplane.TransitionDelay;
 import dev.partita.engine.metadata.ContributorInsights;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.RequestRouter;
@@ -31,6 +33,10 @@ public final class UpdateContributorInsights
       @Nullable String index,
       ContributorInsightsAction action,
       @Nullable ContributorInsightsMode mode) {}
+
+  public UpdateContributorInsights(RequestRouter router, ControlPlane controlPlane, Clock clock) {
+    this(router, controlPlane, new InsightsStatus(TransitionDelay.NONE, clock));
+  }
 
   public UpdateContributorInsights(
       RequestRouter router, ControlPlane controlPlane, InsightsStatus status) {

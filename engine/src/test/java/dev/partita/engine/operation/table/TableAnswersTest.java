@@ -1,6 +1,7 @@
 package dev.partita.engine.operation.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.engine.Engine;
@@ -170,6 +171,16 @@ class TableAnswersTest {
     String update = "{'TableName':'abc','WarmThroughput':{'WriteUnitsPerSecond':%d}}";
     assertContains("UpdateTable", update.formatted(5_000), "decreasing WarmThroughput");
     assertContains("UpdateTable", update.formatted(7_000), warm.formatted(18_000, 7_000));
+  }
+
+  @Test
+  void anUnrelatedUpdateDoesNotStoreTheGrowth() {
+    memory.node.create("abc", 6, DerivedData.NONE);
+    String update = "{'TableName':'abc','DeletionProtectionEnabled':true}";
+    assertContains("UpdateTable", update, "'ReadUnitsPerSecond':18000");
+    memory.node.scheduler.advance(Duration.ofSeconds(1));
+    assertTrue(memory.node.catalog().find("abc").settings().deletionProtectionEnabled());
+    assertNull(memory.node.catalog().find("abc").settings().warmThroughput());
   }
 
   @Test

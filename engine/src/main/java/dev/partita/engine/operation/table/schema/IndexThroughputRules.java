@@ -112,8 +112,12 @@ public final class IndexThroughputRules {
     ProvisionedThroughput throughput = asked == null ? null : asked.provisionedThroughput();
     checkThroughput(index, throughput, asked, billing);
     WarmThroughput askedWarm = asked == null ? null : asked.warmThroughput();
-    WarmUnits warm = WarmUnits.ofIndex(index, billing.before);
-    warm.checkUpdate(askedWarm, index.name());
+    WarmUnits grown = WarmUnits.ofIndex(index, billing.before);
+    grown.checkUpdate(askedWarm, index.name());
+    WarmUnits warm =
+        billing.switched() || askedWarm != null
+            ? grown
+            : WarmUnits.ofSettings(index, billing.before);
     OnDemandThroughput bounds =
         ThroughputBounds.update(
             billing.after,

@@ -138,7 +138,16 @@ public final class TableSettingsRules {
    */
   public TableSettings update(
       TableDescriptor table, UpdateTableRequest request, long now, int format) {
-    TableSettings present = table.settings();
+    return update(table.settings(), warmUnits(table), request, now, format);
+  }
+
+  /** The settings after UpdateTable, for a table that has not grown by splits. */
+  public TableSettings update(TableSettings present, UpdateTableRequest request, long now) {
+    return update(present, warmUnits(present), request, now, TableSettings.CLASS_CHANGES_FORMAT);
+  }
+
+  private TableSettings update(
+      TableSettings present, WarmUnits grown, UpdateTableRequest request, long now, int format) {
     BillingMode billingMode = billingModeAfter(present, request);
     boolean switched = billingMode != present.billingMode();
     boolean onDemand = billingMode == BillingMode.PAY_PER_REQUEST;
@@ -157,8 +166,9 @@ public final class TableSettingsRules {
       read = throughput.readCapacityUnits();
       write = throughput.writeCapacityUnits();
     }
-    WarmUnits warm = warmUnits(table);
-    warm.checkUpdate(request.warmThroughput(), null);
+    grown.checkUpdate(request.warmThroughput(), null);
+    // Stored units also split the table's replicas, so growth alone is not stored.
+    WarmUnits warm = switched || request.warmThroughput() != null ? grown : warmUnits(present);
     boolean provisionedBefore = present.billingMode() == BillingMode.PROVISIONED;
     boolean increased = read > present.readCapacityUnits() || write > present.writeCapacityUnits();
     boolean decreased = read < present.readCapacityUnits() || write < present.writeCapacityUnits();
@@ -196,13 +206,17 @@ public final class TableSettingsRules {
 
   /** What a table takes at once. */
   public static WarmUnits warmUnits(TableDescriptor table) {
-    TableSettings settings = table.settings();
+    return warmUnits(table.settings())
+        .grownBy(table.partitionMap(), table.settings().billingMode());
+  }
+
+  /** What a table takes at once, without its growth by splits. */
+  public static WarmUnits warmUnits(TableSettings settings) {
     return WarmUnits.of(
-            settings.billingMode(),
-            settings.readCapacityUnits(),
-            settings.writeCapacityUnits(),
-            settings.warmThroughput())
-        .grownBy(table.partitionMap(), settings.billingMode());
+        settings.billingMode(),
+        settings.readCapacityUnits(),
+        settings.writeCapacityUnits(),
+        settings.warmThroughput());
   }
 
   private static void checkChanges(

@@ -55,12 +55,13 @@ public record WarmUnits(long read, long write) {
 
   /** Those of a global index in a table with this billing mode. */
   public static WarmUnits ofIndex(GlobalIndex index, BillingMode billingMode) {
+    return ofSettings(index, billingMode).grownBy(index.partitionMap(), billingMode);
+  }
+
+  /** Those of a global index, without its growth by splits. */
+  static WarmUnits ofSettings(GlobalIndex index, BillingMode billingMode) {
     return of(
-            billingMode,
-            index.readCapacityUnits(),
-            index.writeCapacityUnits(),
-            index.warmThroughput())
-        .grownBy(index.partitionMap(), billingMode);
+        billingMode, index.readCapacityUnits(), index.writeCapacityUnits(), index.warmThroughput());
   }
 
   private static WarmUnits initial(BillingMode billingMode, long read, long write) {
