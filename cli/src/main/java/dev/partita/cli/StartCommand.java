@@ -101,9 +101,13 @@ final class StartCommand {
       return 1;
     }
     CountDownLatch stopped = new CountDownLatch(1);
+    Thread initializer = Thread.currentThread();
     stopSignal.onStop(() -> {
       node.close();
       stopped.countDown();
+      if (!isInitialized.get()) {
+        initializer.interrupt(); // It would keep retrying at the closed port.
+      }
     });
     greet(out, node, configuration);
     if (init != null) {

@@ -73,6 +73,17 @@ class StartInitTest {
   }
 
   @Test
+  void aStopEndsTheInitialization() {
+    String[] words = {"start", "--port", "0", "--in-memory", "--init", init.toString()};
+    int exitCode =
+        new PartitaCommand(RunningServer.STARTER, Map.of(), Runnable::run)
+            .run(words, new PrintWriter(out, true), new PrintWriter(err, true));
+    assertTrue(Thread.interrupted(), err::toString);
+    assertEquals(0, exitCode, err::toString);
+    assertFalse(out.toString().contains("\nready "), out::toString);
+  }
+
+  @Test
   void aFailedRecordOrAMissingDirectoryEndsTheStart() throws IOException {
     Files.writeString(init.resolve("drinks.jsonl"), "{\"id\": \"tea\"}\n{\"price\": 3}\n");
     assertEquals(1, start(init));

@@ -202,8 +202,20 @@ public final class InitDirectory {
       if (!maker.exists(table)) {
         maker.create(unfinished(schema, own));
       }
-      JsonTree described = client.describe(table);
-      String tag = unfinishedTag(client, described.get("TableArn"));
+      JsonTree described;
+      String tag;
+      try {
+        described = client.describe(table);
+        tag = unfinishedTag(client, described.get("TableArn"));
+      } catch (ApiException refused) {
+        if (!awaited.contains(table) || !refused.type().equals("ResourceNotFoundException")) {
+          throw refused;
+        }
+        // An operator has deleted the table of a lost node, so it must be created again.
+        pending.add(schema);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        continue;
+      }
       if (tag == null) {
         report.accept("table " + table + " already exists");
       } else if (node == null || tag.equals(own) || !tag.startsWith(ON_NODE)) {
