@@ -137,9 +137,11 @@ class PartiQlComparisonTest {
         token = page.nextToken();
       } while (token != null);
     } catch (DynamoDbException refused) {
+      String message = String.valueOf(refused.getMessage());
       assertTrue(
-          String.valueOf(refused.getMessage())
-              .matches("(Overlapping conditions|Filter Expression can only).*"),
+          message.startsWith("Overlapping conditions")
+              || (clause.text.contains("NOT (")
+                  && message.startsWith("Filter Expression can only")),
           statement + refused);
       return false;
     }

@@ -55,7 +55,8 @@ import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledExcepti
  *
  * <p>A long run is divided among concurrent sequences, each with its own tables and seed, because
  * one sequence uses only one core. {@code _JAVA_OPTIONS=-XX:TieredStopAtLevel=4} in the environment
- * speeds it up further, in the server too.
+ * speeds it up further, in the server too. The first sequence uses a cache tier of its own, the
+ * others the server's DAX port.
  */
 @Tag("slow")
 class DaxComparisonTest {
@@ -74,7 +75,6 @@ class DaxComparisonTest {
   private final AtomicInteger compared = new AtomicInteger();
   private final AtomicInteger failed = new AtomicInteger();
   private final AtomicInteger refusedByClient = new AtomicInteger();
-  private final AtomicInteger repeated = new AtomicInteger();
 
   /**
    * The two clients, each with the prefix of its tables and tokens. The SDK's HTTP client would
@@ -96,7 +96,9 @@ class DaxComparisonTest {
     int port = FreePorts.first(1);
     String[] options = {"--in-memory", "--dax", "--dax-port=" + port, "--dax-query-ttl=0"};
     try (ServerProcess server = ServerProcess.start(directory.resolve("data"), options);
-        DynamoDbClient dax = DaxProcesses.client(URI.create("dax://127.0.0.1:" + port), 0);
+        ServerProcess tier = DaxProcesses.tier(server, 0, "--query-ttl=0");
+        DynamoDbClient viaTier = DaxProcesses.client(tier.address(), 0);
+        DynamoDbClient viaNode = DaxProcesses.client(URI.create("dax://127.0.0.1:" + port), 0);
         ExecutorService threads = Executors.newFixedThreadPool(SEQUENCES)) {
       ApiClient http =
           new ApiClient(
@@ -105,7 +107,7 @@ class DaxComparisonTest {
               Patience.MAX);
       List<Callable<Void>> sequences = new ArrayList<>();
       for (int i = 0; i < SEQUENCES; i++) {
-        Sides sides = new Sides(dax, "viadax" + i, http, "viaweb" + i);
+        Sides sides = new Sides(i == 0 ? viaTier : viaNode, "viadax" + i, http, "viaweb" + i);
         OperationGenerator generator = new OperationGenerator(new Universe(sides.viaDax), seed + i);
         createTables(generator, sides);
         sequences.add(() -> {
@@ -125,8 +127,8 @@ class DaxComparisonTest {
   }
 
   private String counts() {
-    return "%s compared, %s of them errors; %s refused by the client; %s reads repeated; %d differ"
-        .formatted(compared, failed, refusedByClient, repeated, differences.size());
+    return "%s compared, %s of them errors; %s refused by the client; %d differ"
+        .formatted(compared, failed, refusedByClient, differences.size());
   }
 
   private static void createTables(OperationGenerator generator, Sides sides) throws IOException {
@@ -177,7 +179,6 @@ class DaxComparisonTest {
             || (name.equals("GetItem") && !body.contains("\"ConsistentRead\":true"));
     Object viaDax = model(name + "Request", Json.parse(body));
     Json.ObjectOf viaHttp = (Json.ObjectOf) Json.parse(body.replace(sides.viaDax, sides.viaHttp));
-    long start = System.nanoTime();
     int page = 0;
     while (page < PAGES_MAX && viaDax != null && viaHttp != null) {
       Outcome actual = call(sides.dax, name, viaDax, mayHit);
@@ -192,13 +193,6 @@ class DaxComparisonTest {
       if (!wanted.equals(actual.text)
           && !(bothMissTable && actual.response == null)
           && !(expected.response == null && failsInAnotherOrder(sides, name, viaHttp, actual))) {
-        if (mayLag(viaHttp, actual, expected)
-            && differences.isEmpty()
-            && System.nanoTime() - start < Patience.MAX.toNanos()) {
-          repeated.incrementAndGet();
-          Patience.pause();
-          continue;
-        }
         int at = Math.max(0, Arrays.mismatch(wanted.toCharArray(), actual.text.toCharArray()) - 80);
         differences.add(
             "%s %.2000s\n  HTTP: %.300s\n  DAX:  %.300s"
@@ -245,14 +239,6 @@ class DaxComparisonTest {
   private static boolean isKeyOfWrongType(Outcome actual, String body) {
     return actual.text.equals(NullPointerException.class.getName())
         && body.contains("{\"S\":\"wrong type\"}");
-  }
-
-  /** Whether both sides read an index that may lack the latest writes. */
-  private static boolean mayLag(Json.ObjectOf request, Outcome actual, Outcome expected) {
-    return actual.response != null
-        && expected.response != null
-        && request.member("IndexName").isPresent()
-        && !new Json.Flag(true).equals(request.members().get("ConsistentRead"));
   }
 
   /** An object of a class of the SDK's model. */
