@@ -255,7 +255,8 @@ final class IdentityCommands {
 
   /**
    * In mode {@code required}, waits until no node serves requests by older identities than this
-   * one's. A node that has not applied them in time refuses all requests until it has.
+   * one's. A node that has not applied them in time serves only status, metrics and recovery until
+   * it has.
    */
   void awaitEnforcement() {
     if (state.mode() == AuthMode.REQUIRED) {
