@@ -22,20 +22,24 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Measures an open server, one that requires signatures, and one that also uses TLS, in short
- * turns, so that the noise of the machine affects all. The warm-up takes turns too: new connections
- * and other variants make the JIT compilers discard code, and that must not happen while it
- * measures. The generator signs its requests to the open server too, so that the ratios show the
- * server's cost; for TLS they include the generator's.
+ * Measures an open server and three that require signatures (with one policy, with many, and over
+ * TLS), in short turns, so that the noise of the machine affects all. The warm-up takes turns too:
+ * new connections and other variants make the JIT compilers discard code, and that must not happen
+ * while it measures. The generator signs its requests to the open server too, so that the ratios
+ * show the server's cost; for TLS they include the generator's.
  */
 public final class AccessBenchmark {
   private static final String OPEN = "open";
+  private static final String SIGNED = "signed";
+  private static final String MANY_POLICIES = "50 policies";
+  private static final String TLS = "TLS";
   private static final String REGION = "us-east-1";
   private static final Duration SETTLE = Duration.ofMillis(100);
   private static final Duration WARM_UP_TURN = Duration.ofSeconds(1);
@@ -49,7 +53,9 @@ public final class AccessBenchmark {
   private final int rounds;
   private final Clock clock;
   private final PrintStream progress;
-  private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
+
+  /** By variant. Each has its own, so that all get the same warm-up. */
+  private final Map<String, ServerProcess> servers = new ConcurrentHashMap<>();
 
   /**
    * Prepares the benchmark.
@@ -90,10 +96,12 @@ public final class AccessBenchmark {
       Map<String, Endpoint> variants = start(directory);
       List<AccessReport.Row> rows = new ArrayList<>();
       for (Map.Entry<String, BenchmarkSettings.Workload> workload : workloads.entrySet()) {
-        Map<String, List<BenchmarkReport>> measured = measure(variants, workload.getValue());
-        List<BenchmarkReport> open = measured.getOrDefault(OPEN, List.of());
-        measured.forEach((variant, reports) ->
-            rows.add(new AccessReport.Row(workload.getKey(), variant, reports, open)));
+        Map<String, List<Turn>> measured = measure(variants, workload.getValue());
+        List<BenchmarkReport> open = reports(measured.getOrDefault(OPEN, List.of()));
+        measured.forEach((variant, turns) ->
+            rows.add(
+                new AccessReport.Row(
+                    workload.getKey(), variant, reports(turns), open, cpuMicros(turns))));
       }
       return new AccessReport(rows);
     } finally {
@@ -102,36 +110,59 @@ public final class AccessBenchmark {
     }
   }
 
+  /**
+   * One measurement of a variant.
+   *
+   * @param cpuTime of the server, including the time to settle
+   * @param requests an estimate for the same period
+   */
+  private record Turn(BenchmarkReport report, Duration cpuTime, double requests) {}
+
+  private static List<BenchmarkReport> reports(List<Turn> turns) {
+    return turns.stream().map(Turn::report).toList();
+  }
+
+  private static double cpuMicros(List<Turn> turns) {
+    return turns.stream().mapToDouble(turn -> turn.cpuTime.toNanos() / 1e3).sum()
+        / Math.max(1, turns.stream().mapToDouble(Turn::requests).sum());
+  }
+
   private Map<String, Endpoint> start(Path directory) throws IOException {
     LocalCertificates files = new LocalCertificates(directory.resolve("certificates"));
     files.issue("bench", List.of(), Instant.ofEpochMilli(clock.wallMillis()));
-    Endpoint signed = closed(directory.resolve("signed"), Optional.empty(), "--auth=required");
+    Endpoint signed = closed(directory, SIGNED, Optional.empty(), "--auth=required");
+    Endpoint policies = closed(directory, MANY_POLICIES, Optional.empty(), "--auth=required");
     Endpoint tls =
         closed(
-            directory.resolve("tls"),
+            directory,
+            TLS,
             Optional.of(ServerTrust.only(files.authority())),
             "--auth=required",
             "--tls-cert=" + files.certificate(),
             "--tls-key=" + files.key());
-    servers.add(new ServerProcess(directory.resolve(OPEN)));
+    ServerProcess open = new ServerProcess(directory.resolve(OPEN));
+    servers.put(OPEN, open);
     Map<String, Endpoint> variants = new LinkedHashMap<>();
-    variants.put(OPEN, new Endpoint(servers.getLast().endpoint(), REGION, signed.credentials()));
-    variants.put("signed", user(signed, "few", 1, 1));
-    variants.put("50 policies", user(signed, "many", POLICIES, STATEMENTS));
-    variants.put("TLS", user(tls, "few", 1, 1));
+    variants.put(OPEN, new Endpoint(open.endpoint(), REGION, signed.credentials()));
+    variants.put(SIGNED, user(signed, "few", 1, 1));
+    variants.put(MANY_POLICIES, user(policies, "many", POLICIES, STATEMENTS));
+    variants.put(TLS, user(tls, "few", 1, 1));
     return variants;
   }
 
   /** Starts a server, and returns its endpoint for the administrator. */
-  private Endpoint closed(Path data, Optional<ServerTrust> trust, String... options)
+  private Endpoint closed(
+      Path directory, String variant, Optional<ServerTrust> trust, String... options)
       throws IOException {
-    servers.add(new ServerProcess(data, options));
+    Path data = directory.resolve(variant);
+    ServerProcess server = new ServerProcess(data, options);
+    servers.put(variant, server);
     String file = data.resolve("administrator.credentials").toString();
     Credentials keys =
         AwsProfile.find("default", Map.of("AWS_SHARED_CREDENTIALS_FILE", file))
             .orElseThrow(() -> new IOException("the server did not write " + file))
             .credentials(REGION);
-    return new Endpoint(servers.getLast().endpoint(), REGION, Optional.of(keys), trust);
+    return new Endpoint(server.endpoint(), REGION, Optional.of(keys), trust);
   }
 
   private Endpoint user(Endpoint server, String name, int policies, int statements)
@@ -142,7 +173,7 @@ public final class AccessBenchmark {
     return new Endpoint(server.address(), REGION, Optional.of(keys), server.trust());
   }
 
-  private Map<String, List<BenchmarkReport>> measure(
+  private Map<String, List<Turn>> measure(
       Map<String, Endpoint> variants, BenchmarkSettings.Workload workload)
       throws IOException, InterruptedException {
     PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
@@ -156,27 +187,30 @@ public final class AccessBenchmark {
     for (long turn = 1; turn <= turns; turn++) {
       takeTurns("warm-up " + turn, benchmarks, warmUp.dividedBy(turns));
     }
-    Map<String, List<BenchmarkReport>> measured = new LinkedHashMap<>();
+    Map<String, List<Turn>> measured = new LinkedHashMap<>();
     for (int round = 1; round <= rounds; round++) {
       takeTurns("round " + round, benchmarks, settings.pace().duration().dividedBy(rounds))
-          .forEach((variant, report) ->
-              measured.computeIfAbsent(variant, _ -> new ArrayList<>()).add(report));
+          .forEach((variant, turn) ->
+              measured.computeIfAbsent(variant, _ -> new ArrayList<>()).add(turn));
     }
     return measured;
   }
 
-  private Map<String, BenchmarkReport> takeTurns(
+  private Map<String, Turn> takeTurns(
       String label, Map<String, Benchmark> benchmarks, Duration each)
       throws IOException, InterruptedException {
-    Map<String, BenchmarkReport> reports = new LinkedHashMap<>();
+    Map<String, Turn> turns = new LinkedHashMap<>();
     StringJoiner line = new StringJoiner(", ", label + ": ", "");
     for (Map.Entry<String, Benchmark> variant : benchmarks.entrySet()) {
+      ServerProcess server = Objects.requireNonNull(servers.get(variant.getKey()));
+      Duration before = server.cpuTime();
       BenchmarkReport report = variant.getValue().measure(SETTLE, each);
-      reports.put(variant.getKey(), report);
+      double requests = report.throughput() * SETTLE.plus(each).toNanos() / 1e9;
+      turns.put(variant.getKey(), new Turn(report, server.cpuTime().minus(before), requests));
       line.add(variant.getKey() + " " + Math.round(report.throughput()) + "/s");
     }
     progress.println(line);
-    return reports;
+    return turns;
   }
 
   private BenchmarkSettings at(Endpoint server, BenchmarkSettings.Workload workload) {
@@ -196,7 +230,7 @@ public final class AccessBenchmark {
   }
 
   private synchronized void clean(Path directory) {
-    servers.forEach(ServerProcess::close);
+    servers.values().forEach(ServerProcess::close);
     servers.clear();
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

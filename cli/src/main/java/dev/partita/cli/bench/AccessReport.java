@@ -20,9 +20,20 @@ public record AccessReport(List<Row> rows) {
    *
    * @param rounds the measurements of the variant
    * @param open those of the open server in the same rounds
+   * @param cpuMicros the server's processor time for each request; 0 if unknown
    */
   public record Row(
-      String workload, String variant, List<BenchmarkReport> rounds, List<BenchmarkReport> open) {
+      String workload,
+      String variant,
+      List<BenchmarkReport> rounds,
+      List<BenchmarkReport> open,
+      double cpuMicros) {
+    /** A row without the processor time. */
+    public Row(
+        String workload, String variant, List<BenchmarkReport> rounds, List<BenchmarkReport> open) {
+      this(workload, variant, rounds, open, 0);
+    }
+
     double throughput() {
       return median(rounds.stream().mapToDouble(BenchmarkReport::throughput));
     }
@@ -64,7 +75,15 @@ public record AccessReport(List<Row> rows) {
   public String text() {
     List<List<String>> cells = new ArrayList<>();
     cells.add(
-        List.of("workload", "variant", "requests/s", "p99 ms", "errors", "ratio", "quartiles"));
+        List.of(
+            "workload",
+            "variant",
+            "requests/s",
+            "p99 ms",
+            "errors",
+            "server CPU us",
+            "ratio",
+            "quartiles"));
     for (Row row : rows) {
       cells.add(
           List.of(
@@ -73,10 +92,11 @@ public record AccessReport(List<Row> rows) {
               String.format(Locale.ROOT, "%.0f", row.throughput()),
               String.format(Locale.ROOT, "%.2f", row.p99Millis()),
               Long.toString(row.failed()),
+              String.format(Locale.ROOT, "%.1f", row.cpuMicros),
               String.format(Locale.ROOT, "%.3f", row.ratio(0.5)),
               String.format(Locale.ROOT, "%.2f to %.2f", row.ratio(0.25), row.ratio(0.75))));
     }
-    return Columns.of(cells, Set.of(2, 3, 4, 5));
+    return Columns.of(cells, Set.of(2, 3, 4, 5, 6));
   }
 
   /** The same as JSON. */
@@ -95,6 +115,8 @@ public record AccessReport(List<Row> rows) {
               row.p99Millis(),
               "failed",
               row.failed(),
+              "serverCpuMicros",
+              row.cpuMicros,
               "ratio",
               row.ratio(0.5),
               "ratioQuartiles",

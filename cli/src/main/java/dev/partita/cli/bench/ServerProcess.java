@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,11 @@ final class ServerProcess implements AutoCloseable {
       }
     }
     throw new IOException("a server of the benchmark failed to start");
+  }
+
+  /** The processor time used so far; zero if the system does not report it. */
+  Duration cpuTime() {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
   URI endpoint() {
