@@ -130,4 +130,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Many slow tests wait for timeouts or whole minutes. -->
+    <profile>
+      <id>slow</id>
+      <properties><test.forks>3</test.forks></properties>
+    </profile>
+  </profiles>
 </project>
