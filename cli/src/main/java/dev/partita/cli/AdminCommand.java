@@ -296,6 +296,13 @@ final class AdminCommand {
         "link", "From", from, "To", to, "State", state, "Delay", delay, "BothWays", both);
   }
 
+  @Command(
+      name = "cap-writes",
+      description = "Limits the writes per second that each node executes as a leader.")
+  int capWrites(@Parameters(paramLabel = "N", description = "0 for no limit.") String perSecond) {
+    return control("cap-writes", "PerSecond", perSecond);
+  }
+
   @Command(name = "roll-shards", description = "Closes the shards of a table's stream.")
   int rollShards(@Parameters(paramLabel = "TABLE") String table) {
     return control("roll-shards", "TableName", table);

@@ -5,6 +5,8 @@ import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.testcontrol.TestControls;
+import dev.partita.engine.testcontrol.WriteCap;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,6 +56,8 @@ final class GroupMaker {
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("writer-" + id).daemon(true).factory());
+    TestControls controls = basics.controls();
+    WriteCap.Paced paced = controls == null ? null : controls.writeCap().pace(writer);
     ReplicationGroup group =
         new ReplicationGroup(
             new ReplicationGroupId(id),
@@ -61,11 +65,14 @@ final class GroupMaker {
             opened.log(),
             basics.clock(),
             basics.random(),
-            writer,
+            paced == null ? writer : paced,
             basics.fatalErrorHandler(),
             limits,
             changeListener,
             basics.capacities());
+    if (paced != null) {
+      paced.follow(group.counts()::commands);
+    }
     made.add(new Made(group, writer));
     return group;
   }

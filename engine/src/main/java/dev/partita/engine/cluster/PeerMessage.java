@@ -24,7 +24,8 @@ public enum PeerMessage {
   DAX_GOSSIP(32),
   REPLICATION_REPORT(40),
   REGION_REQUEST(41),
-  REMOVE_REGION(42);
+  REMOVE_REGION(42),
+  ADMIN_COMMAND(50);
 
   private final int kind;
 

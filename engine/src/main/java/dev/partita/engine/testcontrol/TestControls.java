@@ -16,6 +16,7 @@ public final class TestControls implements AutoCloseable {
   private final IndexDelays indexDelays;
   private final PastStates pastStates;
   private final RequestFailures requestFailures;
+  private final WriteCap writeCap;
   private final PausedTransactions heldTransactions = new PausedTransactions();
   private final EnforcedTables enforcedTables = new EnforcedTables();
 
@@ -33,6 +34,7 @@ public final class TestControls implements AutoCloseable {
     this.indexDelays = new IndexDelays(chance);
     this.pastStates = new PastStates(chance, clock, scheduler);
     this.requestFailures = new RequestFailures(chance);
+    this.writeCap = new WriteCap(clock, scheduler);
   }
 
   /** Starts the controls that need the data groups of the node. Called once. */
@@ -87,6 +89,11 @@ public final class TestControls implements AutoCloseable {
     return enforcedTables;
   }
 
+  /** How many commands per second the leaders on this node may log. */
+  public WriteCap writeCap() {
+    return writeCap;
+  }
+
   /** Adds the controls of the links to other regions. */
   public void useLinks(LinkFaults faults) {
     links = faults;
@@ -105,6 +112,7 @@ public final class TestControls implements AutoCloseable {
     requestFailures.reset();
     heldTransactions.releaseAll();
     enforcedTables.reset();
+    writeCap.set(0);
     LinkFaults faults = links;
     if (faults != null) {
       faults.reset();

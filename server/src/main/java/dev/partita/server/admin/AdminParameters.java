@@ -115,6 +115,17 @@ public final class AdminParameters {
     return text(name).strip().toLowerCase(Locale.ROOT);
   }
 
+  /** A required whole number from {@code least} to {@code greatest}. */
+  int number(String name, int least, int greatest) throws AdminException {
+    text(name);
+    return number(name, least, greatest, least);
+  }
+
+  /** All parameters as a JSON body that {@link #read} accepts. */
+  byte[] toJson() {
+    return AdminJson.write(values);
+  }
+
   /** A whole number from {@code least} to {@code greatest}; {@code absent} if it is missing. */
   int number(String name, int least, int greatest, int absent) throws AdminException {
     String value = values.get(name);

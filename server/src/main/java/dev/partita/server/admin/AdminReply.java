@@ -5,17 +5,27 @@ import dev.partita.http.Responder;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /** Receives the result of a command, on any thread. Only the first result counts. */
 final class AdminReply {
   private static final String JSON = "application/json";
   private static final int OK = 200;
 
-  private final Responder responder;
+  private final Consumer<HttpResponse> receiver;
   private final AtomicBoolean answered = new AtomicBoolean();
 
   AdminReply(Responder responder) {
-    this.responder = responder;
+    this.receiver = response -> responder.respond(() -> response);
+  }
+
+  private AdminReply(Consumer<HttpResponse> receiver) {
+    this.receiver = receiver;
+  }
+
+  /** A reply that passes its response on, for a command that runs for another node. */
+  static AdminReply to(Consumer<HttpResponse> receiver) {
+    return new AdminReply(receiver);
   }
 
   /** The command succeeded. */
@@ -33,9 +43,14 @@ final class AdminReply {
     send(error(status, why));
   }
 
+  /** Passes on the JSON response of another node. */
+  void relay(int status, byte[] json) {
+    send(new HttpResponse(status, JSON, json));
+  }
+
   private void send(HttpResponse response) {
     if (answered.compareAndSet(false, true)) {
-      responder.respond(() -> response);
+      receiver.accept(response);
     }
   }
 

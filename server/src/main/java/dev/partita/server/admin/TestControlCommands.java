@@ -32,6 +32,7 @@ final class TestControlCommands {
   private static final String TABLE = "TableName";
   private static final String HOLDING_TABLES = "TablesWithHeldTransactions";
   private static final String LIKE_AWS = "LikeAws";
+  private static final String WRITE_CAP = "WritesPerSecond";
   private static final int CONFLICT = 409;
   private static final int UNAVAILABLE = 503;
   private static final int COUNT_MAX = 1_000_000;
@@ -73,6 +74,7 @@ final class TestControlCommands {
     add(byName, "hold-transactions", this::holdTransactions, TABLE);
     add(byName, "release-transactions", this::releaseTransactions, TABLE);
     add(byName, "link", this::link, "From", "To", "State", "Delay", "BothWays");
+    add(byName, "cap-writes", this::capWrites, "PerSecond");
   }
 
   private static void add(
@@ -142,6 +144,9 @@ final class TestControlCommands {
       set.put("Failures", failures);
       if (controls.links() != null) {
         set.putAll(LinkControls.describe(controls.links()));
+      }
+      if (controls.writeCap().perSecond() != 0) {
+        set.put(WRITE_CAP, controls.writeCap().perSecond());
       }
       set.put(HOLDING_TABLES, holdingTables());
       set.put(
@@ -216,6 +221,12 @@ final class TestControlCommands {
             setLinks(settings.subList(1, settings.size()), links, reply);
           }
         });
+  }
+
+  private void capWrites(AdminParameters parameters, AdminReply reply) throws AdminException {
+    int perSecond = parameters.number("PerSecond", 0, COUNT_MAX);
+    LeaderCommands.requireFormat(parts.catalog().format());
+    set(new Setting.WriteCap(perSecond), reply, () -> Map.of(WRITE_CAP, perSecond));
   }
 
   private void expireNow(AdminParameters parameters, AdminReply reply) throws AdminException {

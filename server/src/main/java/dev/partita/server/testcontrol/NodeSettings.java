@@ -70,6 +70,7 @@ record NodeSettings(
           links.set(new LinkFaults.Direction(from, to), millis);
         }
       }
+      case Setting.WriteCap(int perSecond) -> controls.writeCap().set(perSecond);
       case Setting.Reset() -> {
         controls.reset();
         clock.reset();
@@ -132,6 +133,9 @@ record NodeSettings(
       if (controls.heldTransactions().isHeld(table.tableId())) {
         all.add(new Setting.HeldTransactions(table.tableId(), true));
       }
+    }
+    if (controls.writeCap().perSecond() != 0) {
+      all.add(new Setting.WriteCap(controls.writeCap().perSecond()));
     }
     LinkFaults links = controls.links();
     if (links != null) {

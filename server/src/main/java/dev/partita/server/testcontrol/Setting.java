@@ -59,6 +59,9 @@ public sealed interface Setting {
   /** One direction of a link between regions has a fault; as {@code LinkFaults.set} takes it. */
   record Link(String from, String to, long millis) implements Setting {}
 
+  /** Each node logs at most so many commands per second as a leader; 0 for any number. */
+  record WriteCap(int perSecond) implements Setting {}
+
   /** Nothing is set any more. */
   record Reset() implements Setting {}
 
@@ -106,6 +109,7 @@ public sealed interface Setting {
               .text(Field.NAME, from)
               .integer(Field.NUMBER, millis)
               .text(Field.TO, to);
+      case WriteCap(int perSecond) -> out.integer(Field.TYPE, 11).integer(Field.NUMBER, perSecond);
     };
   }
 
@@ -134,6 +138,7 @@ public sealed interface Setting {
       case 8 -> new Reset();
       case 9 -> new Capacity(name, number == 0 ? null : number == 1);
       case 10 -> new Link(name, in.text(Field.TO), number);
+      case 11 -> new WriteCap((int) number);
       default -> throw new IllegalArgumentException("no test control has the type " + type);
     };
   }

@@ -1,0 +1,227 @@
+package dev.partita.server.admin;
+
+import dev.partita.base.NodeId;
+import dev.partita.base.Scheduler;
+import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.http.HttpResponse;
+import dev.partita.storage.format.FieldReader;
+import dev.partita.storage.format.FieldWriter;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs admin commands on the metadata leader, whichever node receives them. The receiving node has
+ * authorized the request. A command is retried only if it certainly had no effect.
+ */
+final class LeaderCommands {
+  /** The format that introduced these commands and their forwarding. */
+  static final int FORMAT = 6;
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(LeaderCommands.class);
+  private static final int KIND = PeerMessage.ADMIN_COMMAND.kind();
+
+  /** The status with which a command reports that it did nothing, because it ran on a follower. */
+  private static final int NOT_LEADER = 421;
+
+  private static final int CONFLICT = 409;
+  private static final int INTERNAL_ERROR = 500;
+  private static final int UNAVAILABLE = 503;
+
+  /** Together they outlast an election. */
+  private static final int RETRIES_MAX = 20;
+
+  private static final int RETRY_MILLIS = 250;
+  private static final int TIMEOUT_MILLIS = 20_000;
+  private static final int ANSWER_BYTES_MAX = 12 << 20;
+  private static final int RUNNING_MAX = 64;
+
+  /** Fields of a request. */
+  private static final int NAME = 1;
+
+  private static final int PARAMETERS = 2;
+
+  /** Fields of a response. */
+  private static final int STATUS = 1;
+
+  private static final int BODY = 2;
+
+  private final TableCatalog catalog;
+  private final IntSupplier format;
+  private final @Nullable Transport transport;
+  private final Scheduler scheduler;
+  private final Map<String, AdminCommand> commands = new ConcurrentHashMap<>();
+  private final Semaphore running = new Semaphore(RUNNING_MAX);
+
+  /**
+   * Answers other nodes from now on.
+   *
+   * @param format the newest format that all nodes read
+   * @param transport null outside a cluster
+   */
+  LeaderCommands(
+      TableCatalog catalog,
+      IntSupplier format,
+      @Nullable Transport transport,
+      Scheduler scheduler) {
+    this.catalog = catalog;
+    this.format = format;
+    this.transport = transport;
+    this.scheduler = scheduler;
+    if (transport != null) {
+      transport.receive(KIND, (_, request, responder) -> receive(request.body(), responder));
+    }
+  }
+
+  /** Rejects a command while the cluster writes an older format. */
+  static void requireFormat(int format) throws AdminException {
+    if (format < FORMAT) {
+      throw new AdminException(
+          CONFLICT,
+          "this command needs format %d, and the cluster uses %d: upgrade all nodes, then run"
+                  .formatted(FORMAT, format)
+              + " partita cluster finalize");
+    }
+  }
+
+  /** Ends a command that has changed nothing because this node has lost the leadership. */
+  static void notLeader(AdminReply reply) {
+    reply.failed(NOT_LEADER, "this node does not lead the metadata group");
+  }
+
+  /** Adds a command to {@code routes}. It must not block. */
+  void add(Map<String, AdminCommand> routes, String name, AdminCommand command) {
+    commands.put(name, command);
+    AdminCommand.Action forward =
+        (parameters, reply) -> {
+          requireFormat(format.getAsInt());
+          if (!running.tryAcquire()) {
+            throw new AdminException(UNAVAILABLE, "too many admin requests are waiting");
+          }
+          new Call(name, command.method().equals("GET"), parameters.toJson(), reply).attempt();
+        };
+    routes.put(name, new AdminCommand(command.method(), command.parameters(), forward));
+  }
+
+  /** One request, until it has a response. */
+  private final class Call {
+    private final String name;
+    private final boolean onlyReads;
+    private final byte[] parameters;
+    private final AdminReply reply;
+    private int retries;
+
+    Call(String name, boolean onlyReads, byte[] parameters, AdminReply reply) {
+      this.name = name;
+      this.onlyReads = onlyReads;
+      this.parameters = parameters;
+      this.reply = reply;
+    }
+
+    void attempt() {
+      String leader = catalog.leaderHint();
+      if (catalog.isLed()) {
+        runHere(name, parameters, response -> answered(response.status(), body(response)));
+      } else if (leader == null || transport == null) {
+        retry();
+      } else {
+        byte[] body = new FieldWriter().text(NAME, name).bytes(PARAMETERS, parameters).toRecord();
+        transport.send(
+            new NodeId(leader),
+            new Transport.Request(KIND, body, ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
+            this::replied);
+      }
+    }
+
+    private void replied(Transport.Reply result) {
+      switch (result) {
+        case Transport.Reply.Answer(byte[] body) -> {
+          FieldReader fields = FieldReader.ofRecord(body);
+          answered((int) fields.integer(STATUS, INTERNAL_ERROR), fields.bytes(BODY));
+        }
+        case Transport.Reply.NotReached _ -> retry();
+        case Transport.Reply.Lost(Transport.Reason reason) -> {
+          if (onlyReads && reason != Transport.Reason.TIMEOUT) {
+            retry();
+          } else {
+            String advice = onlyReads ? "" : "; the command may have taken effect";
+            fail("the metadata leader did not respond (" + reason.text() + ")" + advice);
+          }
+        }
+      }
+    }
+
+    private void answered(int status, byte[] json) {
+      if (status == NOT_LEADER) {
+        retry();
+      } else {
+        running.release();
+        reply.relay(status, json);
+      }
+    }
+
+    private void retry() {
+      if (retries++ < RETRIES_MAX) {
+        scheduler.schedule(this::attempt, RETRY_MILLIS);
+      } else {
+        fail("no node leads the metadata group now: retry, or see 'partita cluster status'");
+      }
+    }
+
+    private void fail(String message) {
+      running.release();
+      reply.failed(UNAVAILABLE, message);
+    }
+  }
+
+  private static byte[] body(HttpResponse response) {
+    return Arrays.copyOfRange(
+        response.body(), response.offset(), response.offset() + response.length());
+  }
+
+  private void receive(byte[] body, Transport.Responder responder) {
+    FieldReader request = FieldReader.ofRecord(body);
+    String name = request.text(NAME);
+    byte[] parameters = request.bytes(PARAMETERS);
+    // Commands may read the disk, which a network thread must not.
+    scheduler.schedule(
+        () ->
+            runHere(
+                name,
+                parameters,
+                response ->
+                    responder.answer(
+                        new FieldWriter()
+                            .integer(STATUS, response.status())
+                            .bytes(BODY, body(response))
+                            .toRecord())),
+        0);
+  }
+
+  private void runHere(String name, byte[] parameters, Consumer<HttpResponse> end) {
+    AdminReply reply = AdminReply.to(end);
+    AdminCommand command = commands.get(name);
+    // A node that is starting may not have added the command yet.
+    if (command == null || !catalog.isLed()) {
+      notLeader(reply);
+      return;
+    }
+    try {
+      requireFormat(catalog.format());
+      command.action().run(AdminParameters.read(parameters, null, command.parameters()), reply);
+    } catch (AdminException rejected) {
+      reply.failed(rejected.status(), String.valueOf(rejected.getMessage()));
+    } catch (RuntimeException defect) {
+      LOGGER.error("an admin command failed: name={}", name, defect);
+      reply.failed(INTERNAL_ERROR, "internal error; see the log of the metadata leader");
+    }
+  }
+}
