@@ -53,6 +53,8 @@ final class CommandFormat {
   private static final int EMPTY_PARTITION = 19;
   private static final int MERGE_ITEMS = 20;
   private static final int COLLECT_TOMBSTONES = 21;
+  private static final int FIND_TOKEN = 22;
+  private static final int DROP_INDEX_MARKS = 23;
 
   private static final int BEFORE = 1;
   private static final int AFTER = 2;
@@ -124,6 +126,10 @@ final class CommandFormat {
       case MergeItems merge -> merge(out.tag(MERGE_ITEMS), merge);
       case GroupCommand.CollectTombstones collect ->
           out.tag(COLLECT_TOMBSTONES).number(collect.tableId()).number(collect.through());
+      case GroupCommand.DropIndexMarks drop -> {
+        partition(out.tag(DROP_INDEX_MARKS), drop.partition(), drop.tableId());
+        out.list(drop.sources(), source -> out.number(source.value()));
+      }
       case TransactionCommand step -> writeStep(out, step);
     }
   }
@@ -168,6 +174,8 @@ final class CommandFormat {
         id(out.tag(FINISH_TRANSACTION), finish.id());
         out.number(finish.commitTime());
       }
+      case TransactionCommand.FindToken find ->
+          claim(out.tag(FIND_TOKEN).number(find.tableId()), find.token());
       case ForgetTransactions forget ->
           out.tag(FORGET_TRANSACTIONS).list(forget.ids(), id -> id(out, id));
     }
@@ -216,8 +224,12 @@ final class CommandFormat {
   private static void token(MessageWriter out, @Nullable TokenClaim token) {
     out.flag(token != null);
     if (token != null) {
-      out.bytes(token.name()).bytes(token.digest()).random(token.tables());
+      claim(out, token);
     }
+  }
+
+  private static void claim(MessageWriter out, TokenClaim token) {
+    out.bytes(token.name()).bytes(token.digest()).random(token.tables());
   }
 
   /** Reads a command whose outcome {@code callback} takes. */
@@ -278,6 +290,16 @@ final class CommandFormat {
       case MERGE_ITEMS -> mergeItems();
       case COLLECT_TOMBSTONES ->
           new GroupCommand.CollectTombstones(in.count(), in.number(), callback);
+      case DROP_INDEX_MARKS ->
+          new GroupCommand.DropIndexMarks(
+              partition(), in.count(), in.list(this::partition), callback);
+      default -> step(tag);
+    };
+  }
+
+  private TransactionCommand step(int tag) {
+    return switch (tag) {
+      case FIND_TOKEN -> new TransactionCommand.FindToken(in.count(), claim(), callback);
       case TRANSACT_WRITE -> new TransactWrite(id(), items(), token(), in.count(), callback);
       case PREPARE_TRANSACTION ->
           new PrepareTransaction(
@@ -354,6 +376,10 @@ final class CommandFormat {
   }
 
   private @Nullable TokenClaim token() {
-    return in.flag() ? new TokenClaim(in.wrapped(), in.wrapped(), in.random()) : null;
+    return in.flag() ? claim() : null;
+  }
+
+  private TokenClaim claim() {
+    return new TokenClaim(in.wrapped(), in.wrapped(), in.random());
   }
 }

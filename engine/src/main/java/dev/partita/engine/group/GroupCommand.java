@@ -288,6 +288,18 @@ public sealed interface GroupCommand {
     public record Position(PartitionId partition, long sequence) {}
   }
 
+  /**
+   * Makes a partition of a global index drop the marks of sources that were split or moved. It
+   * ignores their rows from then on. Idempotent.
+   *
+   * @param tableId of the index
+   * @param sources all partitions of the table that held keys at one time; any later one has a
+   *     greater id than these
+   */
+  record DropIndexMarks(
+      PartitionId partition, int tableId, List<PartitionId> sources, Consumer<Outcome> callback)
+      implements ControlCommand {}
+
   /** The memory that a control command is taken to hold. */
   int CONTROL_BYTES = 256;
 }

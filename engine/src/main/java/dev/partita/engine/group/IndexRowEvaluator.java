@@ -35,6 +35,9 @@ final class IndexRowEvaluator {
     if (partition == null) {
       return new Outcome.WrongPartition();
     }
+    if (RetiredSources.contains(partition, command.source())) {
+      return new Outcome.Applied(null, null);
+    }
     IndexMark mark = batch.indexMark(partition, command.source());
     if (command.sourceEpoch() < mark.epoch()) {
       return new Outcome.WrongPartition();

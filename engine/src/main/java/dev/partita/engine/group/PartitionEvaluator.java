@@ -46,6 +46,7 @@ final class PartitionEvaluator {
       case GroupCommand.CloseTime close -> feeds.close(close, batch);
       case GroupCommand.ConfirmChanges confirm -> feeds.confirm(confirm, batch);
       case GroupCommand.CollectTombstones collect -> feeds.collect(collect, batch);
+      case GroupCommand.DropIndexMarks drop -> RetiredSources.drop(drop, state, batch);
       case SplitPartition split -> splits.split(split, batch);
       case SweepTransactions sweep -> transactionSweep.evaluate(sweep.countMax(), batch);
     };

@@ -71,6 +71,29 @@ public sealed interface TransactionCommand extends GroupCommand.DataCommand {
     }
   }
 
+  /**
+   * In a group that the first item of a request has left: what the group knows of the request's
+   * token. The outcome is {@link Outcome.Applied} if it knows nothing. Changes nothing.
+   */
+  record FindToken(int tableId, TokenClaim token, Consumer<Outcome> callback)
+      implements TransactionCommand {
+    @Override
+    public int queuedBytes() {
+      return CONTROL_BYTES;
+    }
+
+    /** A full disk is a reason for partitions to leave, and must not block them afterwards. */
+    @Override
+    public boolean isUrgent() {
+      return true;
+    }
+
+    @Override
+    public List<byte[]> keys() {
+      return List.of();
+    }
+  }
+
   /** A step that releases what is held. Always accepted: what is held bounds their number. */
   sealed interface Releasing extends TransactionCommand {
     @Override

@@ -15,6 +15,7 @@ import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,9 @@ final class TransactionEvaluator {
       case ResolveTransaction resolve -> resolve(resolve.id(), batch);
       case FinishTransaction finish -> finish(finish, batch);
       case ForgetTransactions forget -> forget(forget, batch);
+      case TransactionCommand.FindToken find ->
+          Objects.requireNonNullElse(
+              tokens.known(find.token(), batch).answer(), new Outcome.Applied(null, null));
     };
   }
 
@@ -222,7 +226,10 @@ final class TransactionEvaluator {
     }
   }
 
-  /** Skips items whose partition was removed. */
+  /**
+   * Skips items whose table was deleted. A partition cannot have moved to another group, because it
+   * is not sealed while one of its items is locked.
+   */
   private List<Outcome.Applied> apply(
       TransactionId id, List<PreparedItem> held, long time, Batch batch) {
     List<Outcome.Applied> applied = new ArrayList<>(held.size());

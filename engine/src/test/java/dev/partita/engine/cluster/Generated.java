@@ -41,6 +41,7 @@ import dev.partita.engine.group.PlacedKey;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.group.TokenClaim;
+import dev.partita.engine.group.TransactionCommand;
 import dev.partita.engine.group.TransactionCommand.CommitTransaction;
 import dev.partita.engine.group.TransactionCommand.FinishTransaction;
 import dev.partita.engine.group.TransactionCommand.ForgetTransactions;
@@ -239,7 +240,10 @@ final class Generated {
   }
 
   GroupCommand command() {
-    return switch (random.nextInt(21)) {
+    return switch (random.nextInt(23)) {
+      case 21 -> new TransactionCommand.FindToken(count(), token(), _ -> {});
+      case 22 ->
+          new GroupCommand.DropIndexMarks(partition(), count(), several(this::partition), _ -> {});
       case 19 -> merges.command();
       case 20 -> new GroupCommand.CollectTombstones(count(), number(), _ -> {});
       case 14 ->
