@@ -45,10 +45,6 @@ public final class ChangeReader {
 
   private record Unread(PartitionPlacement placement, long after, long last) {}
 
-  ChangeReader(TableFeed feed, Groups groups, String subscription) throws IOException {
-    this(feed, groups, subscription, Map.of());
-  }
-
   /** A reader that continues after the {@link #position} of an earlier one. */
   ChangeReader(
       TableFeed feed, Groups groups, String subscription, Map<PartitionPlacement, Long> readBefore)
@@ -69,10 +65,7 @@ public final class ChangeReader {
       }
     }
     for (PartitionPlacement placement : map.partitions()) {
-      PartitionFigures figures = all.get(placement.partition());
-      if (figures == null || figures.descriptor().range().isEmpty()) {
-        throw new IOException("a partition is being split");
-      }
+      PartitionFigures figures = TableFeed.live(all.get(placement.partition()));
       add(placement, figures);
       isReplicated &= figures.descriptor().schema().isReplicated();
     }

@@ -44,7 +44,7 @@ public final class OutgoingWrites {
 
   private static ChangeReader open(
       TableFeed feed, String subscription, Map<PartitionPlacement, Long> after) throws IOException {
-    ChangeReader reader = new ChangeReader(feed, feed.groups(), subscription, after);
+    ChangeReader reader = feed.changes(subscription, after);
     if (!reader.isReplicated()) {
       throw new IOException("a partition has not installed its member number");
     }

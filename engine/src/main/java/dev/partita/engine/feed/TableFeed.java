@@ -1,17 +1,22 @@
 package dev.partita.engine.feed;
 
+import dev.partita.base.Clock;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PagePart;
 import dev.partita.engine.group.PageRequest;
+import dev.partita.engine.group.PartitionFigures;
+import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.group.WrongPartitionException;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.operation.Retries;
 import dev.partita.model.Item;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
@@ -22,8 +27,10 @@ import dev.partita.storage.Direction;
 import dev.partita.storage.format.ItemKeyFormat;
 import dev.partita.storage.format.KeyRange;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +40,7 @@ public final class TableFeed {
   public static final int FORMAT = 4;
 
   private static final int SUBSCRIPTIONS_MAX = 100;
+  private static final long REPLAN_MILLIS = 10;
   private static final PageRequest.Bounds PAGE =
       new PageRequest.Bounds(4_096, 512 << 10, Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -41,9 +49,21 @@ public final class TableFeed {
   private final ControlPlane controlPlane;
   private final int tableId;
   private final String name;
+  private final Duration patience;
 
   public TableFeed(
       TableCatalog catalog, Groups groups, ControlPlane controlPlane, TableDescriptor table) {
+    this(catalog, groups, controlPlane, table, Retries.PATIENCE);
+  }
+
+  /** A feed that waits up to {@code patience} for the successors of a partition. */
+  TableFeed(
+      TableCatalog catalog,
+      Groups groups,
+      ControlPlane controlPlane,
+      TableDescriptor table,
+      Duration patience) {
+    this.patience = patience;
     this.catalog = catalog;
     this.groups = groups;
     this.controlPlane = controlPlane;
@@ -72,6 +92,35 @@ public final class TableFeed {
 
   Groups groups() {
     return groups;
+  }
+
+  /** A step that is planned with the table's present partition map. */
+  interface Planned<T> {
+    T run() throws IOException;
+  }
+
+  /** Retries a step that met a retired partition, until the map names its successors. */
+  <T> T replanning(Planned<T> step) throws IOException {
+    long deadline = Clock.SYSTEM.monotonicNanos() + patience.toNanos();
+    while (true) {
+      try {
+        return step.run();
+      } catch (IOException failure) {
+        if (!(failure.getCause() instanceof WrongPartitionException)
+            || Clock.SYSTEM.monotonicNanos() - deadline >= 0) {
+          throw failure;
+        }
+      }
+      Blocking.pause(REPLAN_MILLIS);
+    }
+  }
+
+  /** Returns the figures of a partition, unless it is retired or missing. */
+  static PartitionFigures live(@Nullable PartitionFigures figures) throws IOException {
+    if (figures == null || figures.descriptor().range().isEmpty()) {
+      throw new IOException("a partition is being split or moved", new WrongPartitionException());
+    }
+    return figures;
   }
 
   private ApiException notFound() {
@@ -125,9 +174,15 @@ public final class TableFeed {
    * @param observed a group time that all later writes must exceed; never a future time
    */
   public Outcome.TimeClosed close(long observed) throws IOException {
+    return replanning(() -> close(table().partitions(), observed));
+  }
+
+  private Outcome.TimeClosed close(List<PartitionPlacement> partitions, long observed)
+      throws IOException {
+    Map<ReplicationGroupId, List<PartitionId>> byGroup = PartitionPlacement.byGroup(partitions);
     long closed = Long.MAX_VALUE;
     long now = 0;
-    for (ReplicationGroupId id : PartitionPlacement.byGroup(table().partitions()).keySet()) {
+    for (ReplicationGroupId id : byGroup.keySet()) {
       Outcome.TimeClosed group =
           Blocking.submit(
               groups.find(id),
@@ -135,6 +190,13 @@ public final class TableFeed {
               callback -> new GroupCommand.CloseTime(tableId, observed, callback));
       closed = Math.min(closed, group.closed());
       now = Math.max(now, group.now());
+    }
+    // A range that leaves its group later takes the group's clock along. One that has left already
+    // is written by a group that may not have been asked.
+    Map<PartitionId, PartitionFigures> figures =
+        Blocking.await(() -> groups.figures(byGroup, /* consistent= */ true));
+    for (PartitionPlacement placement : partitions) {
+      live(figures.get(placement.partition()));
     }
     return new Outcome.TimeClosed(closed, now);
   }
@@ -148,7 +210,13 @@ public final class TableFeed {
 
   /** Opens the changes that a subscriber has not confirmed, up to the present. */
   public ChangeReader changes(String subscription) throws IOException {
-    return new ChangeReader(this, groups, subscription);
+    return changes(subscription, Map.of());
+  }
+
+  /** Opens the changes after the {@link ChangeReader#position} of an earlier reader. */
+  ChangeReader changes(String subscription, Map<PartitionPlacement, Long> after)
+      throws IOException {
+    return replanning(() -> new ChangeReader(this, groups, subscription, after));
   }
 
   /**
@@ -160,12 +228,15 @@ public final class TableFeed {
 
   /**
    * Reads the present items from a key on, without metering. A scan holds no snapshot, so it
-   * survives restarts and splits.
+   * survives restarts, splits and moves.
    *
    * @param from a storage key; null for the start of the table
    */
   public Page scan(byte @Nullable [] from) throws IOException {
-    TableDescriptor table = table();
+    return replanning(() -> scan(table(), from));
+  }
+
+  private Page scan(TableDescriptor table, byte @Nullable [] from) throws IOException {
     KeyRange rest =
         KeyRange.of(
             from == null ? ItemKeyFormat.hashBoundary(tableId, 0) : from,

@@ -56,12 +56,15 @@ public final class TableReplica {
 
   /**
    * Reads the present items and tombstones of all origins, without metering. A scan holds no
-   * snapshot, so it survives restarts and splits.
+   * snapshot, so it survives restarts, splits and moves.
    *
    * @param from a portable key, or the {@code next} of a page of any region; null for the start
    */
   public Page scan(byte @Nullable [] from) throws IOException {
-    TableDescriptor table = feed.table();
+    return feed.replanning(() -> scan(feed.table(), from));
+  }
+
+  private Page scan(TableDescriptor table, byte @Nullable [] from) throws IOException {
     int tableId = table.tableId();
     KeyRange rest =
         KeyRange.of(
@@ -86,7 +89,7 @@ public final class TableReplica {
 
   /**
    * Merges writes of other regions durably, those of one item in order. Idempotent. Retries through
-   * locks, throttling, splits and failovers for five seconds.
+   * locks, throttling, splits, moves and failovers for five seconds.
    *
    * @param isMetered whether the writes need and consume write capacity
    * @throws IllegalArgumentException if a write does not fit the table; then nothing is merged
