@@ -10,8 +10,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param actions at least one, on different items
  * @param token null if the request brings none
+ * @param formerLedgers the groups that the first item has left, and that may still have the token
  */
-public record Transaction(List<PlannedAction> actions, @Nullable TokenClaim token) {
+public record Transaction(
+    List<PlannedAction> actions, @Nullable TokenClaim token, List<FormerLedger> formerLedgers) {
+  /**
+   * A group that held the first item.
+   *
+   * @param until when its tokens from that time have expired, in milliseconds since 1970
+   */
+  public record FormerLedger(ReplicationGroupId group, long until) {}
+
+  /** A transaction whose first item has not moved. */
+  public Transaction(List<PlannedAction> actions, @Nullable TokenClaim token) {
+    this(actions, token, List.of());
+  }
+
   /**
    * The group that decides, and keeps the token: that of the first item. A request that is repeated
    * has the same first item, and most transactions lie in one group.

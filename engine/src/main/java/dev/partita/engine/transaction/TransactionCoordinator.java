@@ -28,6 +28,7 @@ public final class TransactionCoordinator {
   private final TransactionLimits limits;
   private final FinishedTransactions finished;
   private final RecentTokens tokens;
+  private final Clock clock;
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
 
@@ -48,6 +49,7 @@ public final class TransactionCoordinator {
     this.faults = faults;
     this.limits = limits;
     this.finished = new FinishedTransactions(groups, scheduler);
+    this.clock = clock;
     this.tokens = new RecentTokens(clock);
   }
 
@@ -64,25 +66,67 @@ public final class TransactionCoordinator {
    */
   public void write(Transaction transaction, OutcomeCallback callback) {
     TokenClaim token = transaction.token();
-    if (token == null || groups.count() == 1) {
+    if (token == null || (groups.count() == 1 && transaction.formerLedgers().isEmpty())) {
       carryOut(transaction, callback);
     } else if (tokens.contradict(token)) {
       callback.accept(new Outcome.TokenMismatch());
     } else {
+      writeUnlessKnown(transaction, token, formerLedgers(transaction), callback);
+    }
+  }
+
+  private List<ReplicationGroupId> formerLedgers(Transaction transaction) {
+    if (transaction.formerLedgers().isEmpty()) {
+      return List.of();
+    }
+    long now = clock.wallMillis();
+    return transaction.formerLedgers().stream()
+        .filter(former -> now < former.until() && !former.group().equals(transaction.ledger()))
+        .map(Transaction.FormerLedger::group)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Asks the former ledgers for the token, then carries the transaction out. Their answers are
+   * final: they were sealed without a lock on the first item, so no request with it was under way.
+   */
+  private void writeUnlessKnown(
+      Transaction transaction,
+      TokenClaim token,
+      List<ReplicationGroupId> unasked,
+      OutcomeCallback callback) {
+    if (unasked.isEmpty()) {
       carryOut(
           transaction,
           OutcomeCallback.of(
               callback::isAbandoned,
-              outcome -> {
-                if (outcome instanceof Outcome.TransactionApplied) {
-                  tokens.add(token);
-                }
-                if (outcome instanceof Outcome.TokenReplayed replayed) {
-                  complete(transaction.ledger(), replayed.unfinished(), replayed, callback);
-                } else {
-                  callback.accept(outcome);
-                }
-              }));
+              outcome -> answer(transaction.ledger(), token, outcome, callback)));
+      return;
+    }
+    groups.submit(
+        unasked.getFirst(),
+        new TransactionCommand.FindToken(
+            transaction.actions().getFirst().item().tableId(),
+            token,
+            outcome -> {
+              if (outcome instanceof Outcome.Applied) {
+                writeUnlessKnown(transaction, token, unasked.subList(1, unasked.size()), callback);
+              } else {
+                answer(unasked.getFirst(), token, outcome, callback);
+              }
+            }));
+  }
+
+  private void answer(
+      ReplicationGroupId ledger, TokenClaim token, Outcome outcome, OutcomeCallback callback) {
+    if (outcome instanceof Outcome.TransactionApplied) {
+      tokens.add(token);
+    }
+    if (outcome instanceof Outcome.TokenReplayed replayed) {
+      complete(ledger, replayed.unfinished(), replayed, callback);
+    } else {
+      callback.accept(outcome);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.change.VersionedWrite;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.MergeReport;
+import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.feed.TableReplica;
 import dev.partita.engine.group.PartitionFigures;
 import dev.partita.engine.group.PartitionId;
@@ -129,10 +130,13 @@ final class Inbox {
     if (aheadMillis(time) > SendWindow.TOLERATED_SKEW_MILLIS) {
       throw new IOException("its clock is " + aheadMillis(time) + " ms behind the source's");
     }
-    var _ = host.feed(request.table).close(time);
-    Map<PartitionId, PartitionFigures> filled = figures(request.table);
+    TableFeed feed = host.feed(request.table);
+    var _ = feed.close(time);
+    // Closing has verified the map, so its partitions hold all that was merged.
+    TableDescriptor table = feed.table();
+    Map<PartitionId, PartitionFigures> filled = figures(table);
     long end = host.millis() + INDEX_WAIT_MILLIS;
-    while (!figures(request.table).values().stream().allMatch(now -> isIndexed(now, filled))) {
+    while (!figures(table).values().stream().allMatch(now -> isIndexed(now, filled))) {
       if (host.millis() > end) {
         throw new IOException("its global indexes are catching up");
       }
