@@ -6,6 +6,7 @@ import dev.partita.base.NodeId;
 import dev.partita.cli.SettingValues.Source;
 import dev.partita.cli.SettingValues.Value;
 import dev.partita.dax.DaxConfiguration;
+import dev.partita.engine.balance.BalanceSettings;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.http.tls.TlsFiles;
@@ -93,6 +94,7 @@ final class ConfigurationReader {
     @Nullable ClusterConfiguration cluster = cluster(values);
     BackupSettings backup = backup(values);
     errors.addAll(backup.errors(data.orElse(null)));
+    BalanceSettings balance = balance(values);
     @Nullable DaxSettings dax = dax(values);
     AccessSettings access = access(values);
     @Nullable TlsFiles tls = tls(values);
@@ -115,6 +117,7 @@ final class ConfigurationReader {
             .logRequests(logRequests)
             .cluster(cluster)
             .backup(backup)
+            .balance(balance)
             .dax(dax)
             .access(access)
             .tls(tls)
@@ -266,6 +269,22 @@ final class ConfigurationReader {
       errors.add(nodes.name() + ": " + e.getMessage());
       return null;
     }
+  }
+
+  private BalanceSettings balance(Map<Setting, Value> values) {
+    return new BalanceSettings(
+        Duration.ofSeconds(positive(value(values, Setting.BALANCE_AFTER), "seconds")),
+        Math.max(1, size(value(values, Setting.BALANCE_BANDWIDTH), 1 << 20).orElse(1)),
+        Math.max(1, size(value(values, Setting.BALANCE_MIN_SIZE), 1 << 20).orElse(1)),
+        positive(value(values, Setting.BALANCE_MIN_LOAD), "capacity units"));
+  }
+
+  private long positive(Value value, String unit) {
+    if (!value.text().matches("[1-9][0-9]{0,8}")) {
+      wrong(value, "is not a positive number of " + unit);
+      return 1;
+    }
+    return Long.parseLong(value.text());
   }
 
   /** Null without DAX. */

@@ -49,6 +49,10 @@ enum Setting {
   NODES(""),
   STALENESS_MAX("1000"),
   REPLACE_AFTER("600"),
+  BALANCE_AFTER("120"),
+  BALANCE_BANDWIDTH("32M"),
+  BALANCE_MIN_SIZE("1G"),
+  BALANCE_MIN_LOAD("200"),
   CERTIFICATES("");
 
   private final String defaultValue;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.engine.balance.BalanceSettings;
 import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.storage.Durability;
@@ -54,6 +55,26 @@ class ConfigurationReaderTest {
     assertEquals(Durability.SYNC, configuration.durability());
     assertEquals("us-east-1", configuration.region());
     assertEquals(List.of(), configuration.errors());
+  }
+
+  @Test
+  void readsBalanceSettings() throws Exception {
+    assertEquals(BalanceSettings.DEFAULT, read(Map.of(), Map.of()).balance());
+    assertEquals(
+        new BalanceSettings(Duration.ofSeconds(3), 5 << 20, 1 << 20, 20),
+        read(
+                Map.of(),
+                Map.of("PARTITA_BALANCE_AFTER", "3"),
+                "balance-bandwidth=5M",
+                "balance-min-size=1M",
+                "balance-min-load=20")
+            .balance());
+    for (String name : List.of("AFTER", "BANDWIDTH", "MIN_SIZE", "MIN_LOAD")) {
+      for (String wrong : List.of("0", "0M", "-1", "soon")) {
+        Map<String, String> environment = Map.of("PARTITA_BALANCE_" + name, wrong);
+        assertThrows(ConfigurationException.class, () -> read(Map.of(), environment));
+      }
+    }
   }
 
   @Test
@@ -136,7 +157,8 @@ class ConfigurationReaderTest {
                 + " object-store, archive-bucket, kinesis-endpoint, change-backlog-max,"
                 + " dax, dax-port, dax-advertise, dax-item-ttl, dax-query-ttl, dax-certificate,"
                 + " dax-key, cluster, node, nodes,"
-                + " staleness-max, replace-after, certificates",
+                + " staleness-max, replace-after, balance-after, balance-bandwidth,"
+                + " balance-min-size, balance-min-load, certificates",
             "--host: 'a b' is not an address or a host name",
             "--port: '70000' is not a port (0 to 65535)",
             "PARTITA_IN_MEMORY: 'perhaps' is neither true nor false",

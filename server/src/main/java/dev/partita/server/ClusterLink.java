@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.engine.balance.Balancer;
 import dev.partita.engine.cluster.PeerRequests;
 import dev.partita.engine.cluster.SharedUse;
 import dev.partita.engine.membership.ClusterNode;
@@ -60,6 +61,7 @@ final class ClusterLink {
   private Map<Integer, RatisLog> logs = Map.of();
   private @Nullable NodeControl control;
   private @Nullable TableNews news;
+  private @Nullable Balancer balancer;
 
   /** Starts {@code network}, and waits until this node has founded or joined its cluster. */
   ClusterLink(NodeBasics basics, DataDirectory directory, PeerNetwork network)
@@ -166,6 +168,11 @@ final class ClusterLink {
     return control;
   }
 
+  /** Null before {@link #serve}. */
+  @Nullable Balancer balancer() {
+    return balancer;
+  }
+
   /** The metadata replica is open. It may need the other nodes' addresses to catch up. */
   void metadataOpened(TableCatalog catalog, Map<Integer, RatisLog> openLogs) {
     logs = openLogs;
@@ -194,6 +201,7 @@ final class ClusterLink {
             network,
             peers::isReachable);
     entry.know(catalog);
+    balancer = new Balancer(catalog);
     new PlacementKeeper(
             cluster.node(),
             catalog,

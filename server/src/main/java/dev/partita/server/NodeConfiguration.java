@@ -2,10 +2,9 @@ package dev.partita.server;
 
 import dev.partita.access.audit.AuditSettings;
 import dev.partita.base.Formats;
+import dev.partita.engine.balance.BalanceSettings;
 import dev.partita.engine.capacity.Capacities;
-import dev.partita.engine.stream.UpkeepSettings;
 import dev.partita.engine.testcontrol.AwsHabits;
-import dev.partita.engine.ttl.ExpirySettings;
 import dev.partita.http.tls.TlsFiles;
 import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.server.access.AccessSettings;
@@ -63,6 +62,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls the certificate for clients; null for plain HTTP; default null
  * @param audit the audit log; null for none; default null
  * @param regions the other regions, in this process or linked; null for none; default null
+ * @param balance when the balancer acts, and the bandwidth of partition moves
  */
 public record NodeConfiguration(
     String host,
@@ -93,7 +93,8 @@ public record NodeConfiguration(
     AccessSettings access,
     @Nullable TlsFiles tls,
     @Nullable AuditSettings audit,
-    @Nullable RegionSettings regions) {
+    @Nullable RegionSettings regions,
+    BalanceSettings balance) {
   /** The minimum memory of a node. */
   public static final long MEMORY_BYTES_MIN = 256L << 20;
 
@@ -213,6 +214,70 @@ public record NodeConfiguration(
         null);
   }
 
+  /** A configuration with the default settings of the balancer. */
+  public NodeConfiguration(
+      String host,
+      int port,
+      @Nullable Path dataDirectory,
+      Durability durability,
+      String region,
+      String accountId,
+      int replicationGroups,
+      Duration transitionDelay,
+      Duration timeToLiveInterval,
+      Duration expiryPollInterval,
+      Duration shardLifetime,
+      boolean testControls,
+      @Nullable AwsHabits likeAws,
+      Capacities.Settings capacity,
+      boolean logRequests,
+      long memoryBytes,
+      int readThreads,
+      int eventLoops,
+      List<String> allowedOrigins,
+      long openFilesMax,
+      Formats formats,
+      @Nullable ClusterConfiguration cluster,
+      BackupSettings backup,
+      @Nullable DaxSettings dax,
+      NotificationSettings notifications,
+      AccessSettings access,
+      @Nullable TlsFiles tls,
+      @Nullable AuditSettings audit,
+      @Nullable RegionSettings regions) {
+    this(
+        host,
+        port,
+        dataDirectory,
+        durability,
+        region,
+        accountId,
+        replicationGroups,
+        transitionDelay,
+        timeToLiveInterval,
+        expiryPollInterval,
+        shardLifetime,
+        testControls,
+        likeAws,
+        capacity,
+        logRequests,
+        memoryBytes,
+        readThreads,
+        eventLoops,
+        allowedOrigins,
+        openFilesMax,
+        formats,
+        cluster,
+        backup,
+        dax,
+        notifications,
+        access,
+        tls,
+        audit,
+        regions,
+        BalanceSettings.DEFAULT);
+  }
+
   /** Whether {@code text} is an origin as browsers write it, or *. */
   public static boolean isOrigin(String text) {
     return ORIGIN.matcher(text).matches();
@@ -254,44 +319,7 @@ public record NodeConfiguration(
   }
 
   /** Collects the settings that differ from the defaults. */
-  public static final class Builder {
-    private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
-    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-
-    /** The memory that one read may use: the largest response, and the items for it. */
-    private static final long READ_BYTES_MAX = 32 << 20;
-
-    private String host = "127.0.0.1";
-    private int port = 8000;
-    private @Nullable Path dataDirectory = Path.of("partita-data");
-    private Durability durability = Durability.SYNC;
-    private String region = "us-east-1";
-    private String accountId = "000000000000";
-    private int replicationGroups = Math.clamp(PROCESSORS / 8, 1, REPLICATION_GROUPS_MAX);
-    private Duration transitionDelay = Duration.ZERO;
-    private Duration timeToLiveInterval = Duration.ofHours(1);
-    private Duration expiryPollInterval = ExpirySettings.DEFAULT.pollInterval();
-    private Duration shardLifetime = UpkeepSettings.DEFAULT.shardLifetime();
-    private boolean testControls;
-    private @Nullable AwsHabits likeAws;
-    private Capacities.Settings capacity = Capacities.Settings.OBSERVED;
-    private boolean logRequests;
-    private NotificationSettings notifications = NotificationSettings.NONE;
-    private long memoryBytes = Math.max(MEMORY_BYTES_MIN, 2 * HEAP_BYTES);
-    private int readThreads =
-        Math.max(4, Math.min(2 * PROCESSORS, (int) (HEAP_BYTES / READ_BYTES_MAX)));
-    private int eventLoops = Math.max(1, PROCESSORS / 2);
-    private List<String> allowedOrigins = List.of();
-    private long openFilesMax = OpenFiles.ofProcess().max();
-    private Formats formats = Formats.CURRENT;
-    private @Nullable ClusterConfiguration cluster;
-    private BackupSettings backup = BackupSettings.DEFAULT;
-    private @Nullable DaxSettings dax;
-    private AccessSettings access = AccessSettings.DEFAULT;
-    private @Nullable TlsFiles tls;
-    private @Nullable AuditSettings audit;
-    private @Nullable RegionSettings regions;
-
+  public static final class Builder extends ConfigurationDraft {
     private Builder() {}
 
     public Builder host(String value) {
@@ -440,38 +468,14 @@ public record NodeConfiguration(
       return this;
     }
 
+    public Builder balance(BalanceSettings value) {
+      balance = value;
+      return this;
+    }
+
     /** Returns the settings without checking them: see {@link NodeConfiguration#errors()}. */
     public NodeConfiguration build() {
-      return new NodeConfiguration(
-          host,
-          port,
-          dataDirectory,
-          durability,
-          region,
-          accountId,
-          replicationGroups,
-          transitionDelay,
-          timeToLiveInterval,
-          expiryPollInterval,
-          shardLifetime,
-          testControls,
-          likeAws,
-          capacity,
-          logRequests,
-          memoryBytes,
-          readThreads,
-          eventLoops,
-          allowedOrigins,
-          openFilesMax,
-          formats,
-          cluster,
-          backup,
-          dax,
-          notifications,
-          access,
-          tls,
-          audit,
-          regions);
+      return toConfiguration();
     }
   }
 }

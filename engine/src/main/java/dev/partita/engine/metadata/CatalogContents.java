@@ -36,6 +36,9 @@ final class CatalogContents {
 
   volatile byte @Nullable [] secret;
 
+  /** See {@link BalancePause}. */
+  volatile boolean isBalancerPaused;
+
   /** See {@link AccessRecords}. Immutable. */
   volatile Map<String, byte[]> access = Map.of();
 
@@ -72,6 +75,7 @@ final class CatalogContents {
     contents.membership = membership;
     contents.draft = membership;
     contents.access = AccessRecords.load(store);
+    BalancePause.read(store.get(ColumnFamily.META, BalancePause.KEY), contents);
     contents.readSettings(store.get(ColumnFamily.META, TableCatalog.SETTINGS_KEY), ids);
     contents.readSecret(store.get(ColumnFamily.META, TableCatalog.SECRET_KEY));
     return contents;
