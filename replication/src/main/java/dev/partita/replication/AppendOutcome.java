@@ -23,7 +23,9 @@ public sealed interface AppendOutcome {
     /** Another replica leads the group. */
     NOT_LEADER("another replica leads the group"),
     /** The log is closed or has failed. */
-    CLOSED("the server is stopping");
+    CLOSED("the server is stopping"),
+    /** Only from the catalog: the change places a partition in a group that takes none. */
+    GROUP_NOT_READY("a replication group has just stopped taking partitions");
 
     private final String text;
 

@@ -8,6 +8,8 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -20,14 +22,15 @@ public final class ClusterGroups extends Groups {
   private final NodeId node;
   private final Function<ReplicationGroupId, List<NodeId>> placement;
   private final int stalenessMillisMax;
-  private final List<RemoteGroup> remote;
+  private final Map<ReplicationGroupId, RemoteGroup> remote = new ConcurrentHashMap<>();
+  private final Function<ReplicationGroupId, RemoteGroup> newRemote;
   private final BooleanSupplier prefersLeader;
 
   /**
    * The groups of a node.
    *
    * @param node this one, as logs name it when it leads
-   * @param count how many groups there are
+   * @param count the highest id so far
    * @param replicas those of this node from the start; others may come and go
    * @param placement the nodes that have a replica of a group, the likely leader first; asked again
    *     whenever it matters
@@ -52,12 +55,14 @@ public final class ClusterGroups extends Groups {
         transport instanceof RecentWrites recent ? recent::prefersLeader : () -> false;
     this.placement = placement;
     CommandNumbers numbers = new CommandNumbers(random);
-    this.remote =
-        IntStream.rangeClosed(1, count)
-            .mapToObj(ReplicationGroupId::new)
-            .map(id ->
-                new RemoteGroup(id, () -> others(id), transport, numbers, commandTimeoutMillis))
-            .toList();
+    this.newRemote =
+        id -> new RemoteGroup(id, () -> others(id), transport, numbers, commandTimeoutMillis);
+  }
+
+  /** Also of a group that this node's catalog does not have yet: nobody is known to lead that. */
+  private RemoteGroup remote(ReplicationGroupId id) {
+    RemoteGroup known = remote.get(id);
+    return known == null ? remote.computeIfAbsent(id, newRemote) : known;
   }
 
   private List<NodeId> others(ReplicationGroupId id) {
@@ -71,7 +76,10 @@ public final class ClusterGroups extends Groups {
     if (here != null && here.isLeading()) {
       return here;
     }
-    RemoteGroup elsewhere = remote.get(id.value() - 1);
+    if (here == null && isRetired(id)) {
+      return retired(id);
+    }
+    RemoteGroup elsewhere = remote(id);
     if (node.equals(elsewhere.leader())) {
       elsewhere.forgetLeader(); // It was this node, or is not yet.
     }
@@ -92,7 +100,7 @@ public final class ClusterGroups extends Groups {
     }
     if (here.isLeading()) {
       // A leader that was paused or cut off may already have a successor.
-      return isFresh(here) || others(id).isEmpty() ? here : remote.get(id.value() - 1);
+      return isFresh(here) || others(id).isEmpty() ? here : remote(id);
     }
     return isFresh(here) && (here.leaderHint() == null || !prefersLeader.getAsBoolean())
         ? here
@@ -101,7 +109,8 @@ public final class ClusterGroups extends Groups {
 
   @Override
   public boolean isReplicated() {
-    return remote.stream().anyMatch(group -> !others(group.id()).isEmpty());
+    return IntStream.rangeClosed(1, count())
+        .anyMatch(id -> !others(new ReplicationGroupId(id)).isEmpty());
   }
 
   @Override

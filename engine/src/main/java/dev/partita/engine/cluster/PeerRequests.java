@@ -102,8 +102,7 @@ public final class PeerRequests {
 
   /** The replica of a group; null if this node has none. */
   private @Nullable ReplicationGroup replica(MessageReader in) {
-    int id = in.count();
-    return id < 1 || id > groups.count() ? null : groups.here(new ReplicationGroupId(id));
+    return groups.here(new ReplicationGroupId(in.count()));
   }
 
   private long deadline(Request request) {

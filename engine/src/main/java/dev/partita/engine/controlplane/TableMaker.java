@@ -24,10 +24,11 @@ import dev.partita.storage.format.HashSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /**
- * Creates descriptors from drafts: assigns ids and spreads partitions over the groups. Only the
- * {@linkplain ControlPlane.Action actions} of a control plane receive one.
+ * Creates descriptors from drafts: assigns ids and spreads partitions over the ready groups. Only
+ * the {@linkplain ControlPlane.Action actions} of a control plane receive one.
  */
 public final class TableMaker {
   private static final long FIRST_SCHEMA_VERSION = 1;
@@ -45,7 +46,7 @@ public final class TableMaker {
   /** A new table; it and its indexes are CREATING. */
   public TableDescriptor table(TableDraft draft) {
     int tableId = catalog.takeTableId();
-    PartitionMap map = map(tableId, draft.partitionCount(), firstGroup(tableId));
+    PartitionMap map = map(tableId, draft.partitionCount(), readyGroups(), tableId);
     List<Index> indexes = new ArrayList<>(draft.indexes().size());
     for (IndexDraft index : draft.indexes()) {
       indexes.add(
@@ -82,24 +83,29 @@ public final class TableMaker {
    */
   private PropagatedIndex index(PropagatedIndexDraft draft, PartitionMap tableMap) {
     int number = catalog.takeTableId();
-    int firstGroup = firstGroup(number);
-    if (firstGroup == tableMap.partitions().getFirst().group().value() - 1) {
-      firstGroup = (firstGroup + 1) % groups.count();
+    List<ReplicationGroupId> ready = readyGroups();
+    int firstGroup = number % ready.size();
+    if (ready.get(firstGroup).equals(tableMap.partitions().getFirst().group())) {
+      firstGroup++;
     }
     return draft.index(
         new IndexDefinition(draft.name(), number, draft.key(), draft.projection()),
-        map(number, draft.partitionCount(), firstGroup));
+        map(number, draft.partitionCount(), ready, firstGroup));
   }
 
-  private int firstGroup(int tableId) {
-    return tableId % groups.count();
+  /** A catalog that has stored no number of groups uses those of the node. */
+  private List<ReplicationGroupId> readyGroups() {
+    List<ReplicationGroupId> ready = catalog.readyGroups();
+    return ready.isEmpty()
+        ? IntStream.rangeClosed(1, groups.count()).mapToObj(ReplicationGroupId::new).toList()
+        : ready;
   }
 
-  private PartitionMap map(int tableId, int count, int firstGroup) {
+  private PartitionMap map(int tableId, int count, List<ReplicationGroupId> ready, int firstGroup) {
     long first = catalog.takePartitionIds(count);
     List<PartitionPlacement> placements = new ArrayList<>(count);
     for (int index = 0; index < count; index++) {
-      ReplicationGroupId group = new ReplicationGroupId((firstGroup + index) % groups.count() + 1);
+      ReplicationGroupId group = ready.get((firstGroup + index) % ready.size());
       placements.add(
           new PartitionPlacement(
               new PartitionId(first + index), group, HashSpace.firstHash(index, count)));

@@ -6,20 +6,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data groups that hold the partitions of all tables. Their ids are 1 to {@link #count}. A node
- * that is alone has a replica of each; a subclass also finds groups that are led by other nodes.
- * Replicas may come and go at any time.
+ * The data groups that hold the partitions of all tables. A node that is alone has a replica of
+ * each; a subclass also finds groups that are led by other nodes. Groups and replicas may come and
+ * go at any time.
  */
 public class Groups {
   private static final long RESUME_MILLIS = 1_000;
 
-  private final int count;
+  private volatile int count;
+
+  private final Set<ReplicationGroupId> retired = ConcurrentHashMap.newKeySet();
 
   /** The replica of each group at the place before its id. Replaced with each change. */
   private volatile @Nullable ReplicationGroup[] replicas;
@@ -37,27 +40,57 @@ public class Groups {
   /**
    * The groups of a node that may lack replicas of some.
    *
-   * @param count how many groups there are
+   * @param count the highest id so far
    * @param replicas those that are here from the start
    */
   protected Groups(int count, List<ReplicationGroup> replicas) {
-    this.count = count;
-    ReplicationGroup[] byId = new ReplicationGroup[count];
+    this.count = replicas.stream().map(replica -> replica.id().value()).reduce(count, Math::max);
+    ReplicationGroup[] byId = new ReplicationGroup[this.count];
     replicas.forEach(replica -> byId[replica.id().value() - 1] = replica);
     this.replicas = byId;
   }
 
-  /** How many groups there are, here and elsewhere. */
+  /**
+   * How many groups there are or were, here and elsewhere: the highest id that this node has heard
+   * of. It never shrinks, and may lag the catalog by a second.
+   */
   public final int count() {
     return count;
   }
 
+  /** Notes that a group with this id was added, perhaps on other nodes. */
+  public final void grow(int lastId) {
+    changing.lock();
+    try {
+      count = Math.max(count, lastId);
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  /** Whether this node knows that the group is retired; false for unknown ids. */
+  public final boolean isRetired(ReplicationGroupId id) {
+    return retired.contains(id);
+  }
+
+  /** The catalog has retired a group. Also does what {@link #remove} does. */
+  public final void retire(ReplicationGroupId id) {
+    retired.add(id);
+    remove(id);
+  }
+
+  /** Stands in for a retired group: it rejects everything as sent to the wrong partition. */
+  protected static Group retired(ReplicationGroupId id) {
+    return new RetiredGroup(id);
+  }
+
   /**
    * The group of an id, for requests: commands and reads go to its leader. There is one for each id
-   * that a partition map names.
+   * that a partition map names or named.
    */
   public Group find(ReplicationGroupId id) {
-    return Objects.requireNonNull(here(id));
+    ReplicationGroup here = here(id);
+    return here == null && isRetired(id) ? retired(id) : Objects.requireNonNull(here);
   }
 
   /** The same group for reads that may be behind: those of the nearest replica. */
@@ -69,7 +102,9 @@ public class Groups {
    * This node's replica of a group; null if it has none. Unless it leads, what it knows may be old.
    */
   public @Nullable ReplicationGroup here(ReplicationGroupId id) {
-    return replicas[id.value() - 1];
+    @Nullable ReplicationGroup[] present = replicas;
+    int place = id.value() - 1;
+    return place >= 0 && place < present.length ? present[place] : null;
   }
 
   /** Whether a replica of this node may answer reads that may be behind. */
@@ -130,7 +165,8 @@ public class Groups {
   public final void add(ReplicationGroup replica) {
     changing.lock();
     try {
-      @Nullable ReplicationGroup[] next = replicas.clone();
+      grow(replica.id().value());
+      @Nullable ReplicationGroup[] next = Arrays.copyOf(replicas, count);
       next[replica.id().value() - 1] = replica;
       replicas = next;
       sideFlows.forEach(replica::attach);
@@ -147,11 +183,11 @@ public class Groups {
   public final void remove(ReplicationGroupId id) {
     changing.lock();
     try {
-      @Nullable ReplicationGroup[] next = replicas.clone();
-      ReplicationGroup removed = next[id.value() - 1];
-      next[id.value() - 1] = null;
-      replicas = next;
+      ReplicationGroup removed = here(id);
       if (removed != null) {
+        @Nullable ReplicationGroup[] next = replicas.clone();
+        next[id.value() - 1] = null;
+        replicas = next;
         removed.retire();
       }
     } finally {

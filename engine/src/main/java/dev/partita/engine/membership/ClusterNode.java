@@ -10,9 +10,25 @@ import dev.partita.base.NodeId;
  * @param zone the availability zone that it shares with others
  * @param host where other nodes reach it
  * @param port of its requests between nodes; its replicated logs listen at the next one
+ * @param replicasMax how many replicas of data groups its memory allows, or {@link #UNKNOWN_LIMIT}
  */
 public record ClusterNode(
-    NodeId id, int incarnation, long directory, String zone, String host, int port, State state) {
+    NodeId id,
+    int incarnation,
+    long directory,
+    String zone,
+    String host,
+    int port,
+    State state,
+    int replicasMax) {
+  /** The limit of a node for a second after it has joined, and of all nodes before format 6. */
+  public static final int UNKNOWN_LIMIT = 0;
+
+  /** A node whose limit is not known yet. */
+  public ClusterNode(
+      NodeId id, int incarnation, long directory, String zone, String host, int port, State state) {
+    this(id, incarnation, directory, zone, host, port, state, UNKNOWN_LIMIT);
+  }
 
   /** What the cluster does with a node. */
   public enum State {
@@ -26,7 +42,17 @@ public record ClusterNode(
 
   /** The same node in another state. */
   public ClusterNode in(State next) {
-    return new ClusterNode(id, incarnation, directory, zone, host, port, next);
+    return new ClusterNode(id, incarnation, directory, zone, host, port, next, replicasMax);
+  }
+
+  /** The same node with another limit. */
+  public ClusterNode limitedTo(int replicas) {
+    return new ClusterNode(id, incarnation, directory, zone, host, port, state, replicas);
+  }
+
+  /** Whether it may carry {@code replicas} of data groups, as far as is known. */
+  public boolean canCarry(long replicas) {
+    return replicasMax == UNKNOWN_LIMIT || replicas <= replicasMax;
   }
 
   /** Whether it belongs to the cluster. */
@@ -41,6 +67,7 @@ public record ClusterNode(
 
   /** The same node at another address. */
   public ClusterNode at(String nextHost, int nextPort) {
-    return new ClusterNode(id, incarnation, directory, zone, nextHost, nextPort, state);
+    return new ClusterNode(
+        id, incarnation, directory, zone, nextHost, nextPort, state, replicasMax);
   }
 }

@@ -9,6 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The records of nodes, placements and the format in the metadata group. The bytes are listed in
@@ -24,7 +27,10 @@ public final class MembershipRecords {
   private static final int PORT = 4;
   private static final int STATE = 5;
   private static final int DIRECTORY = 6;
+  private static final int REPLICAS_MAX = 7;
   private static final int REPLICA = 1;
+  private static final int GROUP_STATE = 2;
+  private static final int DRAINS = 3;
   private static final int NUMBER = 1;
 
   private MembershipRecords() {}
@@ -38,15 +44,15 @@ public final class MembershipRecords {
             writeSet.put(ColumnFamily.META, key(NODE, id.text()), encode(node));
           }
         });
-    after
-        .placements()
-        .forEach((group, placement) -> {
-          if (!placement.equals(before.placements().get(group))) {
-            byte[] key =
-                ByteBuffer.allocate(1 + Integer.BYTES).put(PLACEMENT).putInt(group).array();
-            writeSet.put(ColumnFamily.META, key, encode(placement));
-          }
-        });
+    Set<Integer> groups = new TreeSet<>(after.placements().keySet());
+    groups.addAll(after.statuses().keySet());
+    for (int group : groups) {
+      if (!Objects.equals(before.placements().get(group), after.placements().get(group))
+          || !Objects.equals(before.statuses().get(group), after.statuses().get(group))) {
+        byte[] key = ByteBuffer.allocate(1 + Integer.BYTES).put(PLACEMENT).putInt(group).array();
+        writeSet.put(ColumnFamily.META, key, encodeGroup(after, group));
+      }
+    }
     if (after.format() != before.format()) {
       writeSet.put(
           ColumnFamily.META,
@@ -59,11 +65,8 @@ public final class MembershipRecords {
   public static Membership read(Membership known, byte[] key, byte[] value) {
     return switch (key[0]) {
       case NODE -> known.with(node(text(key), FieldReader.ofRecord(value)));
-      case PLACEMENT -> {
-        List<NodeId> nodes =
-            FieldReader.ofRecord(value).texts(REPLICA).stream().map(NodeId::new).toList();
-        yield known.with(ByteBuffer.wrap(key).getInt(1), new Placement(nodes));
-      }
+      case PLACEMENT ->
+          withGroup(known, ByteBuffer.wrap(key).getInt(1), FieldReader.ofRecord(value));
       case FORMAT -> known.writing((int) FieldReader.ofRecord(value).integer(NUMBER, 0));
       default -> known;
     };
@@ -81,7 +84,8 @@ public final class MembershipRecords {
           case 1 -> ClusterNode.State.DRAINING;
           case 2 -> ClusterNode.State.REMOVED;
           default -> ClusterNode.State.ACTIVE;
-        });
+        },
+        (int) fields.integer(REPLICAS_MAX, ClusterNode.UNKNOWN_LIMIT));
   }
 
   private static byte[] encode(ClusterNode node) {
@@ -91,20 +95,43 @@ public final class MembershipRecords {
           case DRAINING -> 1;
           case REMOVED -> 2;
         };
-    return new FieldWriter()
-        .integer(INCARNATION, node.incarnation())
-        .text(ZONE, node.zone())
-        .text(HOST, node.host())
-        .integer(PORT, node.port())
-        .integer(STATE, state)
-        .integer(DIRECTORY, node.directory())
-        .toRecord();
+    FieldWriter fields =
+        new FieldWriter()
+            .integer(INCARNATION, node.incarnation())
+            .text(ZONE, node.zone())
+            .text(HOST, node.host())
+            .integer(PORT, node.port())
+            .integer(STATE, state)
+            .integer(DIRECTORY, node.directory());
+    if (node.replicasMax() != ClusterNode.UNKNOWN_LIMIT) {
+      fields.integer(REPLICAS_MAX, node.replicasMax());
+    }
+    return fields.toRecord();
   }
 
-  private static byte[] encode(Placement placement) {
+  private static byte[] encodeGroup(Membership membership, int group) {
     FieldWriter fields = new FieldWriter();
-    placement.nodes().forEach(node -> fields.text(REPLICA, node.text()));
+    Placement placement = membership.placements().get(group);
+    if (placement != null) {
+      placement.nodes().forEach(node -> fields.text(REPLICA, node.text()));
+    }
+    GroupStatus status = membership.statuses().get(group);
+    if (status != null) {
+      fields.text(GROUP_STATE, status.state().name()).integer(DRAINS, status.drains());
+    }
     return fields.toRecord();
+  }
+
+  private static Membership withGroup(Membership known, int group, FieldReader fields) {
+    List<NodeId> nodes = fields.texts(REPLICA).stream().map(NodeId::new).toList();
+    Membership placed = nodes.isEmpty() ? known : known.with(group, new Placement(nodes));
+    return fields.has(GROUP_STATE)
+        ? placed.with(
+            group,
+            new GroupStatus(
+                GroupStatus.State.valueOf(fields.text(GROUP_STATE)),
+                (int) fields.integer(DRAINS, 0)))
+        : placed;
   }
 
   private static byte[] key(byte kind, String name) {

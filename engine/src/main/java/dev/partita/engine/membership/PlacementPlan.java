@@ -37,8 +37,9 @@ public final class PlacementPlan {
   }
 
   /**
-   * The placements of the metadata group and of groups 1 to {@code groups}.
+   * The placements of the metadata group and of the data groups that are not retired.
    *
+   * @param groups see {@link Membership#groups}
    * @param away nodes that have been out of reach for so long that others should take over
    */
   public static Membership next(Membership membership, int groups, Collection<NodeId> away) {
@@ -51,9 +52,8 @@ public final class PlacementPlan {
             .toList();
     PlacementPlan plan =
         new PlacementPlan(membership, Set.copyOf(available.isEmpty() ? all : available));
-    for (int group = 0; group <= groups; group++) {
-      plan.complete(group);
-    }
+    plan.complete(0);
+    membership.groups(groups).forEach(plan::complete);
     plan.balance();
     plan.spreadLeaders();
     return membership.placedAs(plan.placements);

@@ -1,6 +1,8 @@
 package dev.partita.engine.metadata;
 
+import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.replication.AppendCallback;
+import java.util.List;
 
 /**
  * The right to change the catalog during one leadership: only the control plane has it, so that the
@@ -29,7 +31,8 @@ public final class CatalogWriter {
   }
 
   /**
-   * Stores a new or changed table. Two changes of one table must not be under way at once.
+   * Stores a new or changed table. Two changes of one table must not be under way at once. The
+   * change is refused if it makes the table name a new group that is not ready by then.
    *
    * @param callback may run before this returns
    */
@@ -45,6 +48,11 @@ public final class CatalogWriter {
   /** See {@link TableCatalog#deletedTables}. */
   public DeletedTables deletedTables() {
     return catalog.deletedTables();
+  }
+
+  /** See {@link TableCatalog#readyGroups}. */
+  public List<ReplicationGroupId> readyGroups() {
+    return catalog.readyGroups();
   }
 
   /** See {@link TableCatalog#format}. */

@@ -2,6 +2,8 @@ package dev.partita.engine.metadata;
 
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
+import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.MembershipRecords;
 import dev.partita.engine.metadata.CatalogLeader.Change;
@@ -15,11 +17,13 @@ import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.format.FieldWriter;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -279,7 +283,21 @@ public final class TableCatalog {
     return leader.contents.groupCount;
   }
 
-  /** Fixes the number of data groups permanently. */
+  /** The data groups that are not retired, in ascending order. */
+  public List<ReplicationGroupId> dataGroups() {
+    return membership().groups(groupCount()).stream().map(ReplicationGroupId::new).toList();
+  }
+
+  /** The groups that take new partitions, in ascending order. */
+  public List<ReplicationGroupId> readyGroups() {
+    Membership membership = membership();
+    return membership.groups(groupCount()).stream()
+        .filter(group -> membership.state(group) == GroupStatus.State.READY)
+        .map(ReplicationGroupId::new)
+        .toList();
+  }
+
+  /** Stores the number of data groups that the node is created with. */
   public void fixGroupCount(int count) throws MetadataUnavailableException {
     CatalogLeader present = leader;
     awaitChange(callback ->
@@ -377,14 +395,28 @@ public final class TableCatalog {
 
   void put(CatalogLeader writing, TableDescriptor table, AppendCallback callback) {
     CatalogContents contents = writing.contents;
+    AtomicBoolean isRefused = new AtomicBoolean();
     writing.append(
         new Change(
             (writeSet, version) -> {
+              TableDescriptor stored = contents.replacedBy(table);
               putSettings(writeSet, contents.groupCount);
-              TableRecords.put(writeSet, contents.replacedBy(table), table.withVersion(version));
+              if (GroupUse.isAllowed(contents.draft, stored, table)) {
+                TableRecords.put(writeSet, stored, table.withVersion(version));
+              } else {
+                isRefused.set(true);
+              }
             },
-            version -> contents.put(table.withVersion(version)),
-            callback));
+            version -> {
+              if (!isRefused.get()) {
+                contents.put(table.withVersion(version));
+              }
+            },
+            outcome ->
+                callback.appended(
+                    isRefused.get()
+                        ? new AppendOutcome.NotAppended(AppendOutcome.Reason.GROUP_NOT_READY)
+                        : outcome)));
   }
 
   void remove(CatalogLeader writing, TableDescriptor table, AppendCallback callback) {

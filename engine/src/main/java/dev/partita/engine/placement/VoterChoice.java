@@ -1,0 +1,105 @@
+package dev.partita.engine.placement;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.placement.GroupHosts.Capacity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the nodes that found a group: in different zones first, then those with few replicas. */
+final class VoterChoice {
+  private static final int VOTERS = 3;
+
+  private final Membership membership;
+  private final Map<NodeId, Capacity> capacities;
+  private final Map<NodeId, Integer> replicas = new HashMap<>();
+  private final Map<NodeId, Integer> leaderships = new HashMap<>();
+
+  /** {@code capacities} are those of the nodes that responded. */
+  VoterChoice(Membership membership, Map<NodeId, Capacity> capacities) {
+    this.membership = membership;
+    this.capacities = capacities;
+    membership
+        .placements()
+        .forEach((group, placement) -> {
+          if (group > 0) {
+            placement.nodes().forEach(node -> replicas.merge(node, 1, Integer::sum));
+            leaderships.merge(placement.nodes().getFirst(), 1, Integer::sum);
+          }
+        });
+  }
+
+  /**
+   * The voters, the one that should lead first.
+   *
+   * @throws GroupChangeException if too few nodes can take a replica
+   */
+  List<ClusterNode> choose(@Nullable NodeId leader) {
+    List<ClusterNode> chosen = new ArrayList<>();
+    if (leader != null) {
+      ClusterNode node = membership.find(leader);
+      if (node == null || !node.isMember()) {
+        throw new GroupChangeException("there is no node " + leader);
+      }
+      String objection = objection(node);
+      if (objection != null) {
+        throw new GroupChangeException(objection);
+      }
+      chosen.add(node);
+    }
+    List<ClusterNode> active =
+        membership.members().stream()
+            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
+            .toList();
+    int wanted = Math.clamp(active.size(), 1, VOTERS);
+    while (chosen.size() < wanted) {
+      chosen.add(
+          active.stream()
+              .filter(node -> !chosen.contains(node) && objection(node) == null)
+              .min(
+                  Comparator.comparing((ClusterNode node) -> sharesZone(node, chosen))
+                      .thenComparingInt(node -> replicas.getOrDefault(node.id(), 0)))
+              .orElseThrow(() -> tooFew(wanted)));
+    }
+    if (leader == null) {
+      chosen.sort(Comparator.comparingInt(node -> leaderships.getOrDefault(node.id(), 0)));
+    }
+    return chosen;
+  }
+
+  private static boolean sharesZone(ClusterNode node, List<ClusterNode> others) {
+    return others.stream().anyMatch(other -> other.zone().equals(node.zone()));
+  }
+
+  private GroupChangeException tooFew(int wanted) {
+    List<String> objections = new ArrayList<>();
+    for (ClusterNode node : membership.members()) {
+      String objection = objection(node);
+      if (objection != null && objections.size() < VOTERS) {
+        objections.add(objection);
+      }
+    }
+    return new GroupChangeException(
+        "a new group needs %d nodes that can take a replica: %s"
+            .formatted(wanted, String.join("; ", objections)));
+  }
+
+  private @Nullable String objection(ClusterNode node) {
+    Capacity capacity = capacities.get(node.id());
+    if (node.state() != ClusterNode.State.ACTIVE) {
+      return "node " + node.id() + " is draining";
+    }
+    if (capacity == null) {
+      return "node " + node.id() + " does not respond";
+    }
+    return replicas.getOrDefault(node.id(), 0) < capacity.replicasMax()
+        ? null
+        : "node %s has the %d replicas that its --memory allows"
+            .formatted(node.id(), capacity.replicasMax());
+  }
+}
