@@ -1,11 +1,20 @@
 package dev.partita.server;
 
+import dev.partita.base.Clock;
+import dev.partita.base.RandomSource;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.replication.FatalErrorHandler;
+import dev.partita.replication.local.LocalLog;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterSeat;
 import dev.partita.server.migration.Format1Migration;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
+import dev.partita.storage.DiskSpace;
+import dev.partita.storage.Durability;
 import dev.partita.storage.rocksdb.MissingLog;
+import dev.partita.storage.rocksdb.RocksDbStore;
+import dev.partita.storage.rocksdb.SharedMemory;
 
 /**
  * Implements {@code partita cluster adopt}: makes the data directory of a server without a cluster
@@ -13,6 +22,8 @@ import dev.partita.storage.rocksdb.MissingLog;
  * copy its data when they join.
  */
 public final class ClusterAdoption {
+  private static final long BUFFER_BYTES = 8L << 20;
+
   private ClusterAdoption() {}
 
   /**
@@ -39,10 +50,25 @@ public final class ClusterAdoption {
             directory.path() + " is empty: partita start needs no adoption for that", null);
       }
       // A replica does not make these checks: it has the replicated log and its peers.
-      MissingStores.checkDirectory(directory);
-      directory.replicationGroupIds().forEach(id -> MissingLog.check(directory.groupDirectory(id)));
+      checkStores(directory);
       new ClusterSeat(cluster.cluster(), cluster.node(), 1, ClusterSeat.Founding.ALONE)
           .write(directory);
+    }
+  }
+
+  private static void checkStores(DataDirectory directory) {
+    MissingStores.checkDirectory(directory);
+    DiskSpace space = DiskSpace.watching(directory.path(), BUFFER_BYTES, Clock.SYSTEM);
+    try (SharedMemory memory = new SharedMemory(BUFFER_BYTES, BUFFER_BYTES);
+        RocksDbStore store =
+            RocksDbStore.open(directory.groupDirectory(0), Durability.SYNC, memory, Clock.SYSTEM);
+        LocalLog log = LocalLog.open(store, space, FatalErrorHandler.halting())) {
+      TableCatalog catalog = new TableCatalog(store, log, Clock.SYSTEM, RandomSource.SYSTEM);
+      for (int group : MissingStores.checkCatalog(directory, catalog)) {
+        if (directory.replicationGroupIds().contains(group)) {
+          MissingLog.check(directory.groupDirectory(group));
+        }
+      }
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.partita.server;
 
 import dev.partita.engine.group.Groups;
-import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.placement.GroupMembers;
 import dev.partita.engine.placement.LocalReplicas;
 import java.util.Set;
@@ -11,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** The replicas of a node in a cluster, which come and go while it runs. */
 final class ClusterReplicas implements LocalReplicas {
   private final ReplicatedStores stores;
-  private final GroupMaker maker;
+  private final NodeReplicas replicas;
   private final Groups groups;
 
-  ClusterReplicas(ReplicatedStores stores, GroupMaker maker, Groups groups) {
+  ClusterReplicas(ReplicatedStores stores, NodeReplicas replicas, Groups groups) {
     this.stores = stores;
-    this.maker = maker;
+    this.replicas = replicas;
     this.groups = groups;
   }
 
@@ -27,15 +26,12 @@ final class ClusterReplicas implements LocalReplicas {
 
   @Override
   public void open(int group) {
-    groups.add(maker.open(group));
+    replicas.open(group);
   }
 
   @Override
   public void delete(int group) {
-    ReplicationGroupId id = new ReplicationGroupId(group);
-    groups.remove(id);
-    stores.delete(group);
-    maker.forget(id);
+    replicas.delete(group);
   }
 
   @Override

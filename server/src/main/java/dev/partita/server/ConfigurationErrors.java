@@ -20,9 +20,12 @@ final class ConfigurationErrors {
         "port must be 0 to 65535, is " + node.port());
     require(
         errors,
-        node.replicationGroups() >= 1
-            && node.replicationGroups() <= NodeConfiguration.REPLICATION_GROUPS_MAX,
-        "replicationGroups must be 1 to 8, is " + node.replicationGroups());
+        node.replicationGroups() >= 1,
+        "replicationGroups must be at least 1, is " + node.replicationGroups());
+    String tooManyGroups = ReplicaLimit.error(node);
+    if (tooManyGroups != null) {
+      errors.add(tooManyGroups);
+    }
     require(
         errors,
         REGION.matcher(node.region()).matches(),

@@ -3,15 +3,23 @@ package dev.partita.server;
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.engine.cluster.ClusterGroups;
+import dev.partita.engine.cluster.GroupRequests;
 import dev.partita.engine.cluster.RecentWrites;
 import dev.partita.engine.group.ChangeListener;
+import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.QueueBudget;
+import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import dev.partita.engine.membership.PlacementPlan;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.placement.GroupChanges;
+import dev.partita.engine.placement.GroupHost;
+import dev.partita.engine.placement.GroupHosts;
 import dev.partita.engine.router.DamagedData;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.ReplicationLog;
@@ -26,10 +34,12 @@ import dev.partita.storage.rocksdb.RocksDbStore;
 import dev.partita.storage.rocksdb.SharedMemory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +48,7 @@ import org.slf4j.LoggerFactory;
 final class DataGroups implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(DataGroups.class);
   private static final int METADATA_GROUP = 0;
-  private static final int METADATA_FILES_MAX = 32;
+  private static final NodeId SINGLE_SERVER = new NodeId("local");
 
   /** How often a node of a cluster looks whether the others have come. */
   private static final long FOUNDING_POLL_MILLIS = 20;
@@ -61,6 +71,8 @@ final class DataGroups implements AutoCloseable {
   private @Nullable GroupMaker maker;
   private final TableCatalog catalog;
   private final Groups groups;
+  private final NodeReplicas hosted;
+  private @Nullable GroupChanges changes;
 
   /** Null outside a cluster. */
   private final @Nullable ClusterReplicas replicas;
@@ -98,11 +110,10 @@ final class DataGroups implements AutoCloseable {
     this.ownsMemory = home == null;
     this.memory = home == null ? newMemory(share) : home.memory;
     this.diskSpace = DiskSpace.watching(directory.path(), share.writeBufferBytes(), clock);
-    ReplicatedStores replicated =
-        link == null ? null : replicatedStores(configuration, directory, link);
-    this.stores = replicated == null ? localStores(configuration, directory) : replicated;
+    ReplicatedStores replicated = link == null ? null : replicatedStores(basics, directory, link);
+    this.stores = replicated == null ? localStores(basics, directory) : replicated;
     try {
-      GroupStores.Opened metadata = stores.open(METADATA_GROUP, METADATA_FILES_MAX);
+      GroupStores.Opened metadata = stores.open(METADATA_GROUP);
       this.catalog = new TableCatalog(metadata.store(), metadata.log(), clock, basics.random());
       this.damagedData = new DamagedData(catalog);
       if (link != null && replicated != null) {
@@ -118,25 +129,19 @@ final class DataGroups implements AutoCloseable {
       if (cluster != null) {
         awaitNews(metadata.log(), cluster.configuration());
       }
-      int count = catalog.groupCount();
-      GroupMaker opener = groupMaker(stores, count, basics, changeListener);
+      List<Integer> here =
+          cluster == null || replicated == null
+              ? MissingStores.checkCatalog(directory, catalog)
+              : groupsHere(configuration, directory, cluster, replicated);
+      stores.expect(here.size());
+      GroupMaker opener = new GroupMaker(stores, limits(basics), basics, changeListener);
       this.maker = opener;
-      if (cluster == null || replicated == null) {
-        this.groups = new Groups(IntStream.rangeClosed(1, count).mapToObj(opener::open).toList());
-        this.replicas = null;
-      } else {
-        List<Integer> here = groupsHere(configuration, directory, cluster, replicated);
-        this.groups =
-            new ClusterGroups(
-                cluster.seat().node(),
-                count,
-                here.stream().map(opener::open).toList(),
-                this::placement,
-                new RecentWrites(cluster.transport(), clock),
-                basics.random(),
-                cluster.configuration().stalenessMillisMax(),
-                COMMAND_TIMEOUT_MILLIS);
-        this.replicas = new ClusterReplicas(replicated, opener, groups);
+      List<ReplicationGroup> opened = here.stream().map(opener::open).toList();
+      this.groups = cluster == null ? new Groups(opened) : clusterGroups(basics, cluster, opened);
+      int replicasMax = ReplicaLimit.of(configuration, basics.regionCount());
+      this.hosted = new NodeReplicas(directory, stores, opener, groups, replicasMax);
+      this.replicas = replicated == null ? null : new ClusterReplicas(replicated, hosted, groups);
+      if (cluster != null) {
         cluster.seat().founded().write(directory);
       }
     } catch (MetadataUnavailableException | RuntimeException failed) {
@@ -149,18 +154,45 @@ final class DataGroups implements AutoCloseable {
     return new SharedMemory(share.blockCacheBytes(), share.writeBufferBytes());
   }
 
-  /** Divides open files and queues among the {@code count} groups of each region. */
-  private static GroupMaker groupMaker(
-      GroupStores stores, int count, NodeBasics basics, ChangeListener changeListener) {
-    NodeConfiguration configuration = basics.configuration();
-    int regions = basics.regionCount();
-    int files = configuration.dataFilesMax() / regions - METADATA_FILES_MAX;
-    return new GroupMaker(
-        stores,
-        Math.max(METADATA_FILES_MAX, files) / count,
-        configuration.memory().groupLimits(count * regions),
-        basics,
-        changeListener);
+  /** Groups that are added later have the same limits, within the same total. */
+  private GroupLimits limits(NodeBasics basics) {
+    NodeMemory share = basics.configuration().memory();
+    int count = catalog.dataGroups().size();
+    return share
+        .groupLimits(count * basics.regionCount())
+        .sharing(new QueueBudget(share.queuesBytesMax(count, basics.regionCount())));
+  }
+
+  private Groups clusterGroups(
+      NodeBasics basics, ClusterAccess cluster, List<ReplicationGroup> opened) {
+    return new ClusterGroups(
+        cluster.seat().node(),
+        catalog.membership().lastGroup(catalog.groupCount()),
+        opened,
+        this::placement,
+        new RecentWrites(cluster.transport(), clock),
+        basics.random(),
+        cluster.configuration().stalenessMillisMax(),
+        COMMAND_TIMEOUT_MILLIS);
+  }
+
+  /**
+   * From now on, groups can be added and retired.
+   *
+   * @param background opens and deletes replicas; it must end before this is closed
+   */
+  void startChanges(NodeBasics basics, @Nullable ClusterLink link, Executor background) {
+    GroupHost host = new GroupHost(catalog, groups, hosted, basics.scheduler(), background);
+    host.start();
+    NodeId node = link == null ? SINGLE_SERVER : link.access().seat().node();
+    GroupHosts hosts = link == null ? host : new GroupRequests(node, host, link.network());
+    changes = new GroupChanges(node, catalog, hosts, basics.scheduler(), clock);
+    changes.start();
+  }
+
+  /** Adds and retires groups; available after {@link #startChanges}. */
+  GroupChanges changes() {
+    return Objects.requireNonNull(changes);
   }
 
   /**
@@ -189,9 +221,16 @@ final class DataGroups implements AutoCloseable {
       throws MetadataUnavailableException {
     Set<Integer> here = new TreeSet<>(directory.replicationGroupIds());
     if (cluster.seat().founding() != ClusterSeat.Founding.NO) {
-      Membership plan =
-          PlacementPlan.next(
-              cluster.founders().writing(directory.format()), catalog.groupCount(), List.of());
+      // An adopted server brings its groups along. What others add to a new cluster is not founded.
+      Membership founders =
+          new Membership(
+              cluster.founders().nodes(),
+              Map.of(),
+              directory.format(),
+              cluster.seat().founding() == ClusterSeat.Founding.ALONE
+                  ? catalog.membership().statuses()
+                  : Map.of());
+      Membership plan = PlacementPlan.next(founders, catalog.groupCount(), List.of());
       inCluster(configuration, () -> catalog.found(plan));
       replicated.found(plan);
       plan.placements()
@@ -202,6 +241,7 @@ final class DataGroups implements AutoCloseable {
           });
     }
     here.remove(METADATA_GROUP);
+    here.removeIf(group -> catalog.membership().state(group) == GroupStatus.State.RETIRED);
     return List.copyOf(here);
   }
 
@@ -210,23 +250,35 @@ final class DataGroups implements AutoCloseable {
     return placement == null ? List.of() : placement.nodes();
   }
 
-  private GroupStores localStores(NodeConfiguration configuration, DataDirectory directory) {
+  private GroupStores localStores(NodeBasics basics, DataDirectory directory) {
+    NodeConfiguration configuration = basics.configuration();
     Durability durability =
         directory.isInMemoryMode() ? Durability.NONE : configuration.durability();
     return new LocalStores(
-        directory, durability, memory, diskSpace, clock, this::reportDamage, fatalErrorHandler);
+        directory,
+        configuration.dataFilesMax() / basics.regionCount(),
+        durability,
+        memory,
+        diskSpace,
+        clock,
+        this::reportDamage,
+        fatalErrorHandler);
   }
 
   private ReplicatedStores replicatedStores(
-      NodeConfiguration configuration, DataDirectory directory, ClusterLink link) {
-    int filesMax = configuration.dataFilesMax() / (configuration.replicationGroups() + 1);
+      NodeBasics basics, DataDirectory directory, ClusterLink link) {
+    NodeConfiguration configuration = basics.configuration();
     return new ReplicatedStores(
         link,
         directory,
-        (path, listener) ->
+        (path, filesMax, listener) ->
             RocksDbStore.open(path, Durability.LOGGED, memory, clock, filesMax, listener),
         this::reportDamage,
-        configuration.memory().logBytes(),
+        new ReplicatedStores.Limits(
+            ReplicaLimit.of(configuration, basics.regionCount()),
+            Math.min(configuration.replicationGroups(), NodeConfiguration.REPLICATION_GROUPS_MAX),
+            configuration.memory().logBytes(),
+            configuration.dataFilesMax()),
         diskSpace,
         clock,
         fatalErrorHandler);

@@ -20,7 +20,6 @@ final class GroupMaker {
   private static final long POLL_MILLIS = 1;
 
   private final GroupStores stores;
-  private final int filesMax;
   private final GroupLimits limits;
   private final NodeBasics basics;
   private final ChangeListener changeListener;
@@ -28,26 +27,19 @@ final class GroupMaker {
 
   private record Made(ReplicationGroup group, ThreadPoolExecutor writer) {}
 
-  /**
-   * Creates it.
-   *
-   * @param filesMax how many data files each group may keep open
-   */
   GroupMaker(
-      GroupStores stores,
-      int filesMax,
-      GroupLimits limits,
-      NodeBasics basics,
-      ChangeListener changeListener) {
+      GroupStores stores, GroupLimits limits, NodeBasics basics, ChangeListener changeListener) {
     this.stores = stores;
-    this.filesMax = filesMax;
     this.limits = limits;
     this.basics = basics;
     this.changeListener = changeListener;
   }
 
   ReplicationGroup open(int id) {
-    GroupStores.Opened opened = stores.open(id, filesMax);
+    return make(id, stores.open(id));
+  }
+
+  ReplicationGroup make(int id, GroupStores.Opened opened) {
     ThreadPoolExecutor writer =
         new ThreadPoolExecutor(
             1,

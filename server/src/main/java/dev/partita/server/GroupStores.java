@@ -1,17 +1,37 @@
 package dev.partita.server;
 
+import dev.partita.engine.membership.ClusterNode;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.storage.KeyValueStore;
+import java.util.List;
 
-/** Opens what this node's replica of a group consists of, and closes all of it in the end. */
+/**
+ * Opens what this node's replica of a group consists of, and closes all of it in the end. Callers
+ * open one group at a time.
+ */
 interface GroupStores extends AutoCloseable {
 
+  /** Divides the budgets among the data groups that are opened at the start. */
+  void expect(int dataGroups);
+
+  /** Opens a group. */
+  Opened open(int groupId);
+
   /**
-   * Opens a group.
+   * Opens a group that is new.
    *
-   * @param filesMax how many data files it may keep open
+   * @param voters found it together; none on a single server
    */
-  Opened open(int groupId, int filesMax);
+  Opened found(int groupId, List<ClusterNode> voters);
+
+  /** See {@link dev.partita.engine.placement.HostedGroups#isEstablished}. */
+  boolean isEstablished(int groupId);
+
+  /** Closes a replica, if it is open, and deletes all that it holds. */
+  void delete(int groupId);
+
+  /** Deletes what repairs of a deleted replica have set aside. */
+  default void deleteLeftovers(int groupId) {}
 
   /** Closes the logs, then the stores. */
   @Override

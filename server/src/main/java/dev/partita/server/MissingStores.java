@@ -1,5 +1,7 @@
 package dev.partita.server;
 
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
@@ -8,31 +10,52 @@ import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Keeps a single server from replacing a lost store with an empty one. A first start durably
  * creates the catalog's store, then those of the data groups, and only then any table. So no crash
- * leaves a later one of these without an earlier one.
+ * leaves a later one of these without an earlier one. A group that is added later is ready only
+ * once its store exists, and is deleted only once it is retired.
  */
 final class MissingStores {
   private MissingStores() {}
 
-  /** Throws {@link DamagedFileException} if a group exists without all groups before it. */
+  /** Throws {@link DamagedFileException} if a data group exists without the catalog. */
   static void checkDirectory(DataDirectory directory) {
-    int last = directory.replicationGroupIds().stream().max(Integer::compare).orElse(0);
-    for (int group = 0; group < last; group++) {
-      require(directory, group, "group " + last + " exists");
+    int last = last(directory);
+    if (last > 0) {
+      require(directory, 0, "group " + last + " exists");
     }
   }
 
-  /** Throws {@link DamagedFileException} if tables exist without all data groups. */
-  static void checkCatalog(DataDirectory directory, TableCatalog catalog) {
-    if (!catalog.allTables().isEmpty()) {
-      for (int group = 1; group <= catalog.groupCount(); group++) {
+  /**
+   * Throws {@link DamagedFileException} if a data group is missing that was created before.
+   *
+   * @return the groups to open
+   */
+  static List<Integer> checkCatalog(DataDirectory directory, TableCatalog catalog) {
+    Membership membership = catalog.membership();
+    List<Integer> groups =
+        membership.groups(catalog.groupCount()).stream()
+            .filter(group -> membership.state(group) != GroupStatus.State.FOUNDING)
+            .toList();
+    int last = last(directory);
+    for (int group : groups) {
+      if (group < last) {
+        require(directory, group, "group " + last + " exists");
+      } else if (!catalog.allTables().isEmpty()) {
         require(directory, group, "the catalog has tables");
+      } else if (!membership.statuses().isEmpty()) {
+        require(directory, group, "the catalog lists it");
       }
     }
+    return groups;
+  }
+
+  private static int last(DataDirectory directory) {
+    return directory.replicationGroupIds().stream().reduce(0, Math::max);
   }
 
   private static void require(DataDirectory directory, int group, String evidence) {

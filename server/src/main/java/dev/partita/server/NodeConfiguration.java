@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     data directory; default SYNC
  * @param region the region name of this server; default us-east-1
  * @param accountId twelve digits, part of ARNs; default 000000000000
- * @param replicationGroups the number of data groups in a new data directory, 1 to 8; an existing
- *     directory keeps its number; default one for every 8 processors
+ * @param replicationGroups the number of data groups in a new data directory, as many as the memory
+ *     allows; an existing directory keeps its groups; default one for every 8 processors
  * @param transitionDelay how long tables stay CREATING, UPDATING and DELETING; default none
  * @param timeToLiveInterval the minimum time between two changes to a table's time to live; default
  *     an hour, as on AWS
@@ -98,7 +98,7 @@ public record NodeConfiguration(
   /** The minimum memory of a node. */
   public static final long MEMORY_BYTES_MIN = 256L << 20;
 
-  /** The most data groups that a node can have. */
+  /** The most data groups that a default chooses, and that every node can carry. */
   public static final int REPLICATION_GROUPS_MAX = 8;
 
   private static final Pattern ORIGIN = Pattern.compile("\\*|(?i)[a-z][a-z0-9+.-]*://[^/,\\s]+");

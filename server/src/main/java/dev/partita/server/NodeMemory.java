@@ -25,6 +25,9 @@ record NodeMemory(long totalBytes, long heapBytes) {
   private static final long WRITE_BUFFER_BYTES_MAX = 256L << 20;
   private static final long QUEUE_BYTES_MIN = 24L << 20;
 
+  /** Of the total for each replica: its log, store, threads and buffers fit in the other parts. */
+  static final long BYTES_PER_REPLICA = 28L << 20;
+
   /** The memory for block cache and write buffers. */
   private long storageBytes() {
     return Math.max(
@@ -62,6 +65,13 @@ record NodeMemory(long totalBytes, long heapBytes) {
     long queueBytesMax = heapBytes / 4 / groups;
     return GroupLimits.DEFAULT.withQueueBytesMax(
         Math.clamp(queueBytesMax, QUEUE_BYTES_MIN, GroupLimits.DEFAULT.queueBytesMax()));
+  }
+
+  /** What the queues of a region that starts with {@code groups} may hold together. */
+  long queuesBytesMax(int groups, int regions) {
+    int guaranteed = Math.min(groups, NodeConfiguration.REPLICATION_GROUPS_MAX);
+    return Math.max(
+        heapBytes / 4 / regions, guaranteed * groupLimits(groups * regions).queueBytesMax());
   }
 
   TransactionLimits transactionLimits() {

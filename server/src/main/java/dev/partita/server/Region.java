@@ -17,6 +17,8 @@ import dev.partita.storage.Durability;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,7 @@ record Region(
             new DataGroups(
                 basics, directory, link, indexPropagation, home == null ? null : home.groups));
     SideFlows.meter(basics, groups.catalog());
+    Executor background = parts.open(Executors.newVirtualThreadPerTaskExecutor());
     parts.open(basics.scheduler());
     new DirectoryWatch(directory, basics.scheduler(), basics.fatalErrorHandler()).start();
     TurnThreads<ReadFlow> readThreads = parts.open(readThreads(basics));
@@ -71,6 +74,7 @@ record Region(
       parts.open(link.network()); // It is closed before the groups.
       link.serveGroups(groups, readThreads::tryExecute);
     }
+    groups.startChanges(basics, link, background);
     ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation);
     SideFlows flows =
         SideFlows.start(
@@ -116,11 +120,12 @@ record Region(
                 new ControlPlaneSettings(
                     controls == null || !least.isZero() ? _ -> least : controls.transitions(),
                     configuration.timeToLiveInterval())));
-    groups.groups().resumeRegularly(basics.scheduler());
     indexPropagation.start(groups.catalog(), groups.groups());
     if (configuration.cluster() != null) {
       controlPlane.startInCluster();
     } else {
+      // Replicated logs resume by themselves.
+      groups.groups().resumeRegularly(basics.scheduler());
       controlPlane.start(configuration.durability() != Durability.SYNC);
     }
     if (controls != null) {

@@ -13,12 +13,14 @@ import dev.partita.replication.ratis.NodeSettings;
 import dev.partita.replication.ratis.PeerSecurity;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.RatisNode;
+import dev.partita.replication.ratis.ReplicaHealth;
 import dev.partita.server.cluster.ClusterAccess;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DiskSpace;
+import dev.partita.storage.StorageException;
 import dev.partita.storage.WritableStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +32,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,56 +41,86 @@ final class ReplicatedStores implements GroupStores {
   /** The directory of the replicated logs, in the data directory. */
   static final String LOGS = "logs";
 
-  /** One more for the metadata. */
-  private static final int GROUPS_MAX = 9;
+  /** The memory of logs is divided among at least so many, that of the metadata included. */
+  private static final int SHARES_MIN = 9;
 
   private static final long KEPT_BYTES = 1L << 30;
   private static final Duration KEPT_FOR = Duration.ofHours(4);
   private static final long COPY_BYTES_PER_SECOND = 100L << 20;
 
   private final RatisNode node;
+  private final Member self;
+  private final Limits limits;
+  private final FileShares files;
+
+  /** So many logs get an equal share of the memory; further ones get the smallest. */
+  private volatile int shares;
+
   private final Map<Integer, RatisLog> logs = new ConcurrentHashMap<>();
 
   /** The members of groups that this node founds with others; empty otherwise. */
   private final Map<Integer, List<Member>> founding = new ConcurrentHashMap<>();
 
   /**
+   * What the replicas may use together.
+   *
+   * @param replicasMax of data groups
+   * @param groupsExpected data groups that will probably have a replica here
+   */
+  record Limits(int replicasMax, int groupsExpected, long logBytes, int filesMax) {}
+
+  /** Opens the store in a directory. */
+  interface StoreOpener {
+    WritableStore open(Path path, int filesMax, Consumer<DamagedFileException> damageListener);
+  }
+
+  /**
    * Listens for the logs of other nodes.
    *
-   * @param storeOpener opens the store in a directory, with a listener for damage
    * @param unrepairable receives damage that no other replica can repair
-   * @param logBytes the memory that the logs may take
    */
   ReplicatedStores(
       ClusterLink link,
       DataDirectory directory,
-      BiFunction<Path, Consumer<DamagedFileException>, WritableStore> storeOpener,
+      StoreOpener storeOpener,
       Consumer<DamagedFileException> unrepairable,
-      long logBytes,
+      Limits limits,
       DiskSpace diskSpace,
       Clock clock,
       FatalErrorHandler fatalErrorHandler) {
     ClusterAccess access = link.access();
     ClusterConfiguration cluster = access.configuration();
-    ClusterMember self = cluster.self();
+    ClusterMember address = cluster.self();
+    this.self =
+        new Member(
+            address.id().text(), access.seat().incarnation(), address.host(), address.logPort());
+    this.limits = limits;
+    int stored = directory.replicationGroupIds().size();
+    this.shares = Math.max(SHARES_MIN, stored);
+    this.files = new FileShares(limits.filesMax, Math.max(stored, limits.groupsExpected + 1));
     // The metadata group begins on all founders, and has fewer voters later if they are many.
     founding.put(0, access.founders().members().stream().map(ReplicatedStores::member).toList());
     this.node =
         RatisNode.start(
             new NodeSettings(
                 link.identity().logId(),
-                new Member(
-                    self.id().text(), access.seat().incarnation(), self.host(), self.logPort()),
+                self,
                 directory.path().resolve(LOGS),
                 security(access.transport().tls()),
-                new LogBudget(GROUPS_MAX, logBytes, KEPT_BYTES, KEPT_FOR, COPY_BYTES_PER_SECOND),
+                budget(shares),
                 NodeSettings.ELECTION_MILLIS),
             link.peers(),
             directory,
-            path -> storeOpener.apply(path, damage -> report(path, damage, unrepairable)),
+            path ->
+                storeOpener.open(path, files.each(), damage -> report(path, damage, unrepairable)),
             diskSpace,
             clock,
             fatalErrorHandler);
+  }
+
+  private LogBudget budget(int groups) {
+    long bytes = Math.max(limits.logBytes, LogBudget.leastMemoryBytes(groups));
+    return new LogBudget(groups, bytes, KEPT_BYTES, KEPT_FOR, COPY_BYTES_PER_SECOND);
   }
 
   private void report(
@@ -126,14 +157,52 @@ final class ReplicatedStores implements GroupStores {
   }
 
   @Override
-  public Opened open(int groupId, int filesMax) {
-    RatisLog log = node.open(groupId, founding.getOrDefault(groupId, List.of()));
+  public void expect(int dataGroups) {
+    shares = Math.max(shares, dataGroups + 1);
+    divide(dataGroups + 1);
+  }
+
+  private void divide(int groups) {
+    files.divide(groups, logs.values().stream().map(RatisLog::store).toList());
+    node.useBudget(budget(groups <= shares ? shares : Math.max(shares, limits.replicasMax + 1)));
+  }
+
+  @Override
+  public Opened open(int groupId) {
+    return open(groupId, founding.getOrDefault(groupId, List.of()));
+  }
+
+  private Opened open(int groupId, List<Member> founders) {
+    divide(logs.size() + 1);
+    RatisLog log = node.open(groupId, founders);
     logs.put(groupId, log);
     return new Opened(log.store(), log);
   }
 
-  /** Closes a replica and deletes all that it holds. */
-  void delete(int groupId) {
+  @Override
+  public Opened found(int groupId, List<ClusterNode> voters) {
+    if (voters.stream()
+        .noneMatch(voter ->
+            voter.id().text().equals(self.id()) && voter.incarnation() == self.incarnation())) {
+      throw new StorageException("this incarnation of the node is not among the founders", null);
+    }
+    return open(groupId, voters.stream().map(ReplicatedStores::member).toList());
+  }
+
+  @Override
+  public boolean isEstablished(int groupId) {
+    RatisLog log = logs.get(groupId);
+    ReplicaHealth health = log == null ? null : log.health();
+    return health != null && health.votes() && health.hasLeader() && health.appliedIndex() >= 0;
+  }
+
+  @Override
+  public void deleteLeftovers(int groupId) {
+    node.removeLeftovers(groupId);
+  }
+
+  @Override
+  public void delete(int groupId) {
     logs.remove(groupId);
     // If it returns, it joins a group that is there.
     founding.remove(groupId);

@@ -4,6 +4,8 @@ import dev.partita.base.NodeId;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.peer.PeerNetwork;
 import java.util.List;
@@ -21,14 +23,21 @@ public record LeadersInReach(NodeId node, TableCatalog catalog, Groups all, Peer
 
   @Override
   public boolean getAsBoolean() {
-    ClusterNode self = catalog.membership().find(node);
+    Membership membership = catalog.membership();
+    ClusterNode self = membership.find(node);
     if (self != null && !self.isMember()) {
       return false;
     }
-    List<ReplicationGroup> groups = all.all();
+    List<ReplicationGroup> groups =
+        all.all().stream().filter(group -> isInUse(membership, group.id().value())).toList();
     long reached =
         groups.stream().filter(group -> isInReach(group.isLeading(), group.leaderHint())).count();
     return isInReach(catalog.isLed(), catalog.leaderHint()) && 2 * reached >= groups.size();
+  }
+
+  private static boolean isInUse(Membership membership, int group) {
+    return membership.placements().containsKey(group)
+        && membership.state(group) != GroupStatus.State.FOUNDING;
   }
 
   /**

@@ -2,6 +2,8 @@ package dev.partita.server.health;
 
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.ReplicaHealth;
@@ -39,8 +41,10 @@ public final class ReplicasCaughtUp implements BooleanSupplier {
 
   @Override
   public boolean getAsBoolean() {
+    Membership membership = catalog.membership();
     boolean isReady =
-        catalog.membership().placements().entrySet().stream()
+        membership.placements().entrySet().stream()
+            .filter(placed -> membership.state(placed.getKey()) != GroupStatus.State.FOUNDING)
             .allMatch(placed -> {
               boolean shouldVote = placed.getValue().nodes().contains(node);
               return (!shouldVote && placed.getKey() != 0)

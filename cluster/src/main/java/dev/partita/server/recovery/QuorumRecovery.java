@@ -3,6 +3,8 @@ package dev.partita.server.recovery;
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.server.recovery.ReplicaReport.Voter;
 import java.io.IOException;
@@ -16,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * Coordinates a recovery from any node. The metadata group comes first, because nodes may need it
@@ -53,7 +54,7 @@ public final class QuorumRecovery {
       TimeUnit.MILLISECONDS.sleep(SETTLE.toMillis());
     }
     List<ReplicaReport> reports = survey("nodes to start", all -> !all.unopened().contains(0L));
-    List<LostGroup> lost = new ArrayList<>(lostGroups(0, 0, reports));
+    List<LostGroup> lost = new ArrayList<>(lostGroups(List.of(0), reports));
     Set<String> removed = new TreeSet<>();
     boolean isApplied = isAccepted && lost.stream().allMatch(group -> group.survivor() != null);
     if (isApplied) {
@@ -61,7 +62,7 @@ public final class QuorumRecovery {
       retire(lost, removed);
       reports = survey("nodes to open their replicas", all -> all.unopened().isEmpty());
     }
-    List<LostGroup> data = lostGroups(1, catalog.groupCount(), reports);
+    List<LostGroup> data = lostGroups(dataGroups(), reports);
     lost.addAll(data);
     if (isApplied) {
       retire(data, removed);
@@ -76,9 +77,17 @@ public final class QuorumRecovery {
     return report;
   }
 
-  private static List<LostGroup> lostGroups(int first, int last, List<ReplicaReport> reports) {
-    return IntStream.rangeClosed(first, last)
-        .mapToObj(group -> LostGroup.find(group, reports))
+  /** A founding group holds nothing, and the metadata leader abandons it. */
+  private List<Integer> dataGroups() {
+    Membership membership = catalog.membership();
+    return membership.groups(catalog.groupCount()).stream()
+        .filter(group -> membership.state(group) != GroupStatus.State.FOUNDING)
+        .toList();
+  }
+
+  private static List<LostGroup> lostGroups(List<Integer> groups, List<ReplicaReport> reports) {
+    return groups.stream()
+        .map(group -> LostGroup.find(group, reports))
         .filter(Objects::nonNull)
         .toList();
   }

@@ -25,6 +25,7 @@ public enum PeerMessage {
   REPLICATION_REPORT(40),
   REGION_REQUEST(41),
   REMOVE_REGION(42),
+  GROUPS(45),
   ADMIN_COMMAND(50);
 
   private final int kind;

@@ -17,6 +17,7 @@ final class CommandQueue {
   private final TurnQueue<Lane, GroupCommand> turns = new TurnQueue<>();
   private final Map<Integer, Long> bytesByTable = new HashMap<>();
   private final long bytesMax;
+  private final QueueBudget budget;
   private long bytes;
 
   /** The quick or the slow commands of a table. */
@@ -29,7 +30,8 @@ final class CommandQueue {
    */
   record Taken(GroupCommand command, TurnQueue.Flow<Lane, GroupCommand> flow) {}
 
-  CommandQueue(long bytesMax) {
+  CommandQueue(long bytesMax, QueueBudget budget) {
+    this.budget = budget;
     this.bytesMax = bytesMax;
   }
 
@@ -39,6 +41,7 @@ final class CommandQueue {
     try {
       int size = command.queuedBytes();
       if (bytes + size > bytesMax
+          || !budget.allows(bytes, bytes + size)
           || bytesByTable.getOrDefault(command.tableId(), 0L) + size > bytesMax / 2) {
         return false;
       }
@@ -58,6 +61,7 @@ final class CommandQueue {
     if (more == 0) {
       return;
     }
+    budget.resized(bytes, bytes + more);
     bytes += more;
     bytesByTable.merge(
         command.tableId(), more, (before, change) -> before + change == 0 ? null : before + change);

@@ -98,7 +98,7 @@ final class GroupWriter {
     this.random = parts.random();
     this.executor = parts.executor();
     this.fatalErrorHandler = parts.fatalErrorHandler();
-    this.queue = new CommandQueue(parts.limits().queueBytesMax());
+    this.queue = new CommandQueue(parts.limits().queueBytesMax(), parts.limits().queues());
     this.changeListener = changeListener;
     this.heldAnswers = heldAnswers;
     this.turnedAway = turnedAway;

@@ -60,7 +60,8 @@ final class Founding {
   private void judge(List<ReplicaState> states) {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos() - startNanos);
     int absent = states.indexOf(ReplicaState.ABSENT);
-    int leader = states.indexOf(ReplicaState.LEADING_EMPTY);
+    int leader =
+        Math.max(states.indexOf(ReplicaState.LEADING), states.indexOf(ReplicaState.LEADING_EMPTY));
     if (absent < 0 && (leader == 0 || (leader > 0 && seconds >= PREFERENCE_SECONDS))) {
       done.complete(null);
     } else if (seconds >= SECONDS_MAX) {

@@ -135,7 +135,7 @@ public final class GroupChanges {
     }
     if (latest.groups(catalog.groupCount()).size() >= capacity.replicasMax()) {
       throw new GroupChangeException(
-          "this server has the %d groups that its --memory allows"
+          "this server has the %d groups that its memory and open files allow"
               .formatted(capacity.replicasMax()));
     }
     return new NewGroup(last + 1, List.of());

@@ -33,7 +33,7 @@ public interface GroupHosts {
    */
   record Capacity(int replicasMax, int lastGroup) {}
 
-  /** How far a replica is. The order is sent between nodes. */
+  /** How far a replica is. The names are sent between nodes. */
   enum ReplicaState {
     /** There is none, or it does not vote, or knows no leader. */
     ABSENT,

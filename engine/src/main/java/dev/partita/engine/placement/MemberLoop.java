@@ -3,6 +3,7 @@ package dev.partita.engine.placement;
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import dev.partita.engine.placement.GroupMembers.Replica;
@@ -62,6 +63,14 @@ final class MemberLoop {
     }
     List<ClusterNode> wanted = nodes(placement.nodes(), membership);
     List<ClusterNode> present = known(members.voters(), membership);
+    if (membership.state(group) == GroupStatus.State.FOUNDING) {
+      // It keeps its founders, and a handover disturbs no client yet.
+      ClusterNode first = wanted.getFirst();
+      if (!first.id().equals(here) && present.contains(first)) {
+        handOver(first);
+      }
+      return;
+    }
     List<ClusterNode> next = nextVoters(present, wanted);
     if (next != null && next.stream().noneMatch(node -> node.id().equals(here))) {
       ClusterNode leader = firstThere(next.stream().filter(present::contains));

@@ -77,6 +77,7 @@ public final class PlacementKeeper {
       return;
     }
     replicaLoop.look(membership);
+    memberLoops.keySet().retainAll(membership.placements().keySet());
     for (int group : membership.placements().keySet()) {
       GroupMembers members = replicas.members(group);
       if (members == null) {

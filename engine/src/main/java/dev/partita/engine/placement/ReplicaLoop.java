@@ -1,6 +1,7 @@
 package dev.partita.engine.placement;
 
 import dev.partita.base.NodeId;
+import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * On every node: opens the replicas that placements name, and deletes those that the leader of
- * their group has let go.
+ * their group has let go. Founding and retired groups are left to {@link GroupHost}.
  */
 final class ReplicaLoop {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaLoop.class);
@@ -37,10 +38,14 @@ final class ReplicaLoop {
 
   /** Looks once. Not thread-safe. */
   void look(Membership membership) {
+    Set<Integer> working = Set.copyOf(busy);
+    Set<Integer> open = Set.copyOf(replicas.groups());
     for (Map.Entry<Integer, Placement> placed : membership.placements().entrySet()) {
       int group = placed.getKey();
-      boolean isHere = replicas.groups().contains(group);
-      if (group == 0 || busy.contains(group)) {
+      boolean isHere = open.contains(group);
+      if (group == 0
+          || working.contains(group)
+          || membership.state(group) == GroupStatus.State.FOUNDING) {
         continue;
       }
       if (placed.getValue().nodes().contains(here)) {

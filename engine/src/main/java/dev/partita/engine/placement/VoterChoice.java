@@ -99,7 +99,7 @@ final class VoterChoice {
     }
     return replicas.getOrDefault(node.id(), 0) < capacity.replicasMax()
         ? null
-        : "node %s has the %d replicas that its --memory allows"
+        : "node %s has the %d replicas that its memory and open files allow"
             .formatted(node.id(), capacity.replicasMax());
   }
 }

@@ -36,12 +36,17 @@ public record LogBudget(
     if (groupsMax < 1 || keptBytes < 1 || !keptFor.isPositive() || copyBytesPerSecond < 1) {
       throw new IllegalArgumentException("a limit of the replicated logs is not above 0");
     }
-    long least = groupsMax * ((long) SEGMENTS_IN_MEMORY * SEGMENT_BYTES_MIN + WRITE_BUFFER_BYTES);
+    long least = leastMemoryBytes(groupsMax);
     if (memoryBytes < least) {
       throw new IllegalArgumentException(
           "the logs of %d groups need at least %d MB of memory, and have %d"
               .formatted(groupsMax, (least >> 20) + 1, memoryBytes >> 20));
     }
+  }
+
+  /** The memory that the logs of so many groups need. */
+  public static long leastMemoryBytes(int groups) {
+    return groups * ((long) SEGMENTS_IN_MEMORY * SEGMENT_BYTES_MIN + WRITE_BUFFER_BYTES);
   }
 
   /** The size of one file of a group's log, which is kept in memory while it is written. */

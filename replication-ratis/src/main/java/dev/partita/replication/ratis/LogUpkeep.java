@@ -23,7 +23,6 @@ final class LogUpkeep {
 
   private final NodeParts node;
   private final int groupId;
-  private final LogBudget budget;
   private final Replica replica;
   private final ReplicaRecord record;
   private final StoreCopies copies;
@@ -43,7 +42,6 @@ final class LogUpkeep {
       RatisLog log) {
     this.node = node;
     this.groupId = groupId;
-    this.budget = node.budget();
     this.replica = replica;
     this.record = record;
     this.copies = copies;
@@ -63,9 +61,9 @@ final class LogUpkeep {
 
   private boolean isFlushDue(long nowNanos) {
     long unflushed = replica.applied().getIndex() - replica.flushed().getIndex();
-    return replica.appliedBytes() - flushedBytes > budget.keptBytes() / 2
-        || unflushed > budget.keptEntries() / 2
-        || (unflushed > 0 && nowNanos - flushedAtNanos > budget.keptFor().toNanos() / 2);
+    return replica.appliedBytes() - flushedBytes > node.budget().keptBytes() / 2
+        || unflushed > node.budget().keptEntries() / 2
+        || (unflushed > 0 && nowNanos - flushedAtNanos > node.budget().keptFor().toNanos() / 2);
   }
 
   private void run(long nowNanos) {
@@ -108,20 +106,21 @@ final class LogUpkeep {
 
   private void purge(RaftMember member, long transferLimit) throws IOException {
     long flushed = replica.flushed().getIndex();
-    long wanted = Math.min(flushed, Math.max(flushed - budget.keptEntries(), lastExpiredIndex()));
-    long allowed = Math.max(transferLimit, flushed - TRANSFER_FACTOR * budget.keptEntries());
+    long wanted =
+        Math.min(flushed, Math.max(flushed - node.budget().keptEntries(), lastExpiredIndex()));
+    long allowed = Math.max(transferLimit, flushed - TRANSFER_FACTOR * node.budget().keptEntries());
     isPurgeDue = allowed < wanted;
     member.purge(Math.min(wanted, allowed));
   }
 
   /** Derived from the files, so that a restart does not extend the retention. */
   private long lastExpiredIndex() throws IOException {
-    long oldestMillis = node.clock().wallMillis() - budget.keptFor().toMillis();
+    long oldestMillis = node.clock().wallMillis() - node.budget().keptFor().toMillis();
     long newerBytes = 0;
     for (Segment segment : Segment.list(node.logDirectory(groupId)).reversed()) {
       File file = segment.path().toFile();
       if (!segment.isOpen()
-          && (newerBytes >= budget.keptBytes() || file.lastModified() < oldestMillis)) {
+          && (newerBytes >= node.budget().keptBytes() || file.lastModified() < oldestMillis)) {
         return segment.last();
       }
       newerBytes += file.length();

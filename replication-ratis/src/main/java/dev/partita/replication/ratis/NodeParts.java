@@ -10,6 +10,7 @@ import dev.partita.storage.WritableStore;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -18,6 +19,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 /**
  * What the logs of a node share.
  *
+ * @param currentBudget that of the settings, until it is changed
  * @param directory where the stores lie
  * @param storeOpener opens the store in a directory
  * @param properties Ratis's options, for what asks other nodes
@@ -28,6 +30,7 @@ import org.apache.ratis.protocol.RaftGroupId;
  */
 record NodeParts(
     NodeSettings settings,
+    AtomicReference<LogBudget> currentBudget,
     Peers peers,
     DataDirectory directory,
     Function<Path, ? extends WritableStore> storeOpener,
@@ -46,7 +49,7 @@ record NodeParts(
   }
 
   LogBudget budget() {
-    return settings.budget();
+    return currentBudget.getAcquire();
   }
 
   /** What Raft calls a group. */

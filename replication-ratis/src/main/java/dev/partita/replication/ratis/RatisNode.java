@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.logging.Level;
 import org.apache.ratis.conf.RaftProperties;
@@ -61,7 +62,6 @@ public final class RatisNode implements AutoCloseable {
 
   private static final int COPIES_MAX = 2;
 
-  private final NodeSettings settings;
   private final NodeParts parts;
   private final ThreadScheduler scheduler;
   private final ThreadScheduler background;
@@ -85,7 +85,6 @@ public final class RatisNode implements AutoCloseable {
       Clock clock,
       FatalErrorHandler fatalErrorHandler)
       throws IOException {
-    this.settings = settings;
     this.scheduler = new ThreadScheduler("replication", 2);
     this.background = new ThreadScheduler("replication-disk", 1);
     this.connecting = new ThreadScheduler("replication-connections", 1);
@@ -93,6 +92,7 @@ public final class RatisNode implements AutoCloseable {
     this.parts =
         new NodeParts(
             settings,
+            new AtomicReference<>(settings.budget()),
             peers,
             directory,
             storeOpener,
@@ -185,9 +185,9 @@ public final class RatisNode implements AutoCloseable {
   public RatisLog open(int groupId, List<Member> members) {
     RaftGroupId id = parts.raftId(groupId);
     Invariant.check(!groups.containsKey(id), "group is open", "id", groupId);
-    if (groups.size() >= settings.budget().groupsMax()) {
+    if (groups.size() >= parts.budget().groupsMax()) {
       throw new StorageException(
-          "this node carries %d groups and no more".formatted(settings.budget().groupsMax()), null);
+          "this node carries %d groups and no more".formatted(parts.budget().groupsMax()), null);
     }
     ReplicaStore store = ReplicaStore.open(parts, groupId);
     RaftSeat seat = new RaftSeat(parts, server, groupId, members, store.replica());
@@ -201,6 +201,15 @@ public final class RatisNode implements AutoCloseable {
       log.store().close();
       throw e;
     }
+  }
+
+  /**
+   * Changes the budget. Logs that are running retain fewer or more entries from now on, but keep
+   * the size of their segments until they start again.
+   */
+  public void useBudget(LogBudget budget) {
+    ServerProperties.setLog(parts.properties(), budget);
+    parts.currentBudget().set(budget);
   }
 
   /**
@@ -238,6 +247,13 @@ public final class RatisNode implements AutoCloseable {
     RaftFiles.delete(parts.logDirectory(groupId));
     parts.directory().removeGroup(groupId);
     RaftFiles.delete(parts.path("replicas", groupId));
+  }
+
+  /** Deletes what repairs and snapshots have left of a replica that was {@link #remove}d. */
+  public void removeLeftovers(int groupId) {
+    for (String kind : List.of("quarantine", "copies", "incoming", "stand-ins")) {
+      RaftFiles.delete(parts.path(kind, groupId));
+    }
   }
 
   private StateMachine stateMachine(RaftGroupId id) {

@@ -73,7 +73,8 @@ final class ServerProperties {
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.DEFAULT);
   }
 
-  private static void setLog(RaftProperties properties, LogBudget budget) {
+  /** Ratis reads these whenever a group starts. */
+  static void setLog(RaftProperties properties, LogBudget budget) {
     SizeInBytes segment = SizeInBytes.valueOf(budget.segmentBytes());
     SizeInBytes message = SizeInBytes.valueOf(LogBudget.MESSAGE_BYTES_MAX);
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, segment);

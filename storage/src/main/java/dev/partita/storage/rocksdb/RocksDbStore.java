@@ -27,6 +27,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.MutableDBOptions;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -57,6 +58,7 @@ public final class RocksDbStore implements WritableStore {
   /** Keeps all data files open. */
   private static final int EVERY_FILE = -1;
 
+  private static final int OPEN_FILES_MIN = 20;
   private static final long CLOSE_NANOS_MAX = 30_000_000_000L;
 
   /** Above every possible key, for ranges without an end. */
@@ -327,6 +329,20 @@ public final class RocksDbStore implements WritableStore {
       throw RocksDbErrors.translate(directory, e);
     } finally {
       leases.exit(lease);
+    }
+  }
+
+  /** Changes how many data files are kept open. Does nothing if the store is closed. */
+  public synchronized void limitOpenFiles(int openFilesMax) {
+    if (!closed) {
+      try {
+        database.setDBOptions(
+            MutableDBOptions.builder()
+                .setMaxOpenFiles(Math.max(OPEN_FILES_MIN, openFilesMax))
+                .build());
+      } catch (RocksDBException e) {
+        LOGGER.warn("store {}: failed to limit its open files: {}", directory, e.getMessage());
+      }
     }
   }
 
