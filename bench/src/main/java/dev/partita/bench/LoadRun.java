@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,20 @@ final class LoadRun implements AutoCloseable {
   private final @Nullable SslContext tls;
   private final long daxAttributeList;
 
+  /** Creates the encoder of each connection; null for the templates of the workload. */
+  private final @Nullable Supplier<RequestEncoder> encoders;
+
   LoadRun(BenchmarkSettings settings, Clock clock, Progress progress) throws IOException {
+    this(settings, clock, progress, null);
+  }
+
+  LoadRun(
+      BenchmarkSettings settings,
+      Clock clock,
+      Progress progress,
+      @Nullable Supplier<RequestEncoder> encoders)
+      throws IOException {
+    this.encoders = encoders;
     this.settings = settings;
     this.clock = clock;
     this.progress = progress;
@@ -133,6 +147,10 @@ final class LoadRun implements AutoCloseable {
 
   private ChannelHandler newConnection(Worker worker) {
     BenchmarkSettings.Target target = settings.target();
+    if (encoders != null) {
+      return pipeline(
+          new Connection(worker, encoders.get(), new ResponseReader(), target.encrypted()));
+    }
     if (target.dax().isPresent()) {
       RequestEncoder requests = new DaxRequests(settings, daxAttributeList, clock);
       return pipeline(new Connection(worker, requests, new DaxReplies(), target.encrypted()));

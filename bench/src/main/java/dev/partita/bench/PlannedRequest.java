@@ -1,5 +1,7 @@
 package dev.partita.bench;
 
+import org.jspecify.annotations.Nullable;
+
 /** The variable parts of a request. One instance is reused for many requests. */
 final class PlannedRequest {
   /** The number of digits of a {@link #number}. */
@@ -24,6 +26,18 @@ final class PlannedRequest {
 
   /** The source of the numbers in the items. */
   long numbers;
+
+  /** The request itself, in a workload without templates. */
+  @Nullable Call call;
+
+  /** Replaces the call by its follow-up. Returns false if there is none. */
+  boolean advanceToFollowUp() {
+    if (call == null || call.followUp() == null) {
+      return false;
+    }
+    call = call.followUp();
+    return true;
+  }
 
   /** The value of a number attribute: 1,000,000 to 9,999,999, evenly distributed. */
   long number(int attribute) {

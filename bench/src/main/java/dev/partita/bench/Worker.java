@@ -219,10 +219,17 @@ final class Worker {
   }
 
   void answered(Connection connection, ReplyReader response) {
+    String error = response.error();
+    if (error == null && connection.request().advanceToFollowUp()) {
+      if (response.keepAlive()) {
+        connection.send(connection.dueNanos(), connection.sentNanos());
+        return;
+      }
+      error = "connection closed";
+    }
     busy--;
     long now = clock.monotonicNanos();
     Window run = running();
-    String error = response.error();
     if (error == null) {
       long due = connection.dueNanos();
       if (run.measures(due)) {

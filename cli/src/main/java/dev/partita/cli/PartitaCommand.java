@@ -2,6 +2,8 @@ package dev.partita.cli;
 
 import dev.partita.base.Clock;
 import dev.partita.cli.backup.BackupCommand;
+import dev.partita.cli.bench.CompareCommand;
+import dev.partita.cli.bench.YcsbCommand;
 import dev.partita.cli.cert.CertCommand;
 import dev.partita.cli.cluster.ClusterCommand;
 import dev.partita.cli.dax.DaxCommand;
@@ -120,7 +122,12 @@ public final class PartitaCommand {
             new CommandLine(new TriggersCommand(environment, stopSignal))
                 .setStopAtPositional(true));
     commands.put("dax", () -> new DaxCommand(environment, stopSignal::onStop));
-    commands.put("bench", () -> new BenchCommand(environment));
+    commands.put(
+        "bench",
+        () ->
+            new CommandLine(new BenchCommand(environment))
+                .addSubcommand(new CompareCommand(surroundings))
+                .addSubcommand(new YcsbCommand(environment)));
     commands.put("heat", () -> new HeatCommand(environment, surroundings));
     commands.put("admin", () -> new AdminCommand(environment));
     commands.put(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the bare server in a JVM of its own, so that it shares only the machine with the generator.
  */
-final class CeilingProcess implements AutoCloseable {
+public final class CeilingProcess implements AutoCloseable {
   private final Path directory;
   private final Process process;
   private final URI endpoint;
@@ -28,7 +28,7 @@ final class CeilingProcess implements AutoCloseable {
    *
    * @param directory for its data; must not exist, and is removed by {@link #close}
    */
-  CeilingProcess(Path directory) throws IOException {
+  public CeilingProcess(Path directory) throws IOException {
     if (Files.exists(directory)) {
       throw new IOException(directory + " exists; the bare server needs a new directory");
     }
@@ -73,8 +73,14 @@ final class CeilingProcess implements AutoCloseable {
     return command;
   }
 
-  URI endpoint() {
+  /** Where it listens. */
+  public URI endpoint() {
     return endpoint;
+  }
+
+  /** Its process. */
+  public ProcessHandle handle() {
+    return process.toHandle();
   }
 
   /** Stops the server and removes its data. */

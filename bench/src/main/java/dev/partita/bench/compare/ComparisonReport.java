@@ -1,0 +1,159 @@
+package dev.partita.bench.compare;
+
+import dev.partita.bench.BenchmarkReport;
+import dev.partita.client.JsonTree;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** The ratios of a comparison, and the figures behind them. All are medians of the rounds. */
+public final class ComparisonReport {
+  /** Kinds of threads below this share of a system's CPU time are left out. */
+  private static final double THREAD_SHARE_MIN = 0.005;
+
+  private final List<Ratio> ratios;
+  private final List<Series> measured;
+  private final List<String> notes;
+
+  ComparisonReport(List<Ratio> ratios, List<Series> measured, List<String> notes) {
+    this.ratios = List.copyOf(ratios);
+    this.measured = List.copyOf(measured);
+    this.notes = List.copyOf(notes);
+  }
+
+  /** Whether the error ratio of every measurement is within the limit. */
+  public boolean withinErrorBound() {
+    return measured.stream()
+        .flatMap(series -> series.rounds().stream())
+        .allMatch(BenchmarkReport::withinErrorBound);
+  }
+
+  /** The report as text. */
+  public String text() {
+    StringBuilder text = new StringBuilder(table(ratioRows())).append('\n');
+    text.append(table(seriesRows()));
+    List<Map<String, Object>> threads = threadRows();
+    text.append(threads.isEmpty() ? "" : "\n" + table(threads));
+    notes.forEach(note -> text.append('\n').append(note).append('\n'));
+    return text.toString();
+  }
+
+  /** The report as JSON. */
+  public String json() {
+    Map<String, Object> report = new LinkedHashMap<>();
+    report.put("ratios", ratioRows());
+    report.put("systems", seriesRows());
+    report.put("threads", threadRows());
+    report.put("notes", notes);
+    return new JsonTree(report).json() + "\n";
+  }
+
+  private List<Map<String, Object>> ratioRows() {
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (Ratio ratio : ratios) {
+      List<BenchmarkReport> own = rounds(ratio.subject(), ratio.load());
+      List<BenchmarkReport> other = rounds(ratio.reference(), ratio.load());
+      double[] sorted =
+          IntStream.range(0, own.size())
+              .mapToDouble(i -> ratio.metric().of(own.get(i)) / ratio.metric().of(other.get(i)))
+              .sorted()
+              .toArray();
+      Map<String, Object> row = row(ratio.load(), ratio.subject());
+      row.put("against", ratio.reference().label);
+      row.put("metric", ratio.metric().name().toLowerCase(Locale.ROOT));
+      row.put("ratio", number(median(sorted), 2));
+      row.put("lowest", number(sorted[0], 2));
+      row.put("highest", number(sorted[sorted.length - 1], 2));
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  private List<Map<String, Object>> seriesRows() {
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (Series series : measured) {
+      Map<String, Object> row = row(series.load(), series.subject());
+      row.put("rate", number(median(series, BenchmarkReport::throughput), 0));
+      row.put("p50Millis", number(median(series, round -> round.latency().p50() / 1e6), 2));
+      row.put("p99Millis", number(median(series, round -> round.latency().p99() / 1e6), 2));
+      row.put("cpuMicros", number(series.perRequest(series.cpuNanos() / 1e3), 0));
+      row.put(
+          "putsPerEntry", series.logEntries() == 0 ? "-" : number(series.requestsPerEntry(), 1));
+      long errors = series.rounds().stream().mapToLong(BenchmarkReport::failed).sum();
+      row.put("errors", BigDecimal.valueOf(errors));
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  private List<Map<String, Object>> threadRows() {
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (Series series : measured) {
+      for (ThreadTimes.Use use : series.threads()) {
+        if (use.cpuNanos() > THREAD_SHARE_MIN * series.cpuNanos()) {
+          Map<String, Object> row = row(series.load(), series.subject());
+          row.put("threads", use.name());
+          row.put("cpuMicros", number(series.perRequest(use.cpuNanos() / 1e3), 1));
+          row.put("contextSwitches", number(series.perRequest((double) use.runs()), 2));
+          rows.add(row);
+        }
+      }
+    }
+    return rows;
+  }
+
+  private static Map<String, Object> row(Load load, Subject subject) {
+    Map<String, Object> row = new LinkedHashMap<>();
+    row.put("load", load.label);
+    row.put("system", subject.label);
+    return row;
+  }
+
+  private List<BenchmarkReport> rounds(Subject subject, Load load) {
+    return measured.stream()
+        .filter(series -> series.subject() == subject && series.load() == load)
+        .findFirst()
+        .orElseThrow()
+        .rounds();
+  }
+
+  private static double median(Series series, ToDoubleFunction<BenchmarkReport> figure) {
+    return median(series.rounds().stream().mapToDouble(figure).sorted().toArray());
+  }
+
+  private static double median(double[] sorted) {
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+
+  /** A dash if a round had no successful request to divide by. */
+  private static Object number(double value, int decimals) {
+    return Double.isFinite(value)
+        ? BigDecimal.valueOf(value).setScale(decimals, RoundingMode.HALF_UP)
+        : "-";
+  }
+
+  /** Aligns rows that have the same keys below these keys. */
+  private static String table(List<Map<String, Object>> rows) {
+    List<StringBuilder> lines = new ArrayList<>();
+    IntStream.rangeClosed(0, rows.size()).forEach(_ -> lines.add(new StringBuilder()));
+    for (String key : rows.getFirst().keySet()) {
+      List<String> cells = new ArrayList<>(List.of(key));
+      rows.forEach(row -> cells.add(String.valueOf(row.get(key))));
+      int width = cells.stream().mapToInt(String::length).max().orElseThrow();
+      boolean isNumeric = rows.stream().anyMatch(row -> row.get(key) instanceof BigDecimal);
+      String format = (isNumeric ? "%" : "%-") + width + "s  ";
+      for (int i = 0; i < cells.size(); i++) {
+        lines.get(i).append(format.formatted(cells.get(i)));
+      }
+    }
+    StringBuilder text = new StringBuilder();
+    lines.forEach(line -> text.append(line.toString().stripTrailing()).append('\n'));
+    return text.toString();
+  }
+}

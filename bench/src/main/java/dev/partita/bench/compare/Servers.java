@@ -1,0 +1,26 @@
+package dev.partita.bench.compare;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+
+/** Starts the systems under test. Closing ends all of them and deletes their data. */
+interface Servers extends AutoCloseable {
+
+  /**
+   * A system that serves requests.
+   *
+   * @param nodes the address of each node
+   * @param processes whose CPU time counts
+   */
+  record Running(List<URI> nodes, List<ProcessHandle> processes) {}
+
+  /** Starts a system and waits until it serves requests. */
+  Running start(Subject subject) throws IOException, InterruptedException;
+
+  /** The size of a system's files. */
+  long bytesOnDisk(Subject subject);
+
+  @Override
+  void close();
+}

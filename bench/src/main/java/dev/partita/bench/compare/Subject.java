@@ -1,0 +1,25 @@
+package dev.partita.bench.compare;
+
+/** A system under test. */
+enum Subject {
+  CLUSTER("three nodes", 1),
+  BASELINE_CLUSTER("baseline, three nodes", 1),
+  ETCD("etcd", 0.05),
+  SINGLE("one node", 0.2),
+  BASELINE_SINGLE("baseline, one node", 0.2),
+  BARE("bare server", 0.1),
+  /** A single server with ten times as much data as memory. */
+  LARGE("data 10 x memory", 0.1),
+  /** The same with a tenth of that data. */
+  SMALL("data 1 x memory", 0.1);
+
+  final String label;
+
+  /** Its warm-up, as a share of a cluster's, whose three JIT compilers compete with the load. */
+  final double warmUpShare;
+
+  Subject(String label, double warmUpShare) {
+    this.label = label;
+    this.warmUpShare = warmUpShare;
+  }
+}
