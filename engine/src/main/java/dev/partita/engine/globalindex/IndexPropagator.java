@@ -30,6 +30,9 @@ final class IndexPropagator {
   private static final long RETRY_MILLIS = 20;
   private static final long DAMAGE_RETRY_MILLIS = 1_000;
 
+  /** Answers wait for this many retries while an index partition is being split or moved. */
+  private static final int REPLANS_AWAITED = 25;
+
   private final IndexPropagation propagation;
   private final int tableId;
   private final PartitionId source;
@@ -45,6 +48,9 @@ final class IndexPropagator {
 
   /** Whether there may be records that no step has seen. */
   private volatile boolean woken;
+
+  /** How often the present chunk has failed. */
+  private final AtomicInteger failures = new AtomicInteger();
 
   /**
    * A propagator of the partition {@code source} of {@code group}.
@@ -205,6 +211,7 @@ final class IndexPropagator {
     private final List<LoggedChange> changes;
     private final AtomicInteger missing = new AtomicInteger();
     private volatile boolean failed;
+    private volatile boolean isUnavailable;
 
     Chunk(List<LoggedChange> changes) {
       this.changes = changes;
@@ -227,11 +234,16 @@ final class IndexPropagator {
     private void answered(Outcome outcome) {
       if (!(outcome instanceof Outcome.Applied)) {
         failed = true;
+        if (!(outcome instanceof Outcome.WrongPartition)) {
+          isUnavailable = true;
+        }
       }
       if (missing.decrementAndGet() == 0 && !steps.areOver()) {
         if (failed) {
-          // Sent again as a whole; applied rows are skipped. No answer waits for that.
-          group.releaseAnswers(source);
+          // Sent again as a whole; applied rows are skipped.
+          if (isUnavailable || failures.incrementAndGet() > REPLANS_AWAITED) {
+            group.releaseAnswers(source);
+          }
           stepLater(RETRY_MILLIS);
         } else {
           finish();
@@ -240,6 +252,7 @@ final class IndexPropagator {
     }
 
     private void finish() {
+      failures.set(0);
       long bytes = 0;
       for (LoggedChange change : changes) {
         bytes += change.recordBytes();

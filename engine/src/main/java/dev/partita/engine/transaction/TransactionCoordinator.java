@@ -66,9 +66,9 @@ public final class TransactionCoordinator {
    */
   public void write(Transaction transaction, OutcomeCallback callback) {
     TokenClaim token = transaction.token();
-    if (token == null || (groups.count() == 1 && transaction.formerLedgers().isEmpty())) {
+    if (token == null) {
       carryOut(transaction, callback);
-    } else if (tokens.contradict(token)) {
+    } else if (groups.count() > 1 && tokens.contradict(token)) {
       callback.accept(new Outcome.TokenMismatch());
     } else {
       writeUnlessKnown(transaction, token, formerLedgers(transaction), callback);
@@ -120,7 +120,7 @@ public final class TransactionCoordinator {
 
   private void answer(
       ReplicationGroupId ledger, TokenClaim token, Outcome outcome, OutcomeCallback callback) {
-    if (outcome instanceof Outcome.TransactionApplied) {
+    if (outcome instanceof Outcome.TransactionApplied && groups.count() > 1) {
       tokens.add(token);
     }
     if (outcome instanceof Outcome.TokenReplayed replayed) {

@@ -3,10 +3,12 @@ package dev.partita.engine.transaction;
 import dev.partita.engine.group.CommittedTransaction;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PendingTransaction;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.SideFlow;
+import dev.partita.engine.group.TransactionCommand;
 import java.util.List;
 
 /** The groups that transactions reach. */
@@ -29,6 +31,20 @@ public interface TransactionGroups {
    */
   List<CommittedTransaction> committedTransactions(ReplicationGroupId group);
 
+  /**
+   * Other groups may still name a retired one as ledger or participant. It had no prepared
+   * transaction, no commit that was unfinished anywhere, and no token that counts.
+   */
+  private static Outcome ofRetiredGroup(GroupCommand command) {
+    return switch (command) {
+      case TransactionCommand.ResolveTransaction _ -> new Outcome.TransactionDecided(false, 0);
+      case TransactionCommand.FinishTransaction _, TransactionCommand.ForgetTransactions _ ->
+          new Outcome.TransactionFinished();
+      case TransactionCommand.FindToken _ -> new Outcome.Applied(null, null);
+      default -> new Outcome.WrongPartition();
+    };
+  }
+
   /** The data groups. */
   static TransactionGroups of(Groups groups) {
     return new TransactionGroups() {
@@ -44,7 +60,11 @@ public interface TransactionGroups {
 
       @Override
       public void submit(ReplicationGroupId group, GroupCommand command) {
-        groups.find(group).submit(command);
+        if (groups.isRetired(group)) {
+          command.callback().accept(ofRetiredGroup(command));
+        } else {
+          groups.find(group).submit(command);
+        }
       }
 
       @Override
