@@ -28,6 +28,9 @@ public interface KeyValueStore extends StoreReader, AutoCloseable {
    */
   default void reclaim(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {}
 
+  /** Like {@link #reclaim}, but slower, and safe for a range whose keys may be written again. */
+  default void compact(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {}
+
   /**
    * Copies the present state to the new directory {@code target}, with hard links where possible.
    * The copy can be opened as a store.

@@ -56,6 +56,8 @@ final class CommandFormat {
   private static final int FIND_TOKEN = 22;
   private static final int DROP_INDEX_MARKS = 23;
 
+  private static final int MOVE = 24;
+
   private static final int BEFORE = 1;
   private static final int AFTER = 2;
   private static final int REFUSING = 4;
@@ -130,6 +132,8 @@ final class CommandFormat {
         partition(out.tag(DROP_INDEX_MARKS), drop.partition(), drop.tableId());
         out.list(drop.sources(), source -> out.number(source.value()));
       }
+      case GroupCommand.Move move ->
+          MoveFormat.write(out.tag(MOVE).number(move.tableId()), move.step());
       case TransactionCommand step -> writeStep(out, step);
     }
   }
@@ -288,6 +292,7 @@ final class CommandFormat {
               in.list(() -> new GroupCommand.ConfirmChanges.Position(partition(), in.number())),
               callback);
       case MERGE_ITEMS -> mergeItems();
+      case MOVE -> new GroupCommand.Move(in.count(), MoveFormat.step(in), callback);
       case COLLECT_TOMBSTONES ->
           new GroupCommand.CollectTombstones(in.count(), in.number(), callback);
       case DROP_INDEX_MARKS ->

@@ -5,6 +5,7 @@ import dev.partita.engine.group.CommittedTransaction;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.GroupCommand.WriteItem;
 import dev.partita.engine.group.Images;
+import dev.partita.engine.group.MoveStep;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.Outcome.Applied;
 import dev.partita.engine.group.ReplicationGroupId;
@@ -50,6 +51,7 @@ final class OutcomeFormat {
   private static final int ITEMS_APPLIED = 24;
   private static final int TIME_CLOSED = 25;
   private static final int MERGED = 26;
+  private static final int OF_MOVE = 27;
 
   /** Room for the outcome of a command about one item or none, without images. */
   static final int LEAST_BYTES_MAX = 16 << 10;
@@ -81,6 +83,8 @@ final class OutcomeFormat {
               ? IMAGE_BYTES_MAX
               : 12 * IMAGE_BYTES_MAX;
       case GroupCommand.MergeItems _ -> IMAGE_BYTES_MAX;
+      case GroupCommand.Move move when !(move.step() instanceof MoveStep.Import) ->
+          MoveFormat.REPLY_BYTES_MAX;
       case GroupCommand _ -> LEAST_BYTES_MAX;
     };
   }
@@ -166,6 +170,7 @@ final class OutcomeFormat {
           out.tag(TOKEN_REPLAYED)
               .list(readUnits, units -> out.number(units))
               .list(unfinished, transaction -> unfinished(out, transaction));
+      case Outcome.OfMove(var reply) -> MoveFormat.write(out.tag(OF_MOVE), reply);
       case Outcome.TokenMismatch _ -> out.tag(TOKEN_MISMATCH);
       case Outcome.TokenInProgress _ -> out.tag(TOKEN_IN_PROGRESS);
       case Outcome.TransactionDecided(boolean committed, long time) ->
@@ -276,6 +281,7 @@ final class OutcomeFormat {
       case ITEMS_APPLIED -> new Outcome.ItemsApplied(in.list(() -> ofItem(in)));
       case TIME_CLOSED -> new Outcome.TimeClosed(in.number(), in.number());
       case MERGED -> new Outcome.Merged(Outcome.Merged.Result.valueOf(in.text()));
+      case OF_MOVE -> new Outcome.OfMove(MoveFormat.reply(in));
       case SWEPT -> new Outcome.Swept(in.flag());
       default -> throw MessageReader.unknown(tag);
     };

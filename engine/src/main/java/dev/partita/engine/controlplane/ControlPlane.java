@@ -93,6 +93,11 @@ public final class ControlPlane implements AutoCloseable {
     return settings;
   }
 
+  /** Where moves of partitions store their plans. */
+  public MovePlans movePlans() {
+    return new MovePlans(turns, jobs);
+  }
+
   /** The backfills that run, in no order. */
   public List<BackfillProgress> backfillProgress() {
     return jobs.backfillProgress();

@@ -218,7 +218,9 @@ final class PartitionInstaller {
           ReplicationGroup here = groups.here(partition.group);
           PartitionDescriptor present =
               here == null ? null : here.descriptor(partition.descriptor.id());
-          return present != null && present.range().isEmpty();
+          return present != null
+              && present.range().isEmpty()
+              && table.partitionMap().moveOf(present.id()) == null;
         })
         .toList();
   }

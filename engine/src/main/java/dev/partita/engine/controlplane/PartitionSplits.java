@@ -62,12 +62,13 @@ final class PartitionSplits {
    */
   static @Nullable TableDescriptor planned(
       Turn turn, TableDescriptor table, int mapId, PartitionId partition, byte[] cut) {
-    PartitionMap map = map(table, mapId);
+    PartitionMap map = table.map(mapId);
     int place = map == null ? -1 : map.placeOf(partition);
     if (map == null
         || place < 0
         || !table.servesItems()
         || pending(table) != null
+        || map.moveOf(partition) != null
         || map.partitions().size() >= PARTITIONS_MAX
         || !isInside(cut, map, place)
         || (divides(cut)
@@ -76,7 +77,7 @@ final class PartitionSplits {
       return null;
     }
     PartitionId firstChild = new PartitionId(turn.writer().takePartitionIds(2));
-    return with(table, map.withSplit(new PartitionSplit(partition, Bytes.wrap(cut), firstChild)));
+    return table.withMap(map.withSplit(new PartitionSplit(partition, Bytes.wrap(cut), firstChild)));
   }
 
   private static boolean isInside(byte[] cut, PartitionMap map, int place) {
@@ -87,24 +88,6 @@ final class PartitionSplits {
   private static boolean divides(byte[] cut) {
     return cut.length > ItemKeyFormat.partitionKeyLengthOffset() + Short.BYTES
         && cut.length > ItemKeyFormat.sortKeyOffset(cut);
-  }
-
-  private static @Nullable PartitionMap map(TableDescriptor table, int mapId) {
-    if (table.tableId() == mapId) {
-      return table.partitionMap();
-    }
-    PropagatedIndex index = table.derived().propagatedIndex(mapId);
-    return index == null ? null : index.partitionMap();
-  }
-
-  private static TableDescriptor with(TableDescriptor table, PartitionMap map) {
-    return map.tableId() == table.tableId()
-        ? table.withPartitionMap(map)
-        : table.withDerived(
-            table
-                .derived()
-                .withPropagated(index ->
-                    index.number() == map.tableId() ? index.withPartitionMap(map) : index));
   }
 
   /** Whether something is to be done for splits that were begun. */
@@ -148,7 +131,7 @@ final class PartitionSplits {
       }
       return;
     }
-    TableDescriptor divided = with(table, map.divided(turn.writer().wallMillis()));
+    TableDescriptor divided = table.withMap(map.divided(turn.writer().wallMillis()));
     Consumer<Outcome> counted =
         outcome -> {
           if (outcome instanceof Outcome.NotReady) {
@@ -220,7 +203,7 @@ final class PartitionSplits {
         }
       }
       case Outcome.WrongPartition _, Outcome.Damaged _ -> {
-        TableDescriptor without = with(table, replacement.map.withSplit(null));
+        TableDescriptor without = table.withMap(replacement.map.withSplit(null));
         jobs.store(
             turn,
             without,
@@ -340,9 +323,9 @@ final class PartitionSplits {
       Consumer<StepOutcome> end) {
     Set<PartitionId> ids = ConcurrentHashMap.newKeySet();
     unused.forEach(partition -> ids.add(partition.descriptor().id()));
-    TableDescriptor kept = with(table, without(table.partitionMap(), ids));
+    TableDescriptor kept = table.withMap(without(table.partitionMap(), ids));
     for (PropagatedIndex index : table.derived().propagatedIndexes()) {
-      kept = with(kept, without(index.partitionMap(), ids));
+      kept = kept.withMap(without(index.partitionMap(), ids));
     }
     TableDescriptor last = kept;
     if (ids.isEmpty()) {

@@ -52,6 +52,8 @@ final class TableJobs implements Backfill.Listener {
   /** Why the jobs of tables are held up, by name: each reason is logged once. */
   private final Map<String, String> hindrances = new ConcurrentHashMap<>();
 
+  private volatile Consumer<TableDescriptor> moveListener = _ -> {};
+
   TableJobs(
       PartitionInstaller installer,
       TableTurns turns,
@@ -76,6 +78,11 @@ final class TableJobs implements Backfill.Listener {
   /** Backfills of a table begin again, at their stored positions, when its change is finished. */
   void endBackfills(TableDescriptor table) {
     backfills.endAll(table);
+  }
+
+  /** See {@link MovePlans#whenPending}. */
+  void whenMoving(Consumer<TableDescriptor> listener) {
+    moveListener = listener;
   }
 
   /** Stops backfills. */
@@ -136,6 +143,13 @@ final class TableJobs implements Backfill.Listener {
     boolean maySettle = !delays.containsKey(name);
     if (table == null || turn.writer().isOver()) {
       end.accept(StepOutcome.DONE);
+      return;
+    }
+    if (MovePlans.hasMoves(table)) {
+      moveListener.accept(table);
+    }
+    if (MovePlans.delayDeletion(table)) {
+      end.accept(StepOutcome.DONE); // The end of the move continues with the table.
       return;
     }
     switch (table.status()) {
@@ -403,6 +417,7 @@ final class TableJobs implements Backfill.Listener {
     TimeToLive timeToLive = table.derived().timeToLive();
     return table.status() == TableStatus.ACTIVE
         && !PartitionSplits.isUnfinished(table)
+        && !MovePlans.hasMoves(table)
         && (timeToLive == null || !timeToLive.isChanging())
         && table.derived().propagatedIndexes().stream()
             .allMatch(index -> index.status() == IndexStatus.ACTIVE);

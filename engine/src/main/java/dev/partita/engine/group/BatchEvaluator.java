@@ -81,6 +81,14 @@ final class BatchEvaluator {
 
   /** Takes the commands of one batch from the head of {@code pending}, at least one. */
   Batch evaluate(ArrayDeque<Taken> pending) {
+    Batch batch = evaluateNext(pending);
+    if (!state.moves.sessions.isEmpty()) {
+      batch.whenApplied(() -> state.moves.applied(batch.writeSet));
+    }
+    return batch;
+  }
+
+  private Batch evaluateNext(ArrayDeque<Taken> pending) {
     if (pending.getFirst().command() instanceof ControlCommand command) {
       long began = time.monotonicNanos();
       Taken taken = pending.removeFirst();

@@ -204,6 +204,20 @@ public sealed interface GroupCommand {
     }
   }
 
+  /** A step of a partition's move between groups. */
+  record Move(int tableId, MoveStep step, Consumer<Outcome> callback) implements ControlCommand {
+    @Override
+    public int queuedBytes() {
+      return CONTROL_BYTES + (step instanceof MoveStep.Import copy ? copy.chunk().bytes() : 0);
+    }
+
+    /** A full group can give a partition away, but takes none. */
+    @Override
+    public boolean isUrgent() {
+      return !(step instanceof MoveStep.Receive || step instanceof MoveStep.Import);
+    }
+  }
+
   /** Closes the open shard of the partition's stream and opens its child. */
   record RollShard(PartitionId partition, int tableId, Consumer<Outcome> callback)
       implements ControlCommand {}

@@ -11,6 +11,10 @@ final class GroupKeys {
   private static final byte CHANGE_LOG = 'l';
   private static final byte INDEX_MARK = 'm';
   private static final byte COLLECTION_BYTES = 'b';
+  private static final byte INCOMING = 'i';
+  private static final byte HANDOVER = 'o';
+  private static final byte ENDED_MOVE = 'v';
+  private static final byte LAST_ARRIVAL = 'a';
 
   private GroupKeys() {}
 
@@ -57,6 +61,39 @@ final class GroupKeys {
   /** The prefix of the item collection in the key of its bytes. */
   static byte[] collection(byte[] key) {
     return Arrays.copyOfRange(key, 1, key.length);
+  }
+
+  static byte[] incoming(PartitionId child) {
+    return key(INCOMING, child);
+  }
+
+  static byte[] handover(PartitionId parent) {
+    return key(HANDOVER, parent);
+  }
+
+  static byte[] endedMove(int tableId, PartitionId child) {
+    return ByteBuffer.allocate(1 + Integer.BYTES + Long.BYTES)
+        .put(ENDED_MOVE)
+        .putInt(tableId)
+        .putLong(child.value())
+        .array();
+  }
+
+  /** Names the last partition of a table that moved into the group. */
+  static byte[] lastArrival(int tableId) {
+    return ByteBuffer.allocate(1 + Integer.BYTES).put(LAST_ARRIVAL).putInt(tableId).array();
+  }
+
+  static KeyRange allIncoming() {
+    return all(INCOMING);
+  }
+
+  static KeyRange allHandovers() {
+    return all(HANDOVER);
+  }
+
+  static KeyRange allEndedMoves() {
+    return all(ENDED_MOVE);
   }
 
   /** The keys of all descriptors. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ final class GroupState {
   private final Map<PartitionId, PartitionState> partitions = new ConcurrentHashMap<>();
   private final Capacities capacities;
   final TransactionState transactions = new TransactionState();
+  final MoveState moves = new MoveState();
 
   /**
    * The earliest second at which items expire that were written since {@link
@@ -78,7 +80,20 @@ final class GroupState {
           }
         });
     state.transactions.load(store);
+    state.loadMoves(store);
     return state;
+  }
+
+  private void loadMoves(KeyValueStore store) {
+    forEach(
+        store,
+        GroupKeys.allIncoming(),
+        (key, value) ->
+            moves.incoming.put(GroupKeys.partition(key), IncomingPartition.decode(value)));
+    forEach(
+        store,
+        GroupKeys.allHandovers(),
+        (key, value) -> moves.sealed.put(GroupKeys.partition(key), Handover.decode(value)));
   }
 
   private static void forEach(
@@ -141,15 +156,19 @@ final class GroupState {
 
   /** Whether another partition has marks of expiry under the same id. */
   boolean hasSiblingMarks(PartitionDescriptor partition) {
-    for (PartitionState other : partitions.values()) {
-      PartitionDescriptor sibling = other.descriptor;
-      if (sibling.expiryMarks().equals(partition.expiryMarks())
-          && !sibling.id().equals(partition.id())
-          && sibling.schema().timeToLiveAttribute() != null) {
-        return true;
-      }
-    }
-    return false;
+    return Stream.concat(descriptors().stream(), moves.unserved())
+        .anyMatch(sibling ->
+            sibling.expiryMarks().equals(partition.expiryMarks())
+                && !sibling.id().equals(partition.id())
+                && sibling.schema().timeToLiveAttribute() != null);
+  }
+
+  /** Whether another range of the same table has records here that are moving in or out. */
+  boolean hasMovingSibling(PartitionDescriptor partition) {
+    return moves
+        .unserved()
+        .anyMatch(other ->
+            other.tableId() == partition.tableId() && !other.range().equals(partition.range()));
   }
 
   /** Whether another partition of the same table holds keys and is replicated. */
@@ -190,6 +209,7 @@ final class GroupState {
   }
 
   void remove(PartitionId id) {
+    moves.sessions.remove(id);
     partitions.remove(id);
     capacities.forgetPartition(id.value());
   }

@@ -32,7 +32,7 @@ final class IndexRowEvaluator {
 
   Outcome apply(ApplyIndexRows command, List<byte @Nullable []> stored, Batch batch) {
     PartitionState partition = state.find(command.partition());
-    if (partition == null) {
+    if (partition == null || partition.isClosed()) {
       return new Outcome.WrongPartition();
     }
     if (RetiredSources.contains(partition, command.source())) {

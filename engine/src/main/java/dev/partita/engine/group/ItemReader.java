@@ -41,6 +41,11 @@ public final class ItemReader {
     return cursor(ColumnFamily.LOCAL_INDEX_ROWS, range, direction);
   }
 
+  /** Changes whenever a partition of the table moves into the group. */
+  byte @Nullable [] lastArrival(int tableId) {
+    return store.get(ColumnFamily.META, GroupKeys.lastArrival(tableId));
+  }
+
   private ItemCursor cursor(ColumnFamily family, KeyRange range, Direction direction) {
     return new ItemCursor(
         store.cursor(family, range.start().array(), range.end().array(), direction));

@@ -118,6 +118,9 @@ public sealed interface Outcome {
    */
   record TimeClosed(long closed, long now) implements Outcome {}
 
+  /** The response to a {@link MoveStep}. */
+  record OfMove(MoveReply reply) implements Outcome {}
+
   /** The outcome of a step of a transaction, or of a whole one. */
   sealed interface OfTransaction extends Outcome {}
 

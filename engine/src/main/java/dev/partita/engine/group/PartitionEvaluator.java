@@ -26,10 +26,14 @@ final class PartitionEvaluator {
   private final TransactionSweep transactionSweep;
   private final SplitEvaluator splits;
   private final FeedEvaluator feeds;
+  private final ExportEvaluator exports;
+  private final ImportEvaluator imports;
 
   PartitionEvaluator(KeyValueStore store, GroupState state, Clock time, HybridLogicalClock clock) {
     this.splits = new SplitEvaluator(store, state, time, clock);
     this.feeds = new FeedEvaluator(store, state, clock);
+    this.exports = new ExportEvaluator(store, state, clock);
+    this.imports = new ImportEvaluator(store, state, clock);
     this.store = store;
     this.state = state;
     this.clock = clock;
@@ -47,19 +51,39 @@ final class PartitionEvaluator {
       case GroupCommand.ConfirmChanges confirm -> feeds.confirm(confirm, batch);
       case GroupCommand.CollectTombstones collect -> feeds.collect(collect, batch);
       case GroupCommand.DropIndexMarks drop -> RetiredSources.drop(drop, state, batch);
+      case GroupCommand.Move move -> move(move.tableId(), move.step(), batch);
       case SplitPartition split -> splits.split(split, batch);
       case SweepTransactions sweep -> transactionSweep.evaluate(sweep.countMax(), batch);
     };
   }
 
+  private Outcome move(int tableId, MoveStep step, Batch batch) {
+    return switch (step) {
+      case MoveStep.Receive receive -> imports.receive(tableId, receive, batch);
+      case MoveStep.Export export -> exports.export(tableId, export, batch);
+      case MoveStep.Import copy -> imports.importChunk(copy, batch);
+      case MoveStep.Seal seal -> exports.seal(tableId, seal, batch);
+      case MoveStep.Activate activate -> imports.activate(activate, batch);
+      case MoveStep.Clear clear -> exports.clear(clear, batch);
+      case MoveStep.Abandon abandon -> {
+        Outcome settled = exports.abandon(tableId, abandon);
+        yield settled == null ? imports.abandon(tableId, abandon, batch) : settled;
+      }
+    };
+  }
+
   private Outcome install(PartitionDescriptor asked, Batch batch) {
     PartitionState present = state.find(asked.id());
-    if (!asked.range().isEmpty() && state.isRetired(asked)) {
+    if (!asked.range().isEmpty()
+        && (state.isRetired(asked) || (present == null && EndedMove.hasLeft(store, asked)))) {
       // A delayed command, or one from a deposed leader of the catalog.
       return new Outcome.WrongPartition();
     }
     return install(
-        asked, present, present == null ? PartitionCounters.ZERO : present.counters, batch);
+        asked,
+        present,
+        present == null ? imports.adopt(asked.id(), batch) : present.counters,
+        batch);
   }
 
   private Outcome install(
@@ -211,7 +235,9 @@ final class PartitionEvaluator {
       byte[] after = GroupKeys.afterPartition(id);
       batch.writeSet.deleteRange(ColumnFamily.CHANGES, first, after);
       removeExpiryMarks(present.descriptor, batch);
-      removeTombstones(present.descriptor, batch);
+      if (!state.hasMovingSibling(present.descriptor)) {
+        removeTombstones(present.descriptor, batch);
+      }
       byte[] marks = GroupKeys.indexMarks(id);
       batch.writeSet.deleteRange(ColumnFamily.META, marks, KeyRange.prefixEnd(marks));
       batch.writeSet.delete(ColumnFamily.META, GroupKeys.descriptor(id));

@@ -1,7 +1,9 @@
 package dev.partita.engine.group;
 
+import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.WriteSet;
+import dev.partita.storage.WriteSetVisitor;
 
 /** Frees the disk space of the partitions that a log entry removes, on leader and followers. */
 final class RemovedPartitions {
@@ -17,9 +19,39 @@ final class RemovedPartitions {
             case CHANGES -> range.start().array().length == Long.BYTES;
             case META, EXPIRY, TRANSACTIONS -> false;
           };
-      if (isPermanent) {
-        store.reclaim(family, range.start().array(), range.end().array());
+      byte[] start = range.start().array();
+      byte[] end = range.end().array();
+      if ((isPermanent || family == ColumnFamily.EXPIRY) && belongsToMove(applied)) {
+        store.compact(family, start, end); // The keys may return at any time.
+      } else if (isPermanent) {
+        store.reclaim(family, start, end);
       }
     });
+  }
+
+  /** Every entry that deletes the records of a move also changes the group's record of it. */
+  private static boolean belongsToMove(WriteSet applied) {
+    MoveRecords found = new MoveRecords();
+    applied.forEach(found);
+    return found.areChanged;
+  }
+
+  private static final class MoveRecords implements WriteSetVisitor {
+    boolean areChanged;
+
+    @Override
+    public void put(ColumnFamily family, byte[] key, byte[] value) {
+      delete(family, key);
+    }
+
+    @Override
+    public void delete(ColumnFamily family, byte[] key) {
+      areChanged |=
+          family == ColumnFamily.META
+              && (GroupKeys.allIncoming().contains(key) || GroupKeys.allHandovers().contains(key));
+    }
+
+    @Override
+    public void deleteRange(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {}
   }
 }

@@ -13,8 +13,10 @@ import dev.partita.storage.Direction;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.Snapshot;
 import dev.partita.storage.StoreClosedException;
+import dev.partita.storage.format.ItemKeyFormat;
 import dev.partita.storage.format.KeyRange;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,13 +57,13 @@ final class ReplicaReads {
   }
 
   CachedItem readCached(PartitionId partition, byte[] key, boolean consistent) {
+    GroupLeader present = leader.get();
     CachedRead read;
     try {
       read = store.getCached(ColumnFamily.ITEMS, key);
     } catch (StoreClosedException | DamagedFileException retriedWithoutCache) {
       return CachedItem.NOT_CACHED;
     }
-    GroupLeader present = leader.get();
     PartitionState found = present.state.find(partition);
     if (found == null
         || present.leadership.isOver()
@@ -120,8 +122,10 @@ final class ReplicaReads {
   }
 
   /** Reads items of the present state, or of a past one. */
-  List<@Nullable StoredItem> read(List<PlacedKey> keys, ItemReader state, boolean consistent) {
+  List<@Nullable StoredItem> read(List<PlacedKey> keys, ItemReader asked, boolean consistent) {
     List<PartitionMeter> meters = admit(keys);
+    ItemReader state =
+        keys.isEmpty() ? asked : usable(asked, ItemKeyFormat.tableId(keys.getFirst().key()));
     List<@Nullable StoredItem> read;
     if (keys.size() == 1) {
       read = new ArrayList<>(1);
@@ -142,6 +146,8 @@ final class ReplicaReads {
     if (!request.fetchesItems()) {
       return read(request, items);
     }
+    // Before the snapshot, which must not show a range that is still moving in.
+    holding(request.partition(), request.range());
     // Items are read at the moment at which their rows were.
     try (GroupSnapshot moment = new GroupSnapshot(store.snapshot())) {
       return read(request, moment.items());
@@ -155,7 +161,7 @@ final class ReplicaReads {
             ? admit(descriptor, request.range().start().array())
             : meter(descriptor);
     PagePart part =
-        new PageWalk(request, state, descriptor)
+        new PageWalk(request, usable(state, descriptor.tableId()), descriptor)
             .read(() -> {
               holding(request.partition(), request.range());
               checkLeads(request.consistent());
@@ -169,6 +175,13 @@ final class ReplicaReads {
           meter.nanos());
     }
     return part;
+  }
+
+  /** A past state is replaced by the present if a partition of the table has moved in since. */
+  private ItemReader usable(ItemReader state, int tableId) {
+    return state == items || Arrays.equals(state.lastArrival(tableId), items.lastArrival(tableId))
+        ? state
+        : items;
   }
 
   List<@Nullable PartitionFigures> figures(List<PartitionId> partitions, boolean consistent) {
@@ -193,6 +206,7 @@ final class ReplicaReads {
   KeysPart keys(PartitionId partition, KeyRange range, int itemsMax, long bytesMax) {
     List<byte[]> keys = new ArrayList<>();
     long itemBytes = 0;
+    holding(partition, range);
     if (itemsMax > 0) {
       try (ItemCursor cursor = items.cursor(range, Direction.FORWARD)) {
         for (StoredItem item = cursor.next(); item != null; item = cursor.next()) {
@@ -204,6 +218,7 @@ final class ReplicaReads {
         }
       }
     }
+    holding(partition, range);
     PartitionFigures figures = presentFigures(partition);
     return new KeysPart(
         keys, itemBytes, figures.counters().lastSequence(), unindexedAfter(partition, figures));

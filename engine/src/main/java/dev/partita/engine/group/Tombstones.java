@@ -35,6 +35,7 @@ final class Tombstones {
 
   private static final byte[] NOTHING = {};
   private static final int FLOOR = 1;
+  private static final int FIRST_MARK = 2;
 
   private Tombstones() {}
 
@@ -62,7 +63,18 @@ final class Tombstones {
             version.member(),
             version.time(),
             NOTHING));
-    writeSet.put(ColumnFamily.EXPIRY, key(tableId, writeTime, itemKey), NOTHING);
+    mark(writeSet, itemKey, writeTime);
+  }
+
+  /** Queues a tombstone for collection. */
+  static void mark(WriteSet writeSet, byte[] itemKey, long writeTime) {
+    writeSet.put(
+        ColumnFamily.EXPIRY, key(ItemKeyFormat.tableId(itemKey), writeTime, itemKey), NOTHING);
+  }
+
+  /** What precedes the item key in the key of a tombstone. */
+  static byte[] prefix(int tableId) {
+    return key(tableId, 0, NOTHING);
   }
 
   /** The tombstone of an item, an envelope sealed with the item's key; null if there is none. */
@@ -86,8 +98,31 @@ final class Tombstones {
 
   /** The greatest write time of a collected tombstone; 0 if none was collected. */
   static long floor(StoreReader store, int tableId) {
+    return field(store, tableId, FLOOR, 0);
+  }
+
+  private static long field(StoreReader store, int tableId, int field, long absent) {
     byte[] record = store.get(ColumnFamily.EXPIRY, GroupKeys.ofPartition(under(tableId)));
-    return record == null ? 0 : FieldReader.ofRecord(record).integer(FLOOR, 0);
+    return record == null ? absent : FieldReader.ofRecord(record).integer(field, absent);
+  }
+
+  /**
+   * Takes over the floor of another group, which holds for the whole table. Marks of either group
+   * may be older than the result, so the next collection starts with the first mark.
+   */
+  static void adopt(StoreReader store, int tableId, long otherFloor, WriteSet writeSet) {
+    long floor = Math.max(otherFloor, floor(store, tableId));
+    if (floor > 0) {
+      putFloor(writeSet, tableId, floor, 1);
+    }
+  }
+
+  private static void putFloor(WriteSet writeSet, int tableId, long floor, long firstMark) {
+    FieldWriter fields = new FieldWriter().integer(FLOOR, floor);
+    if (firstMark < floor) {
+      fields.integer(FIRST_MARK, firstMark);
+    }
+    writeSet.put(ColumnFamily.EXPIRY, GroupKeys.ofPartition(under(tableId)), fields.toRecord());
   }
 
   /**
@@ -96,12 +131,13 @@ final class Tombstones {
    * @return whether more of them remain
    */
   static boolean collect(StoreReader store, int tableId, long through, WriteSet writeSet) {
-    // No mark is older than the floor. Starting there skips the deleted ones.
-    long floor = Math.max(1, floor(store, tableId));
-    if (through < floor) {
+    // Starting at the oldest mark skips the deleted ones.
+    long floor = floor(store, tableId);
+    long time = field(store, tableId, FIRST_MARK, Math.max(1, floor));
+    if (through < time) {
       return false;
     }
-    byte[] start = key(tableId, floor, NOTHING);
+    byte[] start = key(tableId, time, NOTHING);
     byte[] end = key(tableId, through + 1, NOTHING);
     try (Cursor marks = store.cursor(ColumnFamily.EXPIRY, start, end, Direction.FORWARD)) {
       int count = 0;
@@ -109,18 +145,15 @@ final class Tombstones {
         byte[] mark = marks.key();
         byte[] itemKey = itemKey(mark);
         byte[] tombstone = get(store, itemKey);
-        floor = GroupKeys.expirySecond(mark);
+        time = GroupKeys.expirySecond(mark);
         // A later delete of the item has a mark of its own.
-        if (tombstone != null && Envelope.open(itemKey, tombstone).writeTime() == floor) {
+        if (tombstone != null && Envelope.open(itemKey, tombstone).writeTime() == time) {
           writeSet.delete(ColumnFamily.EXPIRY, key(tableId, 0, itemKey));
         }
         writeSet.delete(ColumnFamily.EXPIRY, mark);
       }
       if (count > 0) {
-        writeSet.put(
-            ColumnFamily.EXPIRY,
-            GroupKeys.ofPartition(under(tableId)),
-            new FieldWriter().integer(FLOOR, floor).toRecord());
+        putFloor(writeSet, tableId, Math.max(floor, time), time);
       }
       return marks.isValid();
     }

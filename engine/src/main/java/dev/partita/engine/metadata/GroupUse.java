@@ -4,6 +4,7 @@ import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,5 +47,6 @@ public final class GroupUse {
 
   private static void add(PartitionMap map, Set<ReplicationGroupId> groups) {
     map.withShards().forEach(partition -> groups.add(partition.group()));
+    map.moves().forEach(move -> groups.addAll(List.of(move.source(), move.target())));
   }
 }

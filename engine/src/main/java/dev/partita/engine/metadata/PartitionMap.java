@@ -19,12 +19,22 @@ import org.jspecify.annotations.Nullable;
  * @param partitions in the order of their keys; the first begins at hash 0
  * @param retired those that were replaced and whose change log may still be needed, ordered by id
  * @param split a partition that is being replaced by two; null if none is
+ * @param moves the unfinished moves to other groups, ordered by child
  */
 public record PartitionMap(
     int tableId,
     List<PartitionPlacement> partitions,
     List<RetiredPartition> retired,
-    @Nullable PartitionSplit split) {
+    @Nullable PartitionSplit split,
+    List<PartitionMove> moves) {
+  /** A map without moves. */
+  public PartitionMap(
+      int tableId,
+      List<PartitionPlacement> partitions,
+      List<RetiredPartition> retired,
+      @Nullable PartitionSplit split) {
+    this(tableId, partitions, retired, split, List.of());
+  }
 
   /** A map without retired partitions. */
   public PartitionMap(int tableId, List<PartitionPlacement> partitions) {
@@ -33,12 +43,53 @@ public record PartitionMap(
 
   /** A copy with other retired partitions. */
   public PartitionMap withRetired(List<RetiredPartition> newRetired) {
-    return new PartitionMap(tableId, partitions, List.copyOf(newRetired), split);
+    return new PartitionMap(tableId, partitions, List.copyOf(newRetired), split, moves);
   }
 
   /** A copy of which a partition is being replaced by two, or none is. */
   public PartitionMap withSplit(@Nullable PartitionSplit newSplit) {
-    return new PartitionMap(tableId, partitions, retired, newSplit);
+    return new PartitionMap(tableId, partitions, retired, newSplit, moves);
+  }
+
+  /** A copy with a new move, or with one at another stage. */
+  public PartitionMap withMove(PartitionMove move) {
+    List<PartitionMove> all = new ArrayList<>(withoutMove(move.child()).moves);
+    all.add(move);
+    all.sort(Comparator.comparingLong(each -> each.child().value()));
+    return new PartitionMap(tableId, partitions, retired, split, List.copyOf(all));
+  }
+
+  /** A copy without the move that creates {@code child}. */
+  public PartitionMap withoutMove(PartitionId child) {
+    List<PartitionMove> others =
+        moves.stream().filter(move -> !move.child().equals(child)).toList();
+    return new PartitionMap(tableId, partitions, retired, split, others);
+  }
+
+  /** The move that is about to replace a partition; null if there is none. */
+  public @Nullable PartitionMove moveOf(PartitionId parent) {
+    return moves.stream()
+        .filter(move -> move.parent().equals(parent) && move.stage() == PartitionMove.Stage.MOVING)
+        .findAny()
+        .orElse(null);
+  }
+
+  /**
+   * The map in which the child of a move has replaced the parent.
+   *
+   * @param now milliseconds since 1970
+   */
+  public PartitionMap moved(PartitionMove move, long now) {
+    int place = placeOf(move.parent());
+    PartitionPlacement parent = partitions.get(place);
+    List<PartitionPlacement> live = new ArrayList<>(partitions);
+    live.set(
+        place,
+        new PartitionPlacement(
+            move.child(), move.target(), parent.firstHash(), parent.firstRest()));
+    List<RetiredPartition> gone = retiredWith(new RetiredPartition(parent, now, range(place)));
+    return new PartitionMap(tableId, List.copyOf(live), gone, split, moves)
+        .withMove(move.at(PartitionMove.Stage.CLEARING));
   }
 
   /**
@@ -53,10 +104,15 @@ public record PartitionMap(
     List<PartitionPlacement> divided = new ArrayList<>(partitions);
     divided.set(place, pending.lower(parent));
     divided.add(place + 1, pending.upper(parent));
+    List<RetiredPartition> gone = retiredWith(new RetiredPartition(parent, now));
+    return new PartitionMap(tableId, List.copyOf(divided), gone, null, moves);
+  }
+
+  private List<RetiredPartition> retiredWith(RetiredPartition added) {
     List<RetiredPartition> gone = new ArrayList<>(retired);
-    gone.add(new RetiredPartition(parent, now));
+    gone.add(added);
     gone.sort(Comparator.comparingLong(one -> one.placement().partition().value()));
-    return new PartitionMap(tableId, List.copyOf(divided), List.copyOf(gone), null);
+    return List.copyOf(gone);
   }
 
   /** Whether there are enough partitions for throughput that is to be taken at once. */

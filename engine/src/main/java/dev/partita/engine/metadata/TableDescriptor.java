@@ -5,6 +5,7 @@ import dev.partita.engine.group.PartitionSchema;
 import dev.partita.model.KeySchema;
 import dev.partita.model.api.TableStatus;
 import dev.partita.storage.format.KeyRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -219,6 +220,33 @@ public record TableDescriptor(
   /** A copy with its items in other partitions. */
   public TableDescriptor withPartitionMap(PartitionMap newMap) {
     return with(status, settings, tags, newMap, derived, version);
+  }
+
+  /** The maps of the table and of its global indexes. */
+  public List<PartitionMap> maps() {
+    List<PartitionMap> maps = new ArrayList<>(List.of(partitionMap));
+    derived.propagatedIndexes().forEach(index -> maps.add(index.partitionMap()));
+    return maps;
+  }
+
+  /**
+   * The map of the table or of a global index, by its id in storage keys; null if there is none.
+   */
+  public @Nullable PartitionMap map(int mapId) {
+    if (tableId() == mapId) {
+      return partitionMap;
+    }
+    PropagatedIndex index = derived.propagatedIndex(mapId);
+    return index == null ? null : index.partitionMap();
+  }
+
+  /** A copy in which {@code map} replaces the one with its id: the table's or a global index's. */
+  public TableDescriptor withMap(PartitionMap map) {
+    return map.tableId() == tableId()
+        ? withPartitionMap(map)
+        : withDerived(
+            derived.withPropagated(
+                index -> index.number() == map.tableId() ? index.withPartitionMap(map) : index));
   }
 
   /** A copy whose load has ended. Its next schema version rejects late writes of the loader. */

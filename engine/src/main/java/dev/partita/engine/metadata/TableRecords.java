@@ -7,6 +7,7 @@ import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
+import dev.partita.storage.format.KeyRange;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class TableRecords {
   static final byte LAST_KIND = 't';
   private static final byte BACKFILL = 'b';
   private static final byte VERSION = 'c';
+  private static final byte MOVE = 'm';
   private static final byte PARTITION = 'p';
   private static final byte TABLE = 't';
   private static final Comparator<PartitionPlacement> BY_FIRST_KEY =
@@ -48,25 +50,31 @@ final class TableRecords {
 
   private final Map<Integer, List<RetiredPartition>> retired = new HashMap<>();
   private final Map<Integer, PartitionSplit> splits = new HashMap<>();
+  private final Map<Integer, List<PartitionMove>> moves = new HashMap<>();
 
   /**
    * The content of the record of a partition.
    *
    * @param retired 0 while it holds keys
    * @param split how it is being replaced; null if it is not
+   * @param moved the keys that left its group; null if none did
    */
   private record StoredPartition(
-      PartitionPlacement placement, long retired, @Nullable PartitionSplit split) {
+      PartitionPlacement placement,
+      long retired,
+      @Nullable PartitionSplit split,
+      @Nullable KeyRange moved) {
     static List<StoredPartition> all(@Nullable PartitionMap map) {
       List<StoredPartition> all = new ArrayList<>();
       if (map != null) {
         PartitionSplit split = map.split();
         for (PartitionPlacement placement : map.partitions()) {
           boolean isParent = split != null && split.parent().equals(placement.partition());
-          all.add(new StoredPartition(placement, 0, isParent ? split : null));
+          all.add(new StoredPartition(placement, 0, isParent ? split : null, null));
         }
         map.retired()
-            .forEach(gone -> all.add(new StoredPartition(gone.placement(), gone.retired(), null)));
+            .forEach(gone ->
+                all.add(new StoredPartition(gone.placement(), gone.retired(), null, gone.moved())));
       }
       return all;
     }
@@ -88,6 +96,7 @@ final class TableRecords {
           versions.put(
               ByteBuffer.wrap(key, 1, Integer.BYTES).getInt(),
               FieldReader.ofRecord(value).integer(1, 0));
+      case MOVE -> readMove(ByteBuffer.wrap(key, 1, key.length - 1), value);
       case PARTITION -> readPartition(ByteBuffer.wrap(key, 1, key.length - 1), value);
       case TABLE -> {
         return TableRecordFormat.decode(value, this);
@@ -106,7 +115,8 @@ final class TableRecords {
         tableId,
         placements.stream().sorted(BY_FIRST_KEY).toList(),
         List.copyOf(retired.getOrDefault(tableId, List.of())),
-        splits.get(tableId));
+        splits.get(tableId),
+        List.copyOf(moves.getOrDefault(tableId, List.of())));
   }
 
   /** The backfill positions of a table. */
@@ -186,8 +196,14 @@ final class TableRecords {
         StoredPartition.all(after),
         StoredPartition::id,
         stored ->
-            writeSet.put(ColumnFamily.META, partitionKey(tableId, stored.id()), encode(stored)),
-        stored -> writeSet.delete(ColumnFamily.META, partitionKey(tableId, stored.id())));
+            writeSet.put(ColumnFamily.META, key(PARTITION, tableId, stored.id()), encode(stored)),
+        stored -> writeSet.delete(ColumnFamily.META, key(PARTITION, tableId, stored.id())));
+    addDifference(
+        before == null ? List.of() : before.moves(),
+        after.moves(),
+        PartitionMove::child,
+        move -> writeSet.put(ColumnFamily.META, key(MOVE, tableId, move.child()), move.encode()),
+        move -> writeSet.delete(ColumnFamily.META, key(MOVE, tableId, move.child())));
   }
 
   /** Puts what is new or has changed, then deletes what is gone. */
@@ -223,7 +239,17 @@ final class TableRecords {
     if (split != null) {
       fields.bytes(5, split.cut().array()).integer(6, split.firstChild().value());
     }
+    KeyRange moved = stored.moved;
+    if (moved != null) {
+      fields.bytes(7, moved.end().array());
+    }
     return fields.toRecord();
+  }
+
+  private void readMove(ByteBuffer key, byte[] value) {
+    moves
+        .computeIfAbsent(key.getInt(), _ -> new ArrayList<>())
+        .add(PartitionMove.decode(new PartitionId(key.getLong()), value));
   }
 
   private void readPartition(ByteBuffer key, byte[] value) {
@@ -243,9 +269,11 @@ final class TableRecords {
               id, Bytes.wrap(fields.bytes(5)), new PartitionId(fields.integer(6, 0))));
     }
     if (fields.has(3)) {
+      KeyRange moved =
+          fields.has(7) ? KeyRange.of(placement.firstKey(tableId), fields.bytes(7)) : null;
       retired
           .computeIfAbsent(tableId, _ -> new ArrayList<>())
-          .add(new RetiredPartition(placement, fields.integer(3, 0)));
+          .add(new RetiredPartition(placement, fields.integer(3, 0), moved));
     } else {
       partitions.computeIfAbsent(tableId, _ -> new ArrayList<>()).add(placement);
     }
@@ -290,9 +318,9 @@ final class TableRecords {
     return ByteBuffer.wrap(key).getInt(1);
   }
 
-  private static byte[] partitionKey(int tableId, PartitionId partition) {
+  private static byte[] key(byte kind, int tableId, PartitionId partition) {
     return ByteBuffer.allocate(1 + Integer.BYTES + Long.BYTES)
-        .put(PARTITION)
+        .put(kind)
         .putInt(tableId)
         .putLong(partition.value())
         .array();

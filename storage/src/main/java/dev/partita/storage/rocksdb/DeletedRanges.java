@@ -104,6 +104,19 @@ final class DeletedRanges implements AutoCloseable {
     add(new DeletedRange(family, startInclusive, endExclusive), PAUSE_MILLIS);
   }
 
+  /** Like {@link #add}, but only compacts: the range may receive keys again at any time. */
+  void addReusable(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {
+    compactLater(new DeletedRange(family, startInclusive, endExclusive), PAUSE_MILLIS);
+  }
+
+  private void compactLater(DeletedRange range, long delayMillis) {
+    if (thread.getQueue().size() < WAITING_MAX) {
+      var _ =
+          thread.schedule(
+              () -> reclaim(range, /* isPermanent= */ false), delayMillis, TimeUnit.MILLISECONDS);
+    }
+  }
+
   private void add(DeletedRange range, long delayMillis) {
     synchronized (waiting) {
       if (waiting.isEmpty()) {
@@ -121,7 +134,7 @@ final class DeletedRanges implements AutoCloseable {
       ranges = joined(waiting);
       waiting.clear();
     }
-    ranges.forEach(this::reclaim);
+    ranges.forEach(range -> reclaim(range, /* isPermanent= */ true));
   }
 
   /** The same keys in as few ranges as possible. */
@@ -144,7 +157,7 @@ final class DeletedRanges implements AutoCloseable {
     return joined;
   }
 
-  private void reclaim(DeletedRange range) {
+  private void reclaim(DeletedRange range, boolean isPermanent) {
     int lease;
     try {
       lease = leases.enter();
@@ -156,14 +169,18 @@ final class DeletedRanges implements AutoCloseable {
         return;
       }
       ColumnFamilyHandle family = families[range.family.id()];
-      // Deletes the files that lie completely within the range. The compaction below rewrites the
-      // others.
-      database.deleteFilesInRanges(family, List.of(range.start, range.end), false);
+      if (isPermanent) {
+        // Deletes the files that lie completely within the range. The compaction below rewrites the
+        // others.
+        database.deleteFilesInRanges(family, List.of(range.start, range.end), false);
+      }
       database.compactRange(family, range.start, range.end, options);
     } catch (RocksDBException e) {
       LOGGER.info("failed to reclaim the space of deleted keys: {}", e.getMessage());
-      if (RocksDbErrors.isNoSpace(e)) {
+      if (RocksDbErrors.isNoSpace(e) && isPermanent) {
         add(range, RETRY_MILLIS);
+      } else if (RocksDbErrors.isNoSpace(e)) {
+        compactLater(range, RETRY_MILLIS);
       }
     } finally {
       leases.exit(lease);

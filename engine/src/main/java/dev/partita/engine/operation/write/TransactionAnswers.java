@@ -201,6 +201,7 @@ final class TransactionAnswers {
           Outcome.ItemsApplied _,
           Outcome.TimeClosed _,
           Outcome.Merged _,
+          Outcome.OfMove _,
           Outcome.OfTransaction _ ->
           CancellationReason.none();
     };

@@ -42,6 +42,7 @@ final class WriteErrors {
           Outcome.ItemsApplied _,
           Outcome.TimeClosed _,
           Outcome.Merged _,
+          Outcome.OfMove _,
           Outcome.OfTransaction _ ->
           OperationErrors.internal();
     };

@@ -1,0 +1,236 @@
+package dev.partita.engine.move;
+
+import dev.partita.base.Clock;
+import dev.partita.base.Scheduler;
+import dev.partita.engine.controlplane.ControlPlane;
+import dev.partita.engine.controlplane.MovePlans;
+import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.PartitionId;
+import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.metadata.PartitionMap;
+import dev.partita.engine.metadata.PartitionMove;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+
+/**
+ * Moves partitions to other groups. Every node has one, which acts while the node leads the
+ * metadata group; the next leader resumes what is stored. Thread-safe.
+ */
+public final class PartitionMoves implements AutoCloseable {
+  /** How many partitions may move at once. Each holds about 2 MiB here and 10 MiB in its source. */
+  public static final int RUNNING_MAX = 16;
+
+  /** The bandwidth of all moves together, unless another is set. */
+  public static final long BYTES_PER_SECOND_DEFAULT = 32 << 20;
+
+  private static final int ENDINGS_MAX = 100;
+
+  private final MoveParts parts;
+  private final boolean isDurable;
+  private final Map<PartitionId, MoveJob> jobs = new ConcurrentHashMap<>();
+  private final AtomicInteger starting = new AtomicInteger();
+  private final Queue<MoveEnding> endings = new ConcurrentLinkedQueue<>();
+  private final LongAdder completed = new LongAdder();
+  private final LongAdder abandoned = new LongAdder();
+  private volatile Predicate<MovePhase> held = _ -> false;
+  private volatile boolean closed;
+
+  /**
+   * Resumes the stored moves now, and whenever this node becomes the metadata leader.
+   *
+   * @param isDurable false if each group can lose its latest writes independently. No move starts
+   *     then: the source's deletion could outlive the target's copy
+   */
+  public PartitionMoves(
+      TableCatalog catalog,
+      Groups groups,
+      ControlPlane controlPlane,
+      Scheduler scheduler,
+      Clock clock,
+      boolean isDurable) {
+    this.isDurable = isDurable;
+    this.parts =
+        new MoveParts(
+            catalog,
+            groups,
+            controlPlane.movePlans(),
+            scheduler,
+            clock,
+            new Bandwidth(clock),
+            phase -> held.test(phase),
+            this::ended);
+    setBytesPerSecond(BYTES_PER_SECOND_DEFAULT);
+    parts.plans().whenPending(this::resume);
+    catalog.allTables().values().forEach(this::resume);
+  }
+
+  /**
+   * Starts a move. Completes when its plan is stored, or fails with {@link MoveRejectedException}.
+   *
+   * @param mapId the id of the table or of a global index in storage keys
+   */
+  public CompletableFuture<MoveProgress> start(
+      String tableName, int mapId, PartitionId partition, ReplicationGroupId target) {
+    CompletableFuture<MoveProgress> started = new CompletableFuture<>();
+    if (!parts.catalog().isLed()) {
+      return CompletableFuture.failedFuture(MoveRejectedException.notLeader());
+    } else if (!isDurable) {
+      return rejected(
+          "partitions cannot move with durability async: a power failure could lose them");
+    } else if (starting.incrementAndGet() + running() > RUNNING_MAX) {
+      starting.decrementAndGet();
+      return rejected("at most %d partitions can move at once".formatted(RUNNING_MAX));
+    }
+    var _ = started.whenComplete((_, _) -> starting.decrementAndGet());
+    parts
+        .plans()
+        .edit(
+            tableName,
+            edit -> plan(edit, new Request(tableName, mapId, partition, target), started),
+            () ->
+                started.completeExceptionally(
+                    new MoveRejectedException("failed to plan the move")));
+    return started;
+  }
+
+  private record Request(
+      String tableName, int mapId, PartitionId partition, ReplicationGroupId target) {}
+
+  private void plan(MovePlans.Edit edit, Request request, CompletableFuture<MoveProgress> started) {
+    TableDescriptor table = edit.table();
+    String rejection =
+        table == null
+            ? "table %s does not exist".formatted(request.tableName)
+            : MoveRules.rejection(
+                parts.catalog(), table, request.mapId, request.partition, request.target);
+    if (table == null || rejection != null || edit.writer().isOver()) {
+      edit.end();
+      started.completeExceptionally(
+          rejection == null
+              ? MoveRejectedException.notLeader()
+              : new MoveRejectedException(rejection));
+      return;
+    }
+    PartitionMap map = Objects.requireNonNull(table.map(request.mapId));
+    PartitionMove move =
+        new PartitionMove(
+            request.partition,
+            map.partitions().get(map.placeOf(request.partition)).group(),
+            new PartitionId(edit.writer().takePartitionIds(1)),
+            request.target,
+            PartitionMove.Stage.MOVING);
+    edit.store(
+        map.withMove(move),
+        () -> started.complete(job(table, request.mapId, move).progress()),
+        reason ->
+            started.completeExceptionally(
+                new MoveRejectedException("failed to store the plan of the move: " + reason)));
+  }
+
+  /**
+   * Abandons the move of a partition, unless its source is sealed. Completes when that is decided,
+   * or fails with {@link MoveRejectedException}.
+   */
+  public CompletableFuture<Void> cancel(String tableName, int mapId, PartitionId partition) {
+    TableDescriptor table = parts.catalog().find(tableName);
+    PartitionMap map = table == null ? null : table.map(mapId);
+    PartitionMove move = map == null ? null : map.moveOf(partition);
+    if (!parts.catalog().isLed()) {
+      return CompletableFuture.failedFuture(MoveRejectedException.notLeader());
+    }
+    return table == null || move == null
+        ? rejected("partition %d of table %s is not moving".formatted(partition.value(), tableName))
+        : job(table, mapId, move).cancel();
+  }
+
+  private static <T> CompletableFuture<T> rejected(String reason) {
+    return CompletableFuture.failedFuture(new MoveRejectedException(reason));
+  }
+
+  private void resume(TableDescriptor table) {
+    if (parts.catalog().isLed()) {
+      table.maps().forEach(map -> map.moves().forEach(move -> job(table, map.tableId(), move)));
+    }
+  }
+
+  private MoveJob job(TableDescriptor table, int mapId, PartitionMove move) {
+    jobs.values().removeIf(MoveJob::isOver);
+    return jobs.computeIfAbsent(
+        move.child(), _ -> MoveJob.start(parts, table, mapId, move, () -> closed));
+  }
+
+  private long running() {
+    return progress().stream()
+        .filter(move -> move.phase() != MovePhase.ABANDONING && move.phase() != MovePhase.CLEARING)
+        .count();
+  }
+
+  private void ended(MoveEnding ending) {
+    (ending.result() == MoveEnding.Result.COMPLETED ? completed : abandoned).increment();
+    endings.add(ending);
+    if (endings.size() > ENDINGS_MAX) {
+      endings.poll();
+    }
+  }
+
+  /** The unfinished moves, oldest first; none unless this node leads the metadata group. */
+  public List<MoveProgress> progress() {
+    return jobs.values().stream()
+        .filter(job -> !job.isOver())
+        .map(MoveJob::progress)
+        .sorted(Comparator.comparingLong(move -> move.child().value()))
+        .toList();
+  }
+
+  /** The last moves that ended on this node, oldest first. */
+  public List<MoveEnding> endings() {
+    return List.copyOf(endings);
+  }
+
+  /** How many moves this node has completed since it started. */
+  public long completedCount() {
+    return completed.sum();
+  }
+
+  /** How many it has abandoned, cancelled ones included. */
+  public long abandonedCount() {
+    return abandoned.sum();
+  }
+
+  /** How many bytes it has carried between groups. */
+  public long bytesCopied() {
+    return parts.bandwidth().bytesUsed();
+  }
+
+  /** The bandwidth of all moves together. */
+  public long bytesPerSecond() {
+    return parts.bandwidth().bytesPerSecond();
+  }
+
+  /** Sets the bandwidth of all moves together, which must be positive. */
+  public void setBytesPerSecond(long rate) {
+    parts.bandwidth().set(rate);
+  }
+
+  /** For tests: moves wait at the start of a phase for as long as {@code isHeld} accepts it. */
+  public void holdAt(Predicate<MovePhase> isHeld) {
+    held = isHeld;
+  }
+
+  /** Starts no more steps. The next start resumes the moves. */
+  @Override
+  public void close() {
+    closed = true;
+  }
+}
