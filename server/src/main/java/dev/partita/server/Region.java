@@ -84,6 +84,7 @@ record Region(
             readThreads::tryExecute,
             link == null ? null : link.network());
     parts.open(flows.recovery());
+    parts.open(flows.moves());
     Engine engine = engine(basics, groups, controlPlane, flows, address);
     return new Region(basics, directory, link, groups, controlPlane, flows, engine);
   }

@@ -13,6 +13,7 @@ import dev.partita.engine.metering.HeatWatch;
 import dev.partita.engine.metering.PartitionSplitter;
 import dev.partita.engine.metering.TableLimits;
 import dev.partita.engine.metering.ThrottleReports;
+import dev.partita.engine.move.PartitionMoves;
 import dev.partita.engine.router.ReadPool;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.stream.ChangeLogUpkeep;
@@ -25,6 +26,7 @@ import dev.partita.engine.transaction.TransactionGroups;
 import dev.partita.engine.transaction.TransactionRecovery;
 import dev.partita.engine.ttl.ExpirySettings;
 import dev.partita.engine.ttl.ExpirySweeper;
+import dev.partita.storage.Durability;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,8 @@ record SideFlows(
     TransactionCoordinator transactions,
     TransactionRecovery recovery,
     ExpirySweeper expirySweeper,
-    PartitionSplitter splitter) {
+    PartitionSplitter splitter,
+    PartitionMoves moves) {
   private static final RandomSource SECRETS = () -> new SecureRandom().nextLong();
 
   /**
@@ -110,7 +113,30 @@ record SideFlows(
             GrowthWatch.PARTITION_BYTES_MAX)
         .start();
     return new SideFlows(
-        router, changeLogUpkeep, streams, transactions, recovery, expirySweeper, splitter);
+        router,
+        changeLogUpkeep,
+        streams,
+        transactions,
+        recovery,
+        expirySweeper,
+        splitter,
+        moves(basics, groups, controlPlane));
+  }
+
+  private static PartitionMoves moves(
+      NodeBasics basics, DataGroups groups, ControlPlane controlPlane) {
+    NodeConfiguration configuration = basics.configuration();
+    boolean isDurable = configuration.durability() != Durability.ASYNC;
+    PartitionMoves moves =
+        new PartitionMoves(
+            groups.catalog(),
+            groups.groups(),
+            controlPlane,
+            basics.scheduler(),
+            basics.clock(),
+            isDurable);
+    moves.setBytesPerSecond(configuration.balance().bytesPerSecond());
+    return moves;
   }
 
   /** Gives tables their throughput limits, before any request comes. */

@@ -7,6 +7,7 @@ import dev.partita.engine.controlplane.MovePlans;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.TableCatalog;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves partitions to other groups. Every node has one, which acts while the node leads the
@@ -45,6 +47,9 @@ public final class PartitionMoves implements AutoCloseable {
   private final LongAdder abandoned = new LongAdder();
   private volatile Predicate<MovePhase> held = _ -> false;
   private volatile boolean closed;
+
+  /** Of the last leadership for which all moves were resumed. */
+  private volatile @Nullable CatalogWriter resumed;
 
   /**
    * Resumes the stored moves now, and whenever this node becomes the metadata leader.
@@ -72,7 +77,17 @@ public final class PartitionMoves implements AutoCloseable {
             this::ended);
     setBytesPerSecond(BYTES_PER_SECOND_DEFAULT);
     parts.plans().whenPending(this::resume);
-    catalog.allTables().values().forEach(this::resume);
+    resumeAll();
+  }
+
+  /** Makes sure that every stored move has a job, without waiting for the turn of its table. */
+  private void resumeAll() {
+    CatalogWriter last = resumed;
+    CatalogWriter present = new CatalogWriter(parts.catalog());
+    if ((last == null || last.isOver()) && !present.isOver()) {
+      parts.catalog().allTables().values().forEach(this::resume);
+      resumed = present;
+    }
   }
 
   /**
@@ -186,6 +201,7 @@ public final class PartitionMoves implements AutoCloseable {
 
   /** The unfinished moves, oldest first; none unless this node leads the metadata group. */
   public List<MoveProgress> progress() {
+    resumeAll();
     return jobs.values().stream()
         .filter(job -> !job.isOver())
         .map(MoveJob::progress)

@@ -352,6 +352,11 @@ public final class RocksDbStore implements WritableStore {
   }
 
   @Override
+  public void compact(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {
+    deletedRanges.addReusable(family, startInclusive, endExclusive);
+  }
+
+  @Override
   public void checkpoint(Path target) {
     int lease = leases.enter();
     try {
