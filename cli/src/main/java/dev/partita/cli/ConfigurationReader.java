@@ -132,7 +132,12 @@ final class ConfigurationReader {
     groups.ifPresent(builder::replicationGroups);
     memoryBytes.ifPresent(builder::memoryBytes);
     RegionOptions.apply(values, builder);
-    return builder.build();
+    NodeConfiguration configuration = builder.build();
+    if (configuration.replicationGroups() > NodeConfiguration.REPLICATION_GROUPS_MAX
+        && !configuration.errors().isEmpty()) {
+      throw new ConfigurationException(configuration.errors());
+    }
+    return configuration;
   }
 
   /** The setting {@code init}, after {@link #read}; null if it is not set. */
@@ -409,8 +414,8 @@ final class ConfigurationReader {
     if (value.text().equalsIgnoreCase("auto")) {
       return OptionalInt.empty();
     }
-    if (!value.text().matches("[1-8]")) {
-      wrong(value, "is not a number of replication groups (1 to 8, or auto)");
+    if (!value.text().matches("[1-9][0-9]{0,5}")) {
+      wrong(value, "is not a number of replication groups (1 to 999999, or auto)");
       return OptionalInt.empty();
     }
     return OptionalInt.of(Integer.parseInt(value.text()));

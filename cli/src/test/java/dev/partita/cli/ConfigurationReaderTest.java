@@ -171,16 +171,27 @@ class ConfigurationReaderTest {
   void aNumberOfReplicationGroupsIsTakenAndAutoLeavesItToTheServer() throws Exception {
     Map<Setting, String> four = Map.of(Setting.REPLICATION_GROUPS, "4");
     assertEquals(4, read(four, Map.of()).replicationGroups());
+    assertEquals(9, read(Map.of(Setting.REPLICATION_GROUPS, "9"), Map.of()).replicationGroups());
+    ConfigurationException tooMany =
+        assertThrows(
+            ConfigurationException.class,
+            () -> read(Map.of(Setting.REPLICATION_GROUPS, "5000"), Map.of()));
+    assertTrue(
+        tooMany
+            .errors()
+            .getFirst()
+            .startsWith("replicationGroups is 5000, which puts 5000 replicas"),
+        tooMany.errors()::toString);
     assertEquals(
         read(Map.of(), Map.of()).replicationGroups(),
         read(Map.of(Setting.REPLICATION_GROUPS, "auto"), Map.of()).replicationGroups());
     ConfigurationException thrown =
         assertThrows(
             ConfigurationException.class,
-            () -> read(Map.of(), Map.of("PARTITA_REPLICATION_GROUPS", "9")));
+            () -> read(Map.of(), Map.of("PARTITA_REPLICATION_GROUPS", "0")));
     assertEquals(
         List.of(
-            "PARTITA_REPLICATION_GROUPS: '9' is not a number of replication groups (1 to 8, or"
+            "PARTITA_REPLICATION_GROUPS: '0' is not a number of replication groups (1 to 999999, or"
                 + " auto)"),
         thrown.errors());
   }

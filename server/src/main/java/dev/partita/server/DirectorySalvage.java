@@ -98,7 +98,7 @@ public final class DirectorySalvage {
   private static Map<Integer, String> missingGroups(
       Salvage salvage, Map<Integer, SalvageSources.Replica> replicas) {
     Map<Integer, String> missing = new TreeMap<>();
-    for (int group = 0; group <= salvage.groupCount(); group++) {
+    for (int group : Stream.concat(Stream.of(0), salvage.groups().stream()).toList()) {
       SalvageSources.Replica replica = replicas.get(group);
       List<String> tables = salvage.tablesIn(group);
       if (replica == null || (replica.isEmpty() && (group == 0 || !tables.isEmpty()))) {
@@ -129,7 +129,8 @@ public final class DirectorySalvage {
             .dataDirectory(target)
             // An incomplete directory is useless, so everything is forced to disk only at the end.
             .durability(Durability.ASYNC)
-            .replicationGroups(Math.max(1, salvage.groupCount()))
+            .replicationGroups(
+                Math.clamp(salvage.groupCount(), 1, NodeConfiguration.REPLICATION_GROUPS_MAX))
             .build();
     NodeBasics basics = NodeBasics.of(configuration, Clock.SYSTEM, RandomSource.SYSTEM);
     try (DataDirectory directory = DataDirectory.open(target);

@@ -74,6 +74,7 @@ final class GroupMaker {
     made.removeIf(one -> {
       boolean isIt = one.group.id().equals(id);
       if (isIt) {
+        one.writer.setKeepAliveTime(1, TimeUnit.SECONDS);
         one.writer.allowCoreThreadTimeOut(true);
       }
       return isIt;

@@ -10,6 +10,9 @@ import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.PartitionSchema;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.MembershipRecords;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TableStatus;
 import dev.partita.model.api.TimeToLiveStatus;
@@ -26,8 +29,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +51,10 @@ public final class SalvagedTables implements WriteSetVisitor {
 
   private final List<String> remarks = new ArrayList<>();
   private final CatalogIds ids = new CatalogIds();
-  private int groupCount;
+  private final Map<Integer, PartitionMap> moving = new HashMap<>();
+  private final Set<Integer> groups = new TreeSet<>();
+  private Membership membership = Membership.NONE;
+  private int initialGroups;
 
   @Override
   public void put(ColumnFamily family, byte[] key, byte[] value) {
@@ -86,12 +94,12 @@ public final class SalvagedTables implements WriteSetVisitor {
    * @param groupsFound the highest number of a data group whose store was found
    */
   public void read(int groupsFound) {
-    groupCount = groupsFound;
     TableRecords ofTables = new TableRecords();
     records.forEach((key, record) -> {
       boolean isSettings = key.equals(Bytes.wrap(TableCatalog.SETTINGS_KEY));
       try {
         TableDescriptor table = ofTables.read(key.array(), record);
+        membership = MembershipRecords.read(membership, key.array(), record);
         if (isSettings) {
           readSettings(FieldReader.ofRecord(record));
         } else if (table != null) {
@@ -105,10 +113,19 @@ public final class SalvagedTables implements WriteSetVisitor {
         }
       }
     });
+    boolean hasGaps = !membership.statuses().isEmpty();
+    groups.addAll(
+        membership.groups(hasGaps ? initialGroups : Math.max(initialGroups, groupsFound)));
+    groups.removeIf(group -> membership.state(group) == GroupStatus.State.FOUNDING);
+  }
+
+  /** Whether a group is retired, so that nothing in a leftover store counts. */
+  public boolean isRetired(int group) {
+    return membership.state(group) == GroupStatus.State.RETIRED;
   }
 
   private void readSettings(FieldReader fields) {
-    groupCount = Math.max(groupCount, (int) fields.integer(TableCatalog.GROUP_COUNT, 0));
+    initialGroups = (int) fields.integer(TableCatalog.GROUP_COUNT, 0);
     ids.useUp(fields);
   }
 
@@ -156,6 +173,9 @@ public final class SalvagedTables implements WriteSetVisitor {
     Map<Integer, List<PartitionPlacement>> placements = new HashMap<>();
     Map<Integer, PartitionDescriptor> examples = new TreeMap<>();
     partitions.forEach((group, ofGroup) -> {
+      if (!ofGroup.isEmpty()) {
+        groups.add(group.value());
+      }
       for (PartitionDescriptor partition : ofGroup) {
         ids.useUp(partition.tableId(), partition.id().value(), 0);
         if (partition.range().isEmpty()) {
@@ -171,14 +191,48 @@ public final class SalvagedTables implements WriteSetVisitor {
       }
     });
     examples.values().forEach(example -> addNameless(example, now));
+    changeMaps(map -> {
+      PartitionMap whole = whole(map, placements);
+      whole.partitions().forEach(partition -> groups.add(partition.group().value()));
+      if (!map.moves().isEmpty()) {
+        moving.put(map.tableId(), whole);
+      }
+      return whole;
+    });
+  }
+
+  private void changeMaps(UnaryOperator<PartitionMap> change) {
     tables.replaceAll((_, table) ->
         table
-            .withPartitionMap(whole(table.partitionMap(), placements))
+            .withPartitionMap(change.apply(table.partitionMap()))
             .withDerived(
                 table
                     .derived()
                     .withPropagated(
-                        index -> index.withPartitionMap(whole(index.partitionMap(), placements)))));
+                        index -> index.withPartitionMap(change.apply(index.partitionMap())))));
+  }
+
+  /**
+   * The maps in which a partition was being moved, by their id, with the groups of the old node.
+   */
+  public Map<Integer, PartitionMap> moving() {
+    return moving;
+  }
+
+  /** Places the partitions in groups 1 to {@code count}. */
+  private void renumber(int count) {
+    List<Integer> old = groups();
+    changeMaps(map ->
+        new PartitionMap(
+            map.tableId(),
+            map.partitions().stream()
+                .map(placed ->
+                    new PartitionPlacement(
+                        placed.partition(),
+                        new ReplicationGroupId(old.indexOf(placed.group().value()) % count + 1),
+                        placed.firstHash(),
+                        placed.firstRest()))
+                .toList()));
   }
 
   /** A map without gaps; the new node places the items by it. */
@@ -197,7 +251,9 @@ public final class SalvagedTables implements WriteSetVisitor {
           start,
           first == null
               ? new PartitionPlacement(
-                  new PartitionId(ids.takePartitions(1)), new ReplicationGroupId(1), 0)
+                  new PartitionId(ids.takePartitions(1)),
+                  new ReplicationGroupId(groups.stream().findFirst().orElse(1)),
+                  0)
               : new PartitionPlacement(first.getValue().partition(), first.getValue().group(), 0));
     }
     return new PartitionMap(map.tableId(), List.copyOf(byFirstKey.values()));
@@ -237,7 +293,12 @@ public final class SalvagedTables implements WriteSetVisitor {
 
   /** How many data groups there were. */
   public int groupCount() {
-    return groupCount;
+    return groups.size();
+  }
+
+  /** The data groups that there were, in ascending order. */
+  public List<Integer> groups() {
+    return List.copyOf(groups);
   }
 
   /** The table of this id whose items are to be restored; null if there is none. */
@@ -259,7 +320,8 @@ public final class SalvagedTables implements WriteSetVisitor {
    * Makes new groups ready to take the items. They maintain only local indexes and counts: all
    * other derived data is built once the items are there.
    */
-  public void install(Groups groups) throws MetadataUnavailableException {
+  public void install(Groups target) throws MetadataUnavailableException {
+    renumber(target.count());
     for (TableDescriptor table : tables.values()) {
       TableDescriptor plain =
           table.withDerived(
@@ -271,7 +333,7 @@ public final class SalvagedTables implements WriteSetVisitor {
                   .withTimeToLive(null));
       for (int place = 0; place < plain.partitions().size(); place++) {
         install(
-            groups.find(plain.partitions().get(place).group()), plain.partitionDescriptor(place));
+            target.find(plain.partitions().get(place).group()), plain.partitionDescriptor(place));
       }
     }
   }

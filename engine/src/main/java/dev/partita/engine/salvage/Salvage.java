@@ -46,6 +46,7 @@ public final class Salvage {
   /** Of the data groups. */
   private final Map<Integer, SalvagedRecords> records = new TreeMap<>();
 
+  private final ItemOwners owners;
   private final List<String> remarks = new ArrayList<>();
   private long lostWrites;
 
@@ -59,12 +60,18 @@ public final class Salvage {
   public Salvage(Map<Integer, SalvagedStore> stores, long now, Consumer<String> progress) {
     this.stores = new TreeMap<>(stores);
     this.progress = progress;
-    this.stores.forEach(this::readRecords);
+    SalvagedStore metadata = stores.get(METADATA_GROUP);
+    if (metadata != null) {
+      readRecords(METADATA_GROUP, metadata);
+    }
     tables.read(stores.keySet().stream().mapToInt(Integer::intValue).max().orElse(0));
+    this.stores.keySet().removeIf(group -> group == METADATA_GROUP || tables.isRetired(group));
+    this.stores.forEach(this::readRecords);
     Map<ReplicationGroupId, List<PartitionDescriptor>> partitions = new HashMap<>();
     records.forEach(
         (group, ofGroup) -> partitions.put(new ReplicationGroupId(group), ofGroup.partitions()));
     tables.complete(partitions, now);
+    this.owners = new ItemOwners(partitions, tables.moving());
   }
 
   private void readRecords(int group, SalvagedStore store) {
@@ -109,9 +116,14 @@ public final class Salvage {
     return tables.namesIn(group);
   }
 
-  /** How many data groups the node had; the new one needs as many. */
+  /** How many data groups the node had; the new one may have any number. */
   public int groupCount() {
     return tables.groupCount();
+  }
+
+  /** The ids of these groups, in ascending order. */
+  public List<Integer> groups() {
+    return tables.groups();
   }
 
   /**
@@ -124,19 +136,19 @@ public final class Salvage {
     tables.install(groups);
     Items items = new Items(new ItemImport(groups));
     stores.forEach((group, store) -> {
-      if (group != METADATA_GROUP) {
-        progress.accept("reading the items of group " + group);
-        store.readFiles(ColumnFamily.ITEMS, items::put, items::lose);
-        store.readLog(items);
-      }
+      progress.accept("reading the items of group " + group);
+      items.source = group;
+      store.readFiles(ColumnFamily.ITEMS, items::put, items::lose);
+      store.readLog(items);
     });
     Set<TransactionId> committed = new HashSet<>();
     records.values().forEach(ofGroup -> committed.addAll(ofGroup.committed()));
-    for (SalvagedRecords ofGroup : records.values()) {
+    records.forEach((group, ofGroup) -> {
+      items.source = group;
       for (PreparedWrite write : ofGroup.unfinished(committed)) {
         items.write(write.key(), write.item());
       }
-    }
+    });
     items.target.finish();
     tables.store(catalog, now);
     return report(catalog, groups, items);
@@ -193,6 +205,10 @@ public final class Salvage {
     final List<DamagedValueException> damaged = new ArrayList<>();
     long lostCount;
     long damagedCount;
+
+    /** The group of the old node that is being read. */
+    int source;
+
     private long count;
 
     Items(ItemImport target) {
@@ -222,7 +238,7 @@ public final class Salvage {
     void write(byte[] key, @Nullable StoredItem item) {
       TableDescriptor table =
           key.length < Integer.BYTES ? null : tables.find(ItemKeyFormat.tableId(key));
-      if (table != null) {
+      if (table != null && owners.owns(source, key)) {
         target.write(table, key, item);
         if (++count % ITEMS_BETWEEN_MESSAGES == 0) {
           progress.accept(count + " items");

@@ -6,9 +6,13 @@ import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.router.StaleReads;
+import dev.partita.storage.StoreClosedException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,11 +52,38 @@ public final class PastStates implements StaleReads {
 
     volatile boolean isClosed;
 
-    Setting(@Nullable Duration lag) {
+    private final Groups groups;
+
+    Setting(@Nullable Duration lag, Groups groups) {
       this.lag = lag;
+      this.groups = groups;
     }
 
-    void close() {
+    /** Runs {@code step} for the ring of each replica; they come and go. */
+    synchronized void forEachRing(long nowNanos, Consumer<SnapshotRing> step) {
+      List<ReplicationGroup> replicas = isClosed ? List.of() : groups.all();
+      for (ReplicationGroup gone : List.copyOf(rings.keySet())) {
+        if (!replicas.contains(gone)) {
+          Objects.requireNonNull(rings.remove(gone)).close();
+        }
+      }
+      for (ReplicationGroup replica : replicas) {
+        try {
+          SnapshotRing ring = rings.get(replica);
+          if (ring == null) {
+            ring = new SnapshotRing(replica, lag == null ? 0 : lag.toNanos());
+            ring.add(nowNanos);
+            rings.put(replica, ring);
+          } else {
+            step.accept(ring);
+          }
+        } catch (StoreClosedException removed) {
+          // The next call drops its ring.
+        }
+      }
+    }
+
+    synchronized void close() {
       isClosed = true;
       rings.values().forEach(SnapshotRing::close);
     }
@@ -95,20 +126,14 @@ public final class PastStates implements StaleReads {
     if (of.isClosed) {
       return;
     }
-    for (SnapshotRing ring : of.rings.values()) {
-      ring.renew(clock.monotonicNanos());
-    }
+    long now = clock.monotonicNanos();
+    of.forEachRing(now, ring -> ring.renew(now));
     scheduler.schedule(() -> renewSnapshots(of), RENEW_MILLIS);
   }
 
   private Setting begin(@Nullable Duration lag, Groups groups) {
-    Setting next = new Setting(lag);
-    long lagNanos = lag == null ? 0 : lag.toNanos();
-    for (ReplicationGroup group : groups.all()) {
-      SnapshotRing ring = new SnapshotRing(group, lagNanos);
-      ring.add(clock.monotonicNanos());
-      next.rings.put(group, ring);
-    }
+    Setting next = new Setting(lag, groups);
+    next.forEachRing(clock.monotonicNanos(), _ -> {});
     return next;
   }
 
@@ -116,9 +141,8 @@ public final class PastStates implements StaleReads {
     if (of.isClosed) {
       return;
     }
-    for (SnapshotRing ring : of.rings.values()) {
-      ring.add(clock.monotonicNanos());
-    }
+    long now = clock.monotonicNanos();
+    of.forEachRing(now, ring -> ring.add(now));
     scheduler.schedule(() -> takeSnapshots(of, intervalMillis), intervalMillis);
   }
 

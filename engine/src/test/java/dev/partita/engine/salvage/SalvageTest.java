@@ -19,9 +19,12 @@ import dev.partita.engine.group.TransactionCommand;
 import dev.partita.engine.group.TransactionId;
 import dev.partita.engine.group.TransactionItem;
 import dev.partita.engine.item.ItemKeys;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.metadata.MetadataUnavailableException;
+import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.StreamDescriptor;
@@ -121,6 +124,57 @@ class SalvageTest {
       throw new AssertionError("no table " + name);
     }
     return table;
+  }
+
+  /** Gives the only partition of a table to group 2, and leaves group 1 as it is. */
+  private TableDescriptor movedOnlyInGroupTwo(TableDescriptor table) {
+    PartitionPlacement child =
+        new PartitionPlacement(damaged.newPartitions(1), new ReplicationGroupId(2), 0);
+    TableDescriptor moved =
+        table.withPartitionMap(new PartitionMap(table.tableId(), List.of(child)));
+    damaged.put(moved);
+    damaged.install(moved);
+    return moved;
+  }
+
+  @Test
+  void anOutdatedReplicaOfTheSourceOfAMoveBringsNothingBack() throws Exception {
+    TableDescriptor table = damaged.create("t", 1, DerivedData.NONE);
+    damaged.putItem(table, item("deleted since", "old"));
+    damaged.putItem(table, item("kept", "old"));
+    damaged.putItem(movedOnlyInGroupTwo(table), item("kept", "new"));
+
+    assertEquals(List.of(new SalvageReport.Table("t", 1)), salvage().tables());
+    assertEquals("new", value(found("t"), "kept"));
+  }
+
+  @Test
+  void retiredGroupsAreLeftOutAndTheOthersRenumbered() throws Exception {
+    TableDescriptor table = damaged.create("t", 1, DerivedData.NONE);
+    TableDescriptor deleted = damaged.create("deleted", 1, DerivedData.NONE);
+    damaged.putItem(deleted, item("key", "old"));
+    new CatalogWriter(damaged.catalog()).remove(deleted, _ -> {});
+    damaged.putItem(movedOnlyInGroupTwo(table), item("key", "new"));
+    GroupStatus retired = GroupStatus.INITIAL.in(GroupStatus.State.RETIRED);
+    damaged.catalog().fixGroupCount(GROUPS);
+    damaged
+        .catalog()
+        .changeMembership(latest -> latest.with(1, retired).with(40, retired), _ -> {});
+    Salvage salvage =
+        new Salvage(
+            Map.of(
+                0, new Sound(damaged.metadataStore()),
+                1, new Sound(damaged.stores.get(0)),
+                2, new Sound(damaged.stores.get(1))),
+            1,
+            _ -> {});
+    assertEquals(List.of(2), salvage.groups());
+
+    SalvageReport report = salvage.restore(restored.catalog(), restored.groups(), 1);
+
+    assertEquals(List.of(new SalvageReport.Table("t", 1)), report.tables());
+    assertEquals(new ReplicationGroupId(1), found("t").partitions().getFirst().group());
+    assertEquals("new", value(found("t"), "key"));
   }
 
   @Test

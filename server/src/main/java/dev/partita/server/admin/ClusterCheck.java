@@ -3,6 +3,8 @@ package dev.partita.server.admin;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -105,10 +107,13 @@ final class ClusterCheck {
 
   /** Which node checks which groups. */
   private Map<NodeId, List<Integer>> groupsByNode() throws AdminException {
-    Map<Integer, Placement> placements = catalog.membership().placements();
+    Membership membership = catalog.membership();
     Map<NodeId, List<Integer>> groups = new TreeMap<>();
-    for (int group = 1; group <= groupCount; group++) {
-      Placement placement = placements.get(group);
+    for (int group : membership.groups(groupCount)) {
+      if (membership.state(group) == GroupStatus.State.FOUNDING) {
+        continue;
+      }
+      Placement placement = membership.placements().get(group);
       NodeId node =
           placement == null
               ? here

@@ -2,9 +2,11 @@ package dev.partita.server.admin;
 
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.StoreStatistics;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The metrics of the replication groups. Group 0 holds the list of tables. */
 final class GroupMetrics {
@@ -18,7 +20,17 @@ final class GroupMetrics {
   private final List<Figures> groups;
 
   /** A group and the statistics of its store, read once. */
-  private record Figures(ReplicationGroup group, StoreStatistics store) {
+  private record Figures(ReplicationGroup group, StoreStatistics store, int prepared) {
+    /** None if the replica has just been deleted or is being replaced. */
+    static Stream<Figures> of(ReplicationGroup group) {
+      try {
+        return Stream.of(
+            new Figures(group, group.storeStatistics(), group.pendingTransactions().size()));
+      } catch (StoreClosedException gone) {
+        return Stream.empty();
+      }
+    }
+
     String name() {
       return Integer.toString(group.id().value());
     }
@@ -28,10 +40,7 @@ final class GroupMetrics {
     this.text = text;
     this.catalog = parts.catalog();
     this.replicated = parts.place() != null;
-    this.groups =
-        parts.groups().all().stream()
-            .map(group -> new Figures(group, group.storeStatistics()))
-            .toList();
+    this.groups = parts.groups().all().stream().flatMap(Figures::of).toList();
   }
 
   void write() {
@@ -67,7 +76,7 @@ final class GroupMetrics {
     gauge(
         "partita_group_prepared_transactions",
         "Prepared transactions that lock items.",
-        of -> of.group.pendingTransactions().size());
+        of -> of.prepared);
     String rounds = "partita_group_log_round_seconds";
     text.begin(rounds, "histogram", "Time until an entry of the log was durable and applied.");
     groups.forEach(of -> text.histogram(rounds, of.group.counts().logRounds(), GROUP, of.name()));
