@@ -259,7 +259,7 @@ public final class ControlPlane implements AutoCloseable {
 
   /**
    * Removes the streams of a table that were disabled before a time, milliseconds since 1970, and
-   * the partitions that retired before it, unless a stream or an index still needs their changes.
+   * the partitions that retired before it, unless their changes or tokens are still needed.
    * Includes deleted tables of that name. Returns before that is done; what cannot be removed now
    * is left for the next call.
    */
@@ -295,6 +295,7 @@ public final class ControlPlane implements AutoCloseable {
         retired.stream()
             .filter(partition ->
                 partition.retired() < before
+                    && partition.askedUntil() <= turn.writer().wallMillis()
                     && installed.isDrained(partition.placement().partition()))
             .toList();
     retired.removeAll(gone);

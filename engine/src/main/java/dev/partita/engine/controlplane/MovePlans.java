@@ -93,10 +93,11 @@ public final class MovePlans {
 
     /** Like {@link #store}, with the map in which the child of a move has replaced its parent. */
     public void storeMoved(
-        int mapId, PartitionMove move, Runnable stored, Consumer<String> failed) {
+        int mapId, PartitionMove move, long tokensUntil, Runnable stored, Consumer<String> failed) {
       TableDescriptor before = Objects.requireNonNull(table);
       PartitionMap map = Objects.requireNonNull(before.map(mapId));
-      TableDescriptor after = before.withMap(map.moved(move, writer().wallMillis()));
+      long until = mapId == before.tableId() ? tokensUntil : 0; // No request writes to an index.
+      TableDescriptor after = before.withMap(map.moved(move, writer().wallMillis(), until));
       List<BackfillPosition> positions =
           after.derived().backfills().stream().map(position -> inherited(position, move)).toList();
       jobs.endBackfills(after);

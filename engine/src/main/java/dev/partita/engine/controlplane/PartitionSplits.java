@@ -297,7 +297,12 @@ final class PartitionSplits {
   /** Removes replaced partitions that no stream and no index reads: those of indexes always. */
   private void removeUnused(
       Turn turn, TableDescriptor table, Consumer<TableDescriptor> next, Consumer<StepOutcome> end) {
-    List<PartitionInstaller.Placed> retired = PartitionInstaller.allRetired(table);
+    long now = turn.writer().wallMillis();
+    List<RetiredPartition> unasked =
+        table.partitionMap().retired().stream().filter(each -> each.askedUntil() <= now).toList();
+    List<PartitionInstaller.Placed> retired =
+        PartitionInstaller.allRetired(
+            table.withPartitionMap(table.partitionMap().withRetired(unasked)));
     groups.look(
         retired,
         installed -> {

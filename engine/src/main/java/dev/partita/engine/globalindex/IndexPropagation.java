@@ -56,7 +56,7 @@ public final class IndexPropagation implements ChangeListener {
   }
 
   /** A group while this node leads it. */
-  private record Led(ReplicationGroup group, Steps steps) {}
+  private record Led(ReplicationGroup group, Steps steps, MarkPruning pruning) {}
 
   /**
    * Begins to carry recorded changes, including those of earlier leaders.
@@ -80,7 +80,8 @@ public final class IndexPropagation implements ChangeListener {
   }
 
   private void begin(ReplicationGroup group, Steps steps) {
-    Led next = new Led(group, steps);
+    Led next =
+        new Led(group, steps, new MarkPruning(Objects.requireNonNull(catalog), group, steps));
     led.put(group.id(), next);
     lookAgain(next);
   }
@@ -101,6 +102,7 @@ public final class IndexPropagation implements ChangeListener {
         .values()
         .removeIf(propagator ->
             propagator.isOver() || (propagator.group() == group && propagator.isPartitionGone()));
+    present.pruning.round();
     present.steps.schedule(() -> lookAgain(present), LOOK_AGAIN_MILLIS);
   }
 

@@ -101,6 +101,7 @@ final class ExportEvaluator {
     PartitionDescriptor descriptor = parent.descriptor;
     long floor = Tombstones.floor(store, descriptor.tableId());
     long time = clock.next();
+    long tokensUntil = TransactionTokens.lastExpiry(store, HybridLogicalClock.wallMillis(time));
     Succession succession = Succession.retire(state, parent, retired(descriptor), time, batch);
     new EndedMove(descriptor.id(), descriptor.range())
         .put(batch.writeSet, descriptor.tableId(), step.child());
@@ -118,6 +119,7 @@ final class ExportEvaluator {
             parent.indexMarks,
             floor,
             time,
+            tokensUntil,
             step.received()),
         batch);
   }
@@ -157,6 +159,7 @@ final class ExportEvaluator {
             sealed.indexMarks,
             floor,
             sealed.time,
+            sealed.tokensUntil(),
             step.received()),
         batch);
   }

@@ -27,6 +27,8 @@ public final class Handover {
   /** The group time of the seal. */
   final long time;
 
+  private final long tokensUntil;
+
   /** The copy that is complete. */
   final MoveReply.Received received;
 
@@ -38,6 +40,7 @@ public final class Handover {
       Map<PartitionId, IndexMark> indexMarks,
       long tombstoneFloor,
       long time,
+      long tokensUntil,
       MoveReply.Received received) {
     this.parent = parent;
     this.child = child;
@@ -46,7 +49,16 @@ public final class Handover {
     this.indexMarks = Map.copyOf(indexMarks);
     this.tombstoneFloor = tombstoneFloor;
     this.time = time;
+    this.tokensUntil = tokensUntil;
     this.received = received;
+  }
+
+  /**
+   * When the last token expires that the source had at the seal, in milliseconds since 1970; 0 if
+   * it had none. Tokens name no item, so they stay in the source.
+   */
+  public long tokensUntil() {
+    return tokensUntil;
   }
 
   /** The record that is stored and sent. */
@@ -60,7 +72,8 @@ public final class Handover {
             .integer(6, tombstoneFloor)
             .integer(7, time)
             .integer(8, received.session())
-            .integer(9, received.chunks());
+            .integer(9, received.chunks())
+            .integer(10, tokensUntil);
     indexMarks.entrySet().stream()
         .sorted(Comparator.comparingLong(mark -> mark.getKey().value()))
         .forEach(mark ->
@@ -88,6 +101,7 @@ public final class Handover {
         marks,
         fields.integer(6, 0),
         fields.integer(7, 0),
+        fields.integer(10, 0),
         new MoveReply.Received(fields.integer(8, 0), fields.integer(9, 0), counters.itemCount()));
   }
 }

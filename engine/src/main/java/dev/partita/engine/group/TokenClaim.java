@@ -15,6 +15,9 @@ public record TokenClaim(Bytes name, Bytes digest, long tables) {
   /** How many bytes a digest has. */
   public static final int DIGEST_BYTES = 16;
 
+  /** As long as AWS remembers a token. */
+  public static final long MILLIS_KEPT = 10 * 60 * 1_000L;
+
   /** Checks the length of the digest. */
   public TokenClaim {
     if (digest.size() != DIGEST_BYTES) {

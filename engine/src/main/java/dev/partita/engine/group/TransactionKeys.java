@@ -68,6 +68,11 @@ final class TransactionKeys {
     return expiry(millis, new byte[0]);
   }
 
+  /** The time in the key of a mark of expiry. */
+  static long expiryMillis(byte[] expiryKey) {
+    return ByteBuffer.wrap(expiryKey).getLong(1);
+  }
+
   /** The key of the record in the key of a mark of expiry. */
   static byte[] expiringRecord(byte[] expiryKey) {
     return Arrays.copyOfRange(expiryKey, EXPIRY_PREFIX_BYTES, expiryKey.length);

@@ -3,6 +3,8 @@ package dev.partita.engine.group;
 import dev.partita.base.Bytes;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.Cursor;
+import dev.partita.storage.Direction;
 import dev.partita.storage.KeyValueStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class TransactionTokens {
   static final byte[] NOTHING = {};
 
-  /** As long as AWS remembers a token. */
-  static final long MILLIS_KEPT = 10 * 60 * 1_000L;
+  static final long MILLIS_KEPT = TokenClaim.MILLIS_KEPT;
 
   private final KeyValueStore store;
   private final HybridLogicalClock clock;
@@ -23,6 +24,15 @@ final class TransactionTokens {
   TransactionTokens(KeyValueStore store, HybridLogicalClock clock) {
     this.store = store;
     this.clock = clock;
+  }
+
+  /** When the last token that is stored now expires, in milliseconds since 1970; 0 for none. */
+  static long lastExpiry(KeyValueStore store, long nowMillis) {
+    byte[] start = TransactionKeys.expiryStart(nowMillis);
+    byte[] end = TransactionKeys.expiryStart(Long.MAX_VALUE);
+    try (Cursor marks = store.cursor(ColumnFamily.TRANSACTIONS, start, end, Direction.BACKWARD)) {
+      return marks.isValid() ? TransactionKeys.expiryMillis(marks.key()) : 0;
+    }
   }
 
   /** When what is noted now is forgotten, milliseconds since 1970. */

@@ -78,8 +78,9 @@ public record PartitionMap(
    * The map in which the child of a move has replaced the parent.
    *
    * @param now milliseconds since 1970
+   * @param tokensUntil see {@link RetiredPartition}
    */
-  public PartitionMap moved(PartitionMove move, long now) {
+  public PartitionMap moved(PartitionMove move, long now, long tokensUntil) {
     int place = placeOf(move.parent());
     PartitionPlacement parent = partitions.get(place);
     List<PartitionPlacement> live = new ArrayList<>(partitions);
@@ -87,7 +88,8 @@ public record PartitionMap(
         place,
         new PartitionPlacement(
             move.child(), move.target(), parent.firstHash(), parent.firstRest()));
-    List<RetiredPartition> gone = retiredWith(new RetiredPartition(parent, now, range(place)));
+    List<RetiredPartition> gone =
+        retiredWith(new RetiredPartition(parent, now, range(place), tokensUntil));
     return new PartitionMap(tableId, List.copyOf(live), gone, split, moves)
         .withMove(move.at(PartitionMove.Stage.CLEARING));
   }

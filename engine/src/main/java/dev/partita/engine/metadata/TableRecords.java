@@ -63,18 +63,21 @@ final class TableRecords {
       PartitionPlacement placement,
       long retired,
       @Nullable PartitionSplit split,
-      @Nullable KeyRange moved) {
+      @Nullable KeyRange moved,
+      long tokensUntil) {
     static List<StoredPartition> all(@Nullable PartitionMap map) {
       List<StoredPartition> all = new ArrayList<>();
       if (map != null) {
         PartitionSplit split = map.split();
         for (PartitionPlacement placement : map.partitions()) {
           boolean isParent = split != null && split.parent().equals(placement.partition());
-          all.add(new StoredPartition(placement, 0, isParent ? split : null, null));
+          all.add(new StoredPartition(placement, 0, isParent ? split : null, null, 0));
         }
         map.retired()
             .forEach(gone ->
-                all.add(new StoredPartition(gone.placement(), gone.retired(), null, gone.moved())));
+                all.add(
+                    new StoredPartition(
+                        gone.placement(), gone.retired(), null, gone.moved(), gone.tokensUntil())));
       }
       return all;
     }
@@ -241,7 +244,7 @@ final class TableRecords {
     }
     KeyRange moved = stored.moved;
     if (moved != null) {
-      fields.bytes(7, moved.end().array());
+      fields.bytes(7, moved.end().array()).integer(8, stored.tokensUntil);
     }
     return fields.toRecord();
   }
@@ -273,7 +276,7 @@ final class TableRecords {
           fields.has(7) ? KeyRange.of(placement.firstKey(tableId), fields.bytes(7)) : null;
       retired
           .computeIfAbsent(tableId, _ -> new ArrayList<>())
-          .add(new RetiredPartition(placement, fields.integer(3, 0), moved));
+          .add(new RetiredPartition(placement, fields.integer(3, 0), moved, fields.integer(8, 0)));
     } else {
       partitions.computeIfAbsent(tableId, _ -> new ArrayList<>()).add(placement);
     }

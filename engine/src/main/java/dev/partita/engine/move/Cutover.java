@@ -99,12 +99,14 @@ final class Cutover {
   /** In the table's turn. */
   void activate(Handover handover) {
     MoveStep step = new MoveStep.Activate(job.move.child(), handover);
-    job.enter(MovePhase.ACTIVATING, () -> job.send(job.move.target(), step, this::activated));
+    job.enter(
+        MovePhase.ACTIVATING,
+        () -> job.send(job.move.target(), step, outcome -> activated(handover, outcome)));
   }
 
-  private void activated(Outcome outcome) {
+  private void activated(Handover handover, Outcome outcome) {
     switch (outcome) {
-      case Outcome.Applied _ -> job.switchMap();
+      case Outcome.Applied _ -> job.switchMap(handover.tokensUntil());
       case Outcome.OfMove(MoveReply.SessionLost _) -> job.copyAgain();
       default -> job.targetFailed(outcome);
     }

@@ -6,6 +6,7 @@ import dev.partita.engine.group.MoveReply;
 import dev.partita.engine.group.MoveStep;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.group.TokenClaim;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
@@ -165,7 +166,8 @@ final class MoveJob {
       }
       case Outcome.Applied _ -> {
         sealed();
-        inTurn(this::switchMap);
+        // The handover is gone, so assume a token that was stored just now.
+        inTurn(() -> switchMap(parts.clock().wallMillis() + TokenClaim.MILLIS_KEPT));
       }
       default -> sourceFailed(outcome);
     }
@@ -191,12 +193,13 @@ final class MoveJob {
   }
 
   /** In the table's turn. */
-  void switchMap() {
+  void switchMap(long tokensUntil) {
     enter(
         MovePhase.SWITCHING,
         () ->
             Objects.requireNonNull(turn)
-                .storeMoved(mapId, move, () -> after(0, this::stored), this::storeFailed));
+                .storeMoved(
+                    mapId, move, tokensUntil, () -> after(0, this::stored), this::storeFailed));
   }
 
   private void stored() {

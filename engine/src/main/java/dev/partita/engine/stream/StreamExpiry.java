@@ -93,7 +93,12 @@ final class StreamExpiry {
   private void forget(TableDescriptor table, long now) {
     long before = endedBefore(table.derived().streams(), now);
     for (RetiredPartition retired : table.partitionMap().retired()) {
-      if (retention.overAt(retired) <= now) {
+      // Without a stream, only tokens and subscribers keep it, and with it a draining group.
+      long overAt =
+          table.derived().streams().isEmpty()
+              ? retention.unaskedAt(retired)
+              : retention.overAt(retired);
+      if (overAt <= now) {
         before = Math.max(before, retired.retired() + 1);
       }
     }

@@ -92,6 +92,11 @@ final class StreamRetention {
     return expiry(partition.retired());
   }
 
+  /** When, by the service clock, no transaction asks a retired partition's group for tokens. */
+  long unaskedAt(RetiredPartition partition) {
+    return serviceClock.translate(Math.max(partition.retired(), partition.askedUntil()));
+  }
+
   /** How old a record is by the service clock. */
   long ageMillis(LoggedChange change) {
     return serviceClock.ageMillis(HybridLogicalClock.wallMillis(change.record().writeTime()));

@@ -8,6 +8,7 @@ import dev.partita.engine.group.TokenClaim;
 import dev.partita.engine.group.TransactionItem;
 import dev.partita.engine.group.TransactionSize;
 import dev.partita.engine.metadata.PartitionPlacement;
+import dev.partita.engine.metadata.RetiredPartition;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.RequestExpressions;
 import dev.partita.engine.operation.Retries;
@@ -31,6 +32,7 @@ import dev.partita.model.api.TransactWriteItem;
 import dev.partita.model.api.TransactWriteItemsRequest;
 import dev.partita.model.api.TransactWriteItemsResponse;
 import dev.partita.model.expression.Condition;
+import dev.partita.storage.format.KeyRange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -250,10 +252,22 @@ public final class TransactWriteItems {
               images(place, capacity));
       actions.add(new PlannedAction(placement.group(), item, place.write().queuedBytes()));
     }
-    return new Transaction(
-        actions,
-        token == null
-            ? null
-            : token.on(placed.stream().mapToInt(place -> place.table().tableId())));
+    return token == null
+        ? new Transaction(actions, null)
+        : new Transaction(
+            actions,
+            token.on(placed.stream().mapToInt(place -> place.table().tableId())),
+            formerLedgers(placed.getFirst()));
+  }
+
+  private static List<Transaction.FormerLedger> formerLedgers(Placed first) {
+    List<Transaction.FormerLedger> former = new ArrayList<>(0);
+    for (RetiredPartition retired : first.table().partitionMap().retired()) {
+      KeyRange moved = retired.moved();
+      if (moved != null && moved.contains(first.key())) {
+        former.add(new Transaction.FormerLedger(retired.placement().group(), retired.askedUntil()));
+      }
+    }
+    return former;
   }
 }
