@@ -7,8 +7,8 @@ final class ReplicaLimit {
   /** Every node carries as many as a database could have before groups were added online. */
   private static final int REPLICAS_MIN = NodeConfiguration.REPLICATION_GROUPS_MAX;
 
-  /** Each replica has several threads, and a line in every status. */
-  private static final int REPLICAS_MAX = 1_000;
+  /** Each replica has several threads, and must fit in the brief status of its node. */
+  private static final int REPLICAS_MAX = 500;
 
   private static final int FILES_PER_REPLICA = 32;
   private static final int VOTERS = 3;

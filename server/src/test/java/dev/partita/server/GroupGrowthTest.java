@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.base.ClusterId;
+import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.GroupCommand;
@@ -17,14 +19,16 @@ import dev.partita.engine.group.PartitionSchema;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.placement.GroupChangeException;
+import dev.partita.server.cluster.ClusterConfiguration;
+import dev.partita.server.cluster.ClusterMember;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
-import dev.partita.storage.Directories;
 import dev.partita.storage.Durability;
 import dev.partita.storage.format.ItemKeyFormat;
 import dev.partita.storage.format.KeyRange;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -111,11 +115,23 @@ class GroupGrowthTest {
       await(() -> !hasFiles(2));
       assertEquals(4, groups.changes().add(null).get().value());
     });
-    Directories.deleteTree(path.resolve("groups/4"));
+    Files.move(path.resolve("groups/4"), path.resolve("aside"));
     assertTrue(
         String.valueOf(assertThrows(DamagedFileException.class, () -> run(_ -> {})).getMessage())
             .contains("the store is missing"));
+    assertThrows(DamagedFileException.class, this::adopt);
     assertFalse(hasFiles(4));
+    Files.move(path.resolve("aside"), path.resolve("groups/4"));
+    adopt();
+    assertTrue(Files.exists(path.resolve("OWNER")));
+  }
+
+  private void adopt() {
+    List<ClusterMember> members = List.of(ClusterMember.parse("a=127.0.0.1:7000"));
+    ClusterConfiguration cluster =
+        new ClusterConfiguration(
+            new ClusterId("shop"), new NodeId("a"), members, 0, Duration.ofMinutes(10), null);
+    ClusterAdoption.run(NodeConfiguration.builder().dataDirectory(path).cluster(cluster).build());
   }
 
   @Test
