@@ -277,7 +277,7 @@ final class DataGroups implements AutoCloseable {
         new ReplicatedStores.Limits(
             ReplicaLimit.of(configuration, basics.regionCount()),
             Math.min(configuration.replicationGroups(), NodeConfiguration.REPLICATION_GROUPS_MAX),
-            configuration.memory().logBytes(),
+            configuration.memory(),
             configuration.dataFilesMax()),
         diskSpace,
         clock,

@@ -28,6 +28,9 @@ record NodeMemory(long totalBytes, long heapBytes) {
   /** Of the total for each replica: its log, store, threads and buffers fit in the other parts. */
   static final long BYTES_PER_REPLICA = 28L << 20;
 
+  /** Of the heap for each replica: a third of it caches the smallest log segments. */
+  static final long HEAP_BYTES_PER_REPLICA = 10L << 20;
+
   /** The memory for block cache and write buffers. */
   private long storageBytes() {
     return Math.max(
@@ -46,6 +49,16 @@ record NodeMemory(long totalBytes, long heapBytes) {
   /** The memory for the replicated logs of a node in a cluster; part of what is left free. */
   long logBytes() {
     return Math.max(LOG_BYTES_MIN, totalBytes / LOOSE_SHARE);
+  }
+
+  /** The same for many logs, which could otherwise fill the heap of a node with much memory. */
+  long manyLogsBytes() {
+    return Math.min(logBytes(), heapBytes / 3);
+  }
+
+  /** How many replicas of data groups fit. */
+  long replicasMax() {
+    return Math.min(totalBytes / BYTES_PER_REPLICA, heapBytes / HEAP_BYTES_PER_REPLICA);
   }
 
   /** The memory for requests in progress, and for responses that wait for slow readers. */

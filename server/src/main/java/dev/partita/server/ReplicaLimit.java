@@ -16,7 +16,7 @@ final class ReplicaLimit {
   private ReplicaLimit() {}
 
   static int of(NodeConfiguration node, int regions) {
-    long byMemory = node.memoryBytes() / NodeMemory.BYTES_PER_REPLICA;
+    long byMemory = node.memory().replicasMax();
     long byFiles = node.dataFilesMax() / FILES_PER_REPLICA;
     return Math.clamp(Math.min(byMemory, byFiles) / regions, REPLICAS_MIN, REPLICAS_MAX);
   }
@@ -31,12 +31,13 @@ final class ReplicaLimit {
       return null;
     }
     return ("replicationGroups is %d, which puts %d replicas on this node, but it can carry %d:"
-            + " each needs %d MiB of memory and %d open files, and %d is the most")
+            + " each needs %d MiB of memory, %d of them heap, and %d open files, and %d is the most")
         .formatted(
             node.replicationGroups(),
             replicas,
             limit,
             regions * (NodeMemory.BYTES_PER_REPLICA >> 20),
+            regions * (NodeMemory.HEAP_BYTES_PER_REPLICA >> 20),
             regions * FILES_PER_REPLICA,
             REPLICAS_MAX);
   }

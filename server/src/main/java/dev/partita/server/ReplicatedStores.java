@@ -67,7 +67,7 @@ final class ReplicatedStores implements GroupStores {
    * @param replicasMax of data groups
    * @param groupsExpected data groups that will probably have a replica here
    */
-  record Limits(int replicasMax, int groupsExpected, long logBytes, int filesMax) {}
+  record Limits(int replicasMax, int groupsExpected, NodeMemory memory, int filesMax) {}
 
   /** Opens the store in a directory. */
   interface StoreOpener {
@@ -119,7 +119,8 @@ final class ReplicatedStores implements GroupStores {
   }
 
   private LogBudget budget(int groups) {
-    long bytes = Math.max(limits.logBytes, LogBudget.leastMemoryBytes(groups));
+    long planned = groups <= SHARES_MIN ? limits.memory.logBytes() : limits.memory.manyLogsBytes();
+    long bytes = Math.max(planned, LogBudget.leastMemoryBytes(groups));
     return new LogBudget(groups, bytes, KEPT_BYTES, KEPT_FOR, COPY_BYTES_PER_SECOND);
   }
 
