@@ -1,6 +1,6 @@
 /**
- * {@code partita bench ycsb}: the core workloads A to F of the Yahoo! Cloud Serving Benchmark, with
- * the requests that its DynamoDB binding sends. Called by {@code cli}.
+ * {@code partita bench ycsb}: the core workloads A to F of the Yahoo! Cloud Serving Benchmark.
+ * Called by {@code cli}.
  *
  * <p>Invariants: a read asks only for a record whose insert has finished; the temporary table is
  * deleted after the run.
