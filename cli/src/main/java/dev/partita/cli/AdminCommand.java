@@ -303,6 +303,12 @@ final class AdminCommand {
     return control("cap-writes", "PerSecond", perSecond);
   }
 
+  @Command(name = "hold-moves", description = "Pauses partition moves at the start of a phase.")
+  int holdMoves(
+      @Parameters(paramLabel = "PHASE|off", description = "Such as catching-up.") String phase) {
+    return control("hold-moves", "Phase", phase);
+  }
+
   @Command(name = "roll-shards", description = "Closes the shards of a table's stream.")
   int rollShards(@Parameters(paramLabel = "TABLE") String table) {
     return control("roll-shards", "TableName", table);

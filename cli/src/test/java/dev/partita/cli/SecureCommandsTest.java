@@ -117,6 +117,9 @@ class SecureCommandsTest {
     assertHas("\"Consistent\" : true", succeeds("admin check-index drinks" + ADMIN));
     // A single server refuses this command only after it has accepted the signature.
     assertHas("unknown command", run(1, "cluster scrub --endpoint=" + url + ADMIN));
+    String cluster = " --endpoint=" + url + ADMIN;
+    assertHas("first hash", succeeds("cluster partitions drinks" + cluster));
+    assertHas("has no partition", run(1, "cluster move drinks 999 --to 1" + cluster));
     succeeds("backup list" + ADMIN);
     succeeds("export drinks @/drinks.json" + ADMIN);
     assertHas("coffee", Files.readString(file("drinks.json")));

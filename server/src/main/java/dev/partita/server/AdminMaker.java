@@ -7,6 +7,7 @@ import dev.partita.server.admin.AdminCommands;
 import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.admin.BackupRoutes;
 import dev.partita.server.admin.ClusterPlace;
+import dev.partita.server.admin.GrowthRoutes;
 import dev.partita.server.admin.NodeParts;
 import dev.partita.server.admin.RegionRoutes;
 import dev.partita.server.admin.RemoveRegionCommand;
@@ -99,12 +100,20 @@ record AdminMaker(
   AdminEndpoint make() {
     NodeConfiguration configuration = region.basics().configuration();
     ClusterLink link = region.link();
+    NodeParts parts = parts();
     AdminCommands commands =
         new AdminCommands(
-            parts(),
+            parts,
             link == null ? null : link.admin(region.catalog()),
             new BackupRoutes(backups.host(), backups.kinesis()),
             dax);
+    commands.add(
+        new GrowthRoutes(
+            parts,
+            link == null ? region.catalog()::format : () -> link.format(region.catalog()),
+            region.flows().moves(),
+            region.groups().changes(),
+            link == null ? null : link.balancer()));
     RegionSettings others = configuration.regions();
     NodeLinks links = shared.links();
     commands.add(

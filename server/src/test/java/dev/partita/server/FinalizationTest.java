@@ -160,6 +160,13 @@ class FinalizationTest {
     String refusal = finalizeAt("c");
     assertTrue(refusal.contains("an older version runs on a, b: it reads format 2"), refusal);
 
+    for (String command : List.of("add-group", "retire-group", "move", "pause-balancer")) {
+      for (String node : List.of("a", "c")) {
+        String early = send(node, "POST", "cluster/" + command).toString();
+        assertTrue(early.contains("run partita cluster finalize"), early);
+      }
+    }
+
     restart("b", NEW);
     restart("a", NEW);
     assertEquals("{}", finalizeAt("b"));

@@ -34,6 +34,13 @@ import picocli.CommandLine.Spec;
     name = "cluster",
     description = "Shows and changes a cluster; runs one on this machine, to try it.",
     synopsisSubcommandLabel = "COMMAND",
+    subcommands = {
+      AddGroupCommand.class,
+      BalanceCommand.class,
+      MoveCommand.class,
+      PartitionsCommand.class,
+      RetireGroupCommand.class
+    },
     footer = {
       "",
       "To see what a failure does: start a cluster, write to it, and in another terminal call",
@@ -224,7 +231,7 @@ public final class ClusterCommand {
     cluster.starter().write(ProcessHandle.current());
     CountDownLatch stopped = new CountDownLatch(1);
     onStop.accept(() -> {
-      stop(nodes);
+      stop(cluster.reopened().nodes());
       stopped.countDown();
     });
     for (LocalNode node : nodes) {
@@ -274,7 +281,7 @@ public final class ClusterCommand {
 
   @Command(
       name = "status",
-      description = "Shows nodes, zones, replication groups, their leaders and who is behind.")
+      description = "Shows nodes, zones, replication groups, their leaders and lag, and moves.")
   int status(
       @Option(names = "--json", description = "For programs.") boolean json,
       @Option(names = "--watch", description = "Again every second, until Ctrl-C.") boolean watch,
@@ -303,11 +310,11 @@ public final class ClusterCommand {
   }
 
   /** What a command asks of a node. */
-  private interface Question {
+  interface Question {
     int send(AdminClient client) throws IOException, InterruptedException;
   }
 
-  private int ask(Question question) throws InterruptedException {
+  int ask(Question question) throws InterruptedException {
     try {
       return question.send(endpoint == null ? anyNode() : access.client(endpoint));
     } catch (IOException failed) {
@@ -442,13 +449,30 @@ public final class ClusterCommand {
       LocalNode node = node(cluster, number);
       node.beginToStop();
       node.awaitStopped();
-      node.start(surroundings.program());
-      String failure = node.awaitReady();
-      if (failure != null) {
-        return fail("node " + number + " does not start: " + failure);
+      return launch(node);
+    });
+  }
+
+  private int launch(LocalNode node) throws IOException, InterruptedException {
+    node.start(surroundings.program());
+    String failure = node.awaitReady();
+    if (failure != null) {
+      return fail("node " + node.number() + " does not start: " + failure);
+    }
+    out().println("node " + node.number() + "  " + node.address());
+    return 0;
+  }
+
+  @Command(name = "add-node", description = "Starts one more node for the cluster in --data.")
+  int addNode() throws InterruptedException {
+    if (endpoint != null) {
+      return fail("add-node is for a cluster on this machine; elsewhere, start a node that joins");
+    }
+    return run(cluster -> {
+      if (cluster.starter().find().isEmpty()) {
+        return fail("the cluster in " + cluster.directory() + " does not run");
       }
-      out().println("node " + number + "  " + node.address());
-      return 0;
+      return launch(cluster.addNode());
     });
   }
 

@@ -28,6 +28,15 @@ final class ClusterStatus {
 
   private final List<?> problems;
   private final String nextStep;
+  private final List<Map<?, ?>> moves;
+
+  /** Null if the metadata leader does not report one. */
+  private final @Nullable Object balancer;
+
+  private final String balancerText;
+
+  /** By group; empty if the node that was asked is too old to report them. */
+  private final Map<Long, String> states = new TreeMap<>();
 
   /**
    * A node.
@@ -35,6 +44,7 @@ final class ClusterStatus {
    * @param state up, away, or draining
    * @param endpoint where clients reach it; empty if it does not answer
    * @param newestFormat the newest format that it reads; 0 if it does not answer
+   * @param replicasMax how many replicas of data groups its memory allows; 0 if not known
    * @param replicas by group
    */
   private record NodeStatus(
@@ -43,6 +53,7 @@ final class ClusterStatus {
       String state,
       String endpoint,
       long newestFormat,
+      long replicasMax,
       Map<Long, Replica> replicas) {}
 
   /**
@@ -66,6 +77,12 @@ final class ClusterStatus {
     verdict = Objects.toString(cluster.get("Verdict"), "");
     problems = cluster.get("Problems") instanceof List<?> list ? list : List.of();
     nextStep = Objects.toString(cluster.get("NextStep"), "");
+    moves = objects(cluster.get("Moves"));
+    balancer = cluster.get("Balancer");
+    balancerText = balancer == null ? "" : "\n" + MoveText.balancer(cluster) + "\n";
+    objects(cluster.get("Groups"))
+        .forEach(
+            group -> states.put(number(group.get("Group")), MoveText.word(group.get("State"))));
     for (Map<?, ?> node : objects(cluster.get("Nodes"))) {
       nodes.add(read(node));
     }
@@ -83,8 +100,10 @@ final class ClusterStatus {
     boolean isDraining = "DRAINING".equals(node.get("State"));
     String name = String.valueOf(node.get("Node"));
     String zone = String.valueOf(node.get("Zone"));
+    long replicasMax = number(node.get("ReplicasMax"));
     if (!(node.get("Status") instanceof Map<?, ?> status)) {
-      return new NodeStatus(name, zone, isDraining ? "away, draining" : "away", "", 0, Map.of());
+      return new NodeStatus(
+          name, zone, isDraining ? "away, draining" : "away", "", 0, replicasMax, Map.of());
     }
     Map<Long, Replica> replicas = new TreeMap<>();
     for (Map<?, ?> group : objects(status.get("Groups"))) {
@@ -102,6 +121,7 @@ final class ClusterStatus {
         isDraining ? "draining" : "up",
         String.valueOf(status.get("Endpoint")),
         number(status.get("NewestFormat")),
+        replicasMax,
         replicas);
   }
 
@@ -117,7 +137,7 @@ final class ClusterStatus {
     return objects;
   }
 
-  private static long number(@Nullable Object value) {
+  static long number(@Nullable Object value) {
     return value instanceof Number number ? number.longValue() : 0;
   }
 
@@ -132,9 +152,15 @@ final class ClusterStatus {
   /** The replica that is furthest, for each group. */
   private Map<Long, Long> ends() {
     Map<Long, Long> ends = new TreeMap<>();
+    states.keySet().forEach(group -> ends.put(group, 0L));
     nodes.forEach(node ->
         node.replicas.forEach((group, replica) -> ends.merge(group, replica.entry, Math::max)));
     return ends;
+  }
+
+  /** A replica of a retired group may still be there for a moment. */
+  private String state(long group) {
+    return states.getOrDefault(group, group == 0 || states.isEmpty() ? "ready" : "retired");
   }
 
   /** The node that reports itself as the leader; empty if none does. */
@@ -172,7 +198,15 @@ final class ClusterStatus {
   /** A table for people, a line for each node and each group. */
   String text() {
     List<List<String>> table = new ArrayList<>();
-    table.add(List.of("node", "zone", "state", "replicas", "leads", "address for clients"));
+    table.add(
+        List.of(
+            "node",
+            "zone",
+            "state",
+            "replicas",
+            "leads",
+            "address for clients",
+            "data replicas at most"));
     for (NodeStatus node : nodes) {
       table.add(
           List.of(
@@ -181,10 +215,11 @@ final class ClusterStatus {
               node.state,
               String.valueOf(node.replicas.size()),
               String.valueOf(leads(node)),
-              node.endpoint));
+              node.endpoint,
+              node.replicasMax == 0 ? "" : String.valueOf(node.replicasMax)));
     }
     List<List<String>> groups = new ArrayList<>();
-    groups.add(List.of("group", "leader", "partitions", "replicas", "entries behind"));
+    groups.add(List.of("group", "leader", "partitions", "replicas", "entries behind", "state"));
     ends()
         .forEach((group, end) -> {
           String leader = leader(group);
@@ -199,9 +234,14 @@ final class ClusterStatus {
                           .filter(node -> node.replicas.containsKey(group))
                           .map(node -> name(node, group))
                           .toList()),
-                  leader.isEmpty() ? "unknown" : behind(group, end)));
+                  leader.isEmpty() ? "unknown" : behind(group, end),
+                  state(group)));
         });
     String text = Columns.of(table, Set.of()) + "\n" + Columns.of(groups, Set.of());
+    if (!moves.isEmpty()) {
+      text += "\n" + MoveText.table(moves);
+    }
+    text += balancerText;
     if (finalizeTo() > format) {
       text +=
           "\nAll nodes read format %d, and the cluster uses %d: call partita cluster finalize\n"
@@ -261,6 +301,7 @@ final class ClusterStatus {
               fields.put("Zone", node.zone);
               fields.put("State", node.state);
               fields.put("Endpoint", node.endpoint);
+              fields.put("ReplicasMax", node.replicasMax);
               return fields;
             })
             .toList());
@@ -281,9 +322,14 @@ final class ClusterStatus {
               });
               fields.put("Entries", entries);
               fields.put("Voters", voters(group));
+              fields.put("State", state(group));
               return fields;
             })
             .toList());
+    answer.put("Moves", moves);
+    if (balancer != null) {
+      answer.put("Balancer", MoveText.word(balancer));
+    }
     answer.put("Verdict", verdict);
     answer.put("Problems", problems);
     answer.put("NextStep", nextStep);

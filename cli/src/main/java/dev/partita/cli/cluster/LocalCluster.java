@@ -17,13 +17,19 @@ import org.jspecify.annotations.Nullable;
  * A cluster on this machine, described by the file {@code cluster} in its directory. Each node has
  * a zone of its own.
  *
- * @param port of node 1; those of the others follow, and behind them two for each node, where the
- *     nodes reach each other
+ * @param port of node 1; those of the other founders follow, and behind them two for each founder,
+ *     where the nodes reach each other. Each added node takes the next three
+ * @param founders how many nodes it began with
  */
-record LocalCluster(Path directory, int size, int port) {
+record LocalCluster(Path directory, int size, int port, int founders) {
   static final int NODES_MIN = 1;
   static final int NODES_MAX = 9;
   private static final int PORTS_BETWEEN_NODES = 2;
+
+  /** A new cluster. */
+  LocalCluster(Path directory, int size, int port) {
+    this(directory, size, port, size);
+  }
 
   private static Path file(Path directory) {
     return directory.resolve("cluster");
@@ -44,11 +50,27 @@ record LocalCluster(Path directory, int size, int port) {
       throw new IOException(
           "there is no cluster in " + directory + "; partita cluster start makes one");
     }
+    Properties properties = read(file(directory));
+    int founders = number(properties, "nodes");
+    int added = properties.containsKey("added") ? number(properties, "added") : 0;
+    return new LocalCluster(directory, founders + added, number(properties, "port"), founders);
+  }
+
+  /** With the nodes that were added since; unchanged if the directory is gone. */
+  LocalCluster reopened() {
+    try {
+      return open(directory);
+    } catch (IOException gone) {
+      return this;
+    }
+  }
+
+  private static Properties read(Path file) throws IOException {
     Properties properties = new Properties();
-    try (Reader reader = Files.newBufferedReader(file(directory))) {
+    try (Reader reader = Files.newBufferedReader(file)) {
       properties.load(reader);
     }
-    return new LocalCluster(directory, number(properties, "nodes"), number(properties, "port"));
+    return properties;
   }
 
   private static int number(Properties properties, String name) throws IOException {
@@ -68,14 +90,31 @@ record LocalCluster(Path directory, int size, int port) {
    * @param tls whether to use TLS from now on; a cluster that used it before continues to
    */
   void write(String memory, int daxPort, @Nullable String auth, boolean tls) throws IOException {
-    String security = security(auth, tls);
+    write(1, memory, daxPort, auth, tls);
+  }
+
+  /** Configures one more node like node 1, and returns it. */
+  LocalNode addNode() throws IOException {
+    LocalCluster grown = new LocalCluster(directory, size + 1, port, founders);
+    if (grown.size > NODES_MAX) {
+      throw new IOException("a cluster on one machine has at most " + NODES_MAX + " nodes");
+    }
+    Properties first = read(node(1).configuration());
+    grown.write(
+        grown.size,
+        first.getProperty("memory", "1G"),
+        first.containsKey("dax-port") ? number(first, "dax-port") : 0,
+        first.getProperty("auth"),
+        /* tls= */ false);
+    return grown.node(grown.size);
+  }
+
+  private void write(int firstNode, String memory, int daxPort, @Nullable String auth, boolean tls)
+      throws IOException {
+    String security = security(firstNode, auth, tls);
     Path objects = directory.resolve("objects");
     Files.createDirectories(objects);
-    String members =
-        IntStream.rangeClosed(1, size)
-            .mapToObj(node -> "node%d/zone%d=127.0.0.1:%d".formatted(node, node, peerPort(node)))
-            .collect(Collectors.joining(","));
-    for (int node = 1; node <= size; node++) {
+    for (int node = firstNode; node <= size; node++) {
       Path home = directory.resolve("node" + node);
       Files.createDirectories(home);
       Files.writeString(
@@ -93,24 +132,34 @@ record LocalCluster(Path directory, int size, int port) {
                   .formatted(
                       node,
                       node,
-                      members,
-                      port + node - 1,
+                      members(Math.max(founders, node)),
+                      clientPort(node),
                       memory,
                       escape(home.resolve("data")),
                       escape(objects))
               + security
               + (daxPort == 0 ? "" : dax(daxPort + node - 1)));
     }
-    Files.writeString(file(directory), "nodes: %d\nport: %d\n".formatted(size, port));
+    Files.writeString(
+        file(directory),
+        "nodes: %d\nport: %d\n".formatted(founders, port)
+            + (size == founders ? "" : "added: %d\n".formatted(size - founders)));
   }
 
-  private String security(@Nullable String auth, boolean tls) throws IOException {
+  private String members(int count) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(node -> "node%d/zone%d=127.0.0.1:%d".formatted(node, node, peerPort(node)))
+        .collect(Collectors.joining(","));
+  }
+
+  private String security(int firstNode, @Nullable String auth, boolean tls) throws IOException {
     String mode = auth == null ? "" : "auth: " + auth + "\n";
     LocalCertificates files = certificates();
     if (!tls && !files.exist()) {
       return mode;
     }
-    List<String> names = IntStream.rangeClosed(1, size).mapToObj(node -> "node" + node).toList();
+    List<String> names =
+        IntStream.rangeClosed(firstNode, size).mapToObj(node -> "node" + node).toList();
     files.issue("local", names, Instant.ofEpochMilli(Clock.SYSTEM.wallMillis()));
     return mode
         + "certificates: %s\ntls-cert: %s\ntls-key: %s\n"
@@ -146,7 +195,13 @@ record LocalCluster(Path directory, int size, int port) {
   }
 
   private int peerPort(int node) {
-    return port + size + (node - 1) * PORTS_BETWEEN_NODES;
+    return node <= founders
+        ? port + founders + (node - 1) * PORTS_BETWEEN_NODES
+        : clientPort(node) + 1;
+  }
+
+  private int clientPort(int node) {
+    return port + (node - 1) * (node <= founders ? 1 : 1 + PORTS_BETWEEN_NODES);
   }
 
   /** The last port that the cluster uses. */
@@ -161,7 +216,7 @@ record LocalCluster(Path directory, int size, int port) {
   /** Node {@code number}, from 1 on. */
   LocalNode node(int number) {
     return new LocalNode(
-        number, port + number - 1, directory.resolve("node" + number), certificates().exist());
+        number, clientPort(number), directory.resolve("node" + number), certificates().exist());
   }
 
   /** The process of {@code partita cluster start}, which waits for Ctrl-C. */

@@ -2,6 +2,7 @@ package dev.partita.server.health;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import dev.partita.engine.membership.PlacementPlan;
@@ -47,6 +48,9 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
     for (Map.Entry<Integer, Placement> placed :
         new TreeMap<>(placements(membership, reports.keySet())).entrySet()) {
       int group = placed.getKey();
+      if (membership.state(group) == GroupStatus.State.FOUNDING) {
+        continue; // It holds no data, and is abandoned if its founding fails.
+      }
       List<NodeId> wanted = placed.getValue().nodes();
       List<Replica> replicas =
           reports.values().stream()
@@ -103,8 +107,7 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
   private static Map<Integer, Placement> placements(Membership membership, Set<NodeId> up) {
     return up.size() < membership.members().size()
         ? membership.placements()
-        : PlacementPlan.next(membership, membership.placements().size() - 1, List.of())
-            .placements();
+        : PlacementPlan.next(membership, 0, List.of()).placements();
   }
 
   private static @Nullable String problem(

@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.controlplane.TransitionDelay;
 import dev.partita.engine.group.Groups;
+import dev.partita.engine.move.MovePhase;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public final class TestControls implements AutoCloseable {
 
   private volatile Groups groups = new Groups(List.of());
   private volatile @Nullable LinkFaults links;
+  private volatile @Nullable MovePhase heldPhase;
 
   /**
    * Controls of which none is set.
@@ -94,6 +96,16 @@ public final class TestControls implements AutoCloseable {
     return writeCap;
   }
 
+  /** The phase at whose beginning moves wait; null if they do not. */
+  public @Nullable MovePhase heldPhase() {
+    return heldPhase;
+  }
+
+  /** Sets {@link #heldPhase}. */
+  public void holdMoves(@Nullable MovePhase phase) {
+    heldPhase = phase;
+  }
+
   /** Adds the controls of the links to other regions. */
   public void useLinks(LinkFaults faults) {
     links = faults;
@@ -113,6 +125,7 @@ public final class TestControls implements AutoCloseable {
     heldTransactions.releaseAll();
     enforcedTables.reset();
     writeCap.set(0);
+    heldPhase = null;
     LinkFaults faults = links;
     if (faults != null) {
       faults.reset();

@@ -30,6 +30,7 @@ public final class AdminCommands implements AutoCloseable {
   private final ChecksumCommand checksums;
   private final MetricsCommand metrics;
   private @Nullable ReplicationRoutes replication;
+  private volatile @Nullable GrowthRoutes growth;
   private final Map<String, AdminCommand> byName = new LinkedHashMap<>();
 
   /** Creates the commands. */
@@ -92,7 +93,7 @@ public final class AdminCommands implements AutoCloseable {
                     .measure(
                         Tables.serving(parts.catalog(), parameters.text("TableName")),
                         reply::done)));
-    StatusCommand status = new StatusCommand(parts, replicas);
+    StatusCommand status = new StatusCommand(parts, replicas, this::activity);
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
     byName.put("checksum", AdminCommand.post(checksums));
@@ -100,7 +101,9 @@ public final class AdminCommands implements AutoCloseable {
     byName.put("metrics", AdminCommand.get(metrics));
     NodeControl control = parts.control();
     if (control != null) {
-      byName.put("cluster", AdminCommand.get(new ClusterStatusCommand(parts, status, control)));
+      byName.put(
+          "cluster",
+          AdminCommand.get(new ClusterStatusCommand(parts, status, this::activity, control)));
       addChanges(control);
     }
     if (backups != null) {
@@ -130,6 +133,18 @@ public final class AdminCommands implements AutoCloseable {
   /** Adds the removal of a lost region from global tables. */
   public void add(RemoveRegionCommand command) {
     command.addTo(byName);
+  }
+
+  /** Adds the commands and metrics of moves, group changes and the balancer. */
+  public void add(GrowthRoutes routes) {
+    growth = routes;
+    routes.addTo(byName);
+    metrics.add(routes::writeMetrics);
+  }
+
+  private Map<String, Object> activity() {
+    GrowthRoutes routes = growth;
+    return routes == null ? Map.of() : routes.activity();
   }
 
   /** Adds the metrics of TLS and the audit log. */

@@ -121,6 +121,15 @@ public final class AdminParameters {
     return number(name, least, greatest, least);
   }
 
+  /** A required id, which is a whole number that is not negative. */
+  long id(String name) throws AdminException {
+    String value = text(name);
+    if (!value.matches("[0-9]{1,18}")) {
+      throw AdminException.badRequest(name + " must be a number, is '" + value + "'");
+    }
+    return Long.parseLong(value);
+  }
+
   /** All parameters as a JSON body that {@link #read} accepts. */
   byte[] toJson() {
     return AdminJson.write(values);

@@ -9,19 +9,35 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** {@code GET /_partita/cluster}: the nodes of the cluster, each with what it says of itself. */
 final class ClusterStatusCommand implements AdminCommand.Action {
+  /** In the status that the metadata leader sends: its moves and the balancer's state. */
+  private static final String ACTIVITY = "Activity";
+
   private final NodeParts parts;
   private final StatusCommand status;
+  private final Supplier<Map<String, Object>> activity;
   private final NodeControl control;
 
-  ClusterStatusCommand(NodeParts parts, StatusCommand status, NodeControl control) {
+  ClusterStatusCommand(
+      NodeParts parts,
+      StatusCommand status,
+      Supplier<Map<String, Object>> activity,
+      NodeControl control) {
+    this.activity = activity;
     this.parts = parts;
     this.status = status;
     this.control = control;
     control.answerWith(
-        () -> AdminJson.write(status.status()), () -> AdminJson.write(status.brief()));
+        () -> AdminJson.write(withActivity(status.status())),
+        () -> AdminJson.write(withActivity(status.brief())));
+  }
+
+  private Map<String, Object> withActivity(Map<String, Object> own) {
+    own.put(ACTIVITY, activity.get());
+    return own;
   }
 
   @Override
@@ -35,12 +51,13 @@ final class ClusterStatusCommand implements AdminCommand.Action {
       answer.put("Zone", node.zone());
       answer.put("State", node.state());
       answer.put("Address", node.host() + ":" + node.port());
+      answer.put("ReplicasMax", node.replicasMax());
       answers.put(node.id(), answer);
     }
     for (Map.Entry<NodeId, Map<String, Object>> node : answers.entrySet()) {
       Map<String, Object> answer = node.getValue();
       if (parts.place() != null && node.getKey().text().equals(parts.place().node())) {
-        answer.put("Status", status.status());
+        answer.put("Status", withActivity(status.status()));
         end(missing, answers, reply);
       } else {
         control.ask(
@@ -65,10 +82,15 @@ final class ClusterStatusCommand implements AdminCommand.Action {
       Map<String, Object> answer = new LinkedHashMap<>();
       answer.put("Format", parts.catalog().format());
       answer.put("Nodes", answers.values());
+      answer.put("Groups", GrowthRoutes.groupStates(parts.catalog()));
       Map<NodeId, Map<Integer, ClusterVerdict.Replica>> reports = new TreeMap<>();
       answers.forEach((node, fields) -> {
         if (fields.get("Status") instanceof Map<?, ?> reported) {
           reports.put(node, ReplicaAdmin.replicasOf(reported));
+          if (reported.containsKey(ACTIVITY)
+              && reported.remove(ACTIVITY) instanceof Map<?, ?> led) {
+            led.forEach((name, value) -> answer.put(name.toString(), value));
+          }
         }
       });
       ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), reports);

@@ -10,7 +10,6 @@ import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -26,6 +25,8 @@ final class LeaderCommands {
   /** The format that introduced these commands and their forwarding. */
   static final int FORMAT = 6;
 
+  static final String DEFECT = "internal error; see the log of the metadata leader";
+
   private static final Logger LOGGER = LoggerFactory.getLogger(LeaderCommands.class);
   private static final int KIND = PeerMessage.ADMIN_COMMAND.kind();
 
@@ -40,7 +41,10 @@ final class LeaderCommands {
   private static final int RETRIES_MAX = 20;
 
   private static final int RETRY_MILLIS = 250;
-  private static final int TIMEOUT_MILLIS = 20_000;
+
+  /** Founding a group may take a minute. The connection to a silent node breaks much sooner. */
+  private static final int TIMEOUT_MILLIS = 90_000;
+
   private static final int ANSWER_BYTES_MAX = 12 << 20;
   private static final int RUNNING_MAX = 64;
 
@@ -58,20 +62,23 @@ final class LeaderCommands {
   private final IntSupplier format;
   private final @Nullable Transport transport;
   private final Scheduler scheduler;
-  private final Map<String, AdminCommand> commands = new ConcurrentHashMap<>();
+  private final Map<String, AdminCommand> commands;
   private final Semaphore running = new Semaphore(RUNNING_MAX);
 
   /**
    * Answers other nodes from now on.
    *
+   * @param commands by name; they must not block
    * @param format the newest format that all nodes read
    * @param transport null outside a cluster
    */
   LeaderCommands(
+      Map<String, AdminCommand> commands,
       TableCatalog catalog,
       IntSupplier format,
       @Nullable Transport transport,
       Scheduler scheduler) {
+    this.commands = commands;
     this.catalog = catalog;
     this.format = format;
     this.transport = transport;
@@ -92,23 +99,29 @@ final class LeaderCommands {
     }
   }
 
-  /** Ends a command that has changed nothing because this node has lost the leadership. */
-  static void notLeader(AdminReply reply) {
-    reply.failed(NOT_LEADER, "this node does not lead the metadata group");
+  /** The error of a command that has changed nothing because this node has lost the leadership. */
+  static AdminException notLeader() {
+    return new AdminException(NOT_LEADER, "this node does not lead the metadata group");
   }
 
-  /** Adds a command to {@code routes}. It must not block. */
-  void add(Map<String, AdminCommand> routes, String name, AdminCommand command) {
-    commands.put(name, command);
-    AdminCommand.Action forward =
-        (parameters, reply) -> {
-          requireFormat(format.getAsInt());
-          if (!running.tryAcquire()) {
-            throw new AdminException(UNAVAILABLE, "too many admin requests are waiting");
-          }
-          new Call(name, command.method().equals("GET"), parameters.toJson(), reply).attempt();
-        };
-    routes.put(name, new AdminCommand(command.method(), command.parameters(), forward));
+  void addTo(Map<String, AdminCommand> routes) {
+    commands.forEach((name, command) ->
+        routes.put(
+            name,
+            new AdminCommand(
+                command.method(),
+                command.parameters(),
+                (parameters, reply) -> begin(name, command, parameters, reply))));
+  }
+
+  private void begin(
+      String name, AdminCommand command, AdminParameters parameters, AdminReply reply)
+      throws AdminException {
+    requireFormat(format.getAsInt());
+    if (!running.tryAcquire()) {
+      throw new AdminException(UNAVAILABLE, "too many admin requests are waiting");
+    }
+    new Call(name, command.method().equals("GET"), parameters.toJson(), reply).attempt();
   }
 
   /** One request, until it has a response. */
@@ -192,36 +205,35 @@ final class LeaderCommands {
     String name = request.text(NAME);
     byte[] parameters = request.bytes(PARAMETERS);
     // Commands may read the disk, which a network thread must not.
-    scheduler.schedule(
-        () ->
-            runHere(
-                name,
-                parameters,
-                response ->
-                    responder.answer(
-                        new FieldWriter()
-                            .integer(STATUS, response.status())
-                            .bytes(BODY, body(response))
-                            .toRecord())),
-        0);
+    scheduler.execute(() ->
+        runHere(
+            name,
+            parameters,
+            response ->
+                responder.answer(
+                    new FieldWriter()
+                        .integer(STATUS, response.status())
+                        .bytes(BODY, body(response))
+                        .toRecord())));
   }
 
   private void runHere(String name, byte[] parameters, Consumer<HttpResponse> end) {
     AdminReply reply = AdminReply.to(end);
     AdminCommand command = commands.get(name);
-    // A node that is starting may not have added the command yet.
-    if (command == null || !catalog.isLed()) {
-      notLeader(reply);
-      return;
-    }
     try {
+      if (command == null) {
+        throw AdminException.notFound("the metadata leader does not know the command " + name);
+      }
+      if (!catalog.isLed()) {
+        throw notLeader();
+      }
       requireFormat(catalog.format());
       command.action().run(AdminParameters.read(parameters, null, command.parameters()), reply);
     } catch (AdminException rejected) {
       reply.failed(rejected.status(), String.valueOf(rejected.getMessage()));
     } catch (RuntimeException defect) {
       LOGGER.error("an admin command failed: name={}", name, defect);
-      reply.failed(INTERNAL_ERROR, "internal error; see the log of the metadata leader");
+      reply.failed(INTERNAL_ERROR, DEFECT);
     }
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /_partita/status}: the state of the node, for people. */
@@ -17,8 +18,11 @@ final class StatusCommand implements AdminCommand.Action {
 
   private final NodeParts parts;
   private final @Nullable ReplicaAdmin replicas;
+  private final Supplier<Map<String, Object>> activity;
 
-  StatusCommand(NodeParts parts, @Nullable ReplicaAdmin replicas) {
+  StatusCommand(
+      NodeParts parts, @Nullable ReplicaAdmin replicas, Supplier<Map<String, Object>> activity) {
+    this.activity = activity;
     this.replicas = replicas;
     this.parts = parts;
   }
@@ -45,7 +49,8 @@ final class StatusCommand implements AdminCommand.Action {
     status.put("TestControls", parts.controls() == null ? "off" : "on");
     ClusterPlace place = parts.place();
     if (place == null) {
-      status.put("Groups", parts.groups().all().stream().map(StatusCommand::of).toList());
+      status.put("Groups", parts.groups().all().stream().map(this::ofServer).toList());
+      status.putAll(activity.get());
     } else {
       status.put("Cluster", place.cluster());
       if (replicas != null) {
@@ -71,6 +76,12 @@ final class StatusCommand implements AdminCommand.Action {
     answer.put("Leader", leader == null ? "" : leader);
     answer.put("Entry", parts.catalog().version());
     describe(0, answer);
+    return answer;
+  }
+
+  private Map<String, Object> ofServer(ReplicationGroup group) {
+    Map<String, Object> answer = of(group);
+    answer.put("State", parts.catalog().membership().state(group.id().value()));
     return answer;
   }
 

@@ -4,6 +4,7 @@ import dev.partita.base.NodeId;
 import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TimeToLive;
+import dev.partita.engine.move.MovePhase;
 import dev.partita.engine.operation.RequestTarget;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.engine.testcontrol.IndexDelays;
@@ -33,6 +34,7 @@ final class TestControlCommands {
   private static final String HOLDING_TABLES = "TablesWithHeldTransactions";
   private static final String LIKE_AWS = "LikeAws";
   private static final String WRITE_CAP = "WritesPerSecond";
+  private static final String HELD_MOVES = "MovesHeldAt";
   private static final int CONFLICT = 409;
   private static final int UNAVAILABLE = 503;
   private static final int COUNT_MAX = 1_000_000;
@@ -75,6 +77,7 @@ final class TestControlCommands {
     add(byName, "release-transactions", this::releaseTransactions, TABLE);
     add(byName, "link", this::link, "From", "To", "State", "Delay", "BothWays");
     add(byName, "cap-writes", this::capWrites, "PerSecond");
+    add(byName, "hold-moves", this::holdMoves, "Phase");
   }
 
   private static void add(
@@ -147,6 +150,10 @@ final class TestControlCommands {
       }
       if (controls.writeCap().perSecond() != 0) {
         set.put(WRITE_CAP, controls.writeCap().perSecond());
+      }
+      MovePhase held = controls.heldPhase();
+      if (held != null) {
+        set.put(HELD_MOVES, held);
       }
       set.put(HOLDING_TABLES, holdingTables());
       set.put(
@@ -227,6 +234,22 @@ final class TestControlCommands {
     int perSecond = parameters.number("PerSecond", 0, COUNT_MAX);
     LeaderCommands.requireFormat(parts.catalog().format());
     set(new Setting.WriteCap(perSecond), reply, () -> Map.of(WRITE_CAP, perSecond));
+  }
+
+  private void holdMoves(AdminParameters parameters, AdminReply reply) throws AdminException {
+    String name = parameters.word("Phase").replace('-', '_');
+    List<MovePhase> phases = List.of(MovePhase.values());
+    MovePhase phase =
+        phases.stream().filter(each -> each.name().equalsIgnoreCase(name)).findFirst().orElse(null);
+    if (phase == null && !name.equals("off")) {
+      throw AdminException.badRequest(
+          "Phase must be off or one of " + phases + ", is '" + parameters.text("Phase") + "'");
+    }
+    LeaderCommands.requireFormat(parts.catalog().format());
+    set(
+        new Setting.HeldMoves(phase),
+        reply,
+        () -> Map.of(HELD_MOVES, phase == null ? "off" : phase));
   }
 
   private void expireNow(AdminParameters parameters, AdminReply reply) throws AdminException {

@@ -71,6 +71,7 @@ record NodeSettings(
         }
       }
       case Setting.WriteCap(int perSecond) -> controls.writeCap().set(perSecond);
+      case Setting.HeldMoves held -> controls.holdMoves(held.phase());
       case Setting.Reset() -> {
         controls.reset();
         clock.reset();
@@ -133,6 +134,9 @@ record NodeSettings(
       if (controls.heldTransactions().isHeld(table.tableId())) {
         all.add(new Setting.HeldTransactions(table.tableId(), true));
       }
+    }
+    if (controls.heldPhase() != null) {
+      all.add(new Setting.HeldMoves(controls.heldPhase()));
     }
     if (controls.writeCap().perSecond() != 0) {
       all.add(new Setting.WriteCap(controls.writeCap().perSecond()));

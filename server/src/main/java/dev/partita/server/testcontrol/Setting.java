@@ -1,6 +1,7 @@
 package dev.partita.server.testcontrol;
 
 import dev.partita.base.NodeId;
+import dev.partita.engine.move.MovePhase;
 import dev.partita.engine.testcontrol.RequestFailures.Failure;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
@@ -62,6 +63,9 @@ public sealed interface Setting {
   /** Each node logs at most so many commands per second as a leader; 0 for any number. */
   record WriteCap(int perSecond) implements Setting {}
 
+  /** Moves wait at the beginning of a phase; null for none. */
+  record HeldMoves(@Nullable MovePhase phase) implements Setting {}
+
   /** Nothing is set any more. */
   record Reset() implements Setting {}
 
@@ -110,6 +114,8 @@ public sealed interface Setting {
               .integer(Field.NUMBER, millis)
               .text(Field.TO, to);
       case WriteCap(int perSecond) -> out.integer(Field.TYPE, 11).integer(Field.NUMBER, perSecond);
+      case HeldMoves(MovePhase phase) ->
+          out.integer(Field.TYPE, 12).text(Field.NAME, phase == null ? "" : phase.name());
     };
   }
 
@@ -139,6 +145,7 @@ public sealed interface Setting {
       case 9 -> new Capacity(name, number == 0 ? null : number == 1);
       case 10 -> new Link(name, in.text(Field.TO), number);
       case 11 -> new WriteCap((int) number);
+      case 12 -> new HeldMoves(name.isEmpty() ? null : MovePhase.valueOf(name));
       default -> throw new IllegalArgumentException("no test control has the type " + type);
     };
   }

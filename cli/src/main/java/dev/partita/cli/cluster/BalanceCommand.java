@@ -1,0 +1,67 @@
+package dev.partita.cli.cluster;
+
+import dev.partita.cli.options.AdminClient;
+import dev.partita.cli.text.Printable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code partita cluster balance}. */
+@Command(
+    name = "balance",
+    description = "Pauses or resumes the balancer. Without an option, shows its state and moves.")
+final class BalanceCommand extends GrowthSubcommand {
+  @Option(
+      names = "--pause",
+      description = "It starts nothing until it is resumed. Moves in progress continue.")
+  private boolean pauses;
+
+  @Option(names = "--resume", description = "Undoes --pause.")
+  private boolean resumes;
+
+  @Option(names = "--dry-run", description = "Shows what it would do next, and changes nothing.")
+  private boolean dryRun;
+
+  @Override
+  void validate() {
+    if (Stream.of(pauses, resumes, dryRun).filter(Boolean::booleanValue).count() > 1) {
+      throw usage("--pause, --resume and --dry-run exclude each other");
+    }
+  }
+
+  @Override
+  void run(AdminClient client) throws IOException {
+    if (dryRun) {
+      print(ClusterStatus.parse(client.get("cluster/balance-plan")));
+      return;
+    }
+    Map<String, Object> state =
+        ClusterStatus.parse(
+            pauses || resumes
+                ? client.post(
+                    pauses ? "cluster/pause-balancer" : "cluster/resume-balancer", Map.of())
+                : client.get("cluster/moves"));
+    out()
+        .println(
+            state.containsKey("Balancer")
+                ? MoveText.balancer(state)
+                : "a single server has no balancer");
+    out().print(MoveText.table(ClusterStatus.objects(state.get("Moves"))));
+    out().flush();
+  }
+
+  private void print(Map<String, Object> plan) throws IOException {
+    if (plan.get("WaitingFor") instanceof String obstacle && !obstacle.isEmpty()) {
+      throw new IOException("the balancer cannot plan now: " + Printable.line(obstacle));
+    }
+    List<Map<?, ?>> steps = ClusterStatus.objects(plan.get("Steps"));
+    steps.forEach(
+        step -> out().println(Printable.line(step.get("Action") + ": " + step.get("Reason"))));
+    if (steps.isEmpty()) {
+      out().println("nothing to do");
+    }
+  }
+}

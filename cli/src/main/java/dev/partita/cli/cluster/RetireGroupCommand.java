@@ -1,0 +1,62 @@
+package dev.partita.cli.cluster;
+
+import dev.partita.cli.options.AdminClient;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code partita cluster retire-group}. */
+@Command(
+    name = "retire-group",
+    description =
+        "Drains a replication group, which is deleted once it is empty. In a cluster the balancer"
+            + " moves its partitions away; on a single server, use move.")
+final class RetireGroupCommand extends GrowthSubcommand {
+  @Parameters(paramLabel = "GROUP", description = "Its number.")
+  private int group;
+
+  @Option(
+      names = "--wait",
+      description = "Waits until it is deleted, which takes 24 hours if it has stream records.")
+  private boolean waits;
+
+  @Option(names = "--cancel", description = "Keeps a group that is still draining.")
+  private boolean cancels;
+
+  @Override
+  void validate() {
+    if (waits && cancels) {
+      throw usage("--wait and --cancel exclude each other");
+    }
+  }
+
+  @Override
+  void run(AdminClient client) throws IOException, InterruptedException {
+    client.post(cancels ? "cluster/keep-group" : "cluster/retire-group", Map.of("Group", group));
+    if (cancels) {
+      out().println("group " + group + " accepts partitions");
+    } else if (!waits) {
+      out().println("group " + group + " is draining, and is deleted once it is empty");
+    } else if (awaitRetirement(client)) {
+      out().println("group " + group + " is retired");
+    } else {
+      throw new IOException("the retirement of group " + group + " was cancelled");
+    }
+  }
+
+  /** Returns false if the group stops draining instead. */
+  private boolean awaitRetirement(AdminClient client) throws IOException, InterruptedException {
+    while (true) {
+      Optional<Map<?, ?>> listed =
+          ClusterStatus.objects(poll(client, "cluster/groups").get("Groups")).stream()
+              .filter(each -> ClusterStatus.number(each.get("Group")) == group)
+              .findFirst();
+      if (listed.isEmpty() || !"DRAINING".equals(listed.get().get("State"))) {
+        return listed.isEmpty();
+      }
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package dev.partita.cli.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class ClusterStatusTest {
+  private static final String NODES =
+      """
+      "Format": 6, "Verdict": "healthy", "NextStep": "none",
+      "Nodes": [{"Node": "a", "Zone": "z", "Status": {"Endpoint": "http://a", "Groups": [
+        {"Group": 0, "Leader": "a"}, {"Group": 1, "Leader": "a", "Partitions": 4}]}}]
+      """;
+
+  @Test
+  void showsGroupStatesMovesAndAPausedBalancer() throws IOException {
+    ClusterStatus status =
+        new ClusterStatus(
+            """
+            {"Groups": [{"Group": 1, "State": "DRAINING"}, {"Group": 3, "State": "FOUNDING"}],
+             "Balancer": "PAUSED",
+             "Moves": [{"TableName": "orders\\u001b[2J", "IndexName": "byDay", "Partition": 7,
+               "Source": 1, "Target": 2, "Phase": "CATCHING_UP",
+               "BytesCopied": 500000000, "BytesTotal": 2000000000}],
+            """
+                + NODES
+                + "}");
+    String text = status.text().replaceAll(" +", " ");
+    assertTrue(text.contains("\n1 a 4 a none draining\n3 none 0 unknown founding\n"), text);
+    assertTrue(text.contains("/byDay 7 1 2 catching up 500.0 MB of 2.0 GB (25%)\n"), text);
+    assertTrue(text.contains("balancer: paused (until partita cluster balance --resume)"), text);
+    assertFalse(text.contains("\u001b"), text);
+    assertEquals(0, status.exitCode());
+    assertTrue(status.json().contains("\"BytesCopied\" : 500000000"), status.json());
+  }
+
+  @Test
+  void readsTheResponseOfAnOlderNode() throws IOException {
+    String text = new ClusterStatus("{" + NODES + "}").text().replaceAll(" +", " ");
+    assertTrue(text.contains("\n1 a 4 a none ready\n\nverdict: healthy\n"), text);
+  }
+}

@@ -1,0 +1,43 @@
+package dev.partita.cli.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalClusterTest {
+  @TempDir Path directory;
+
+  @Test
+  void anAddedNodeTakesFreePortsAndTheSettingsOfTheFirst() throws IOException {
+    LocalCluster founded = new LocalCluster(directory, 3, 8000);
+    founded.write("512M", 8111, "warn", /* tls= */ false);
+    String first = Files.readString(founded.node(1).configuration());
+
+    List<String> added = Files.readAllLines(founded.addNode().configuration());
+    assertEquals(8008, founded.lastPort());
+    assertTrue(
+        added.containsAll(List.of("port: 8009", "memory: 512M", "auth: warn", "dax-port: 8114")),
+        added::toString);
+    assertTrue(added.toString().contains("=127.0.0.1:8007,node4/zone4=127.0.0.1:8010"));
+    assertEquals(8012, founded.reopened().addNode().address().getPort());
+
+    founded.reopened().write("512M", 8111, "warn", /* tls= */ false);
+    assertEquals(first, Files.readString(founded.node(1).configuration()));
+    assertEquals(added, Files.readAllLines(founded.reopened().node(4).configuration()));
+  }
+
+  @Test
+  void theNumberOfNodesIsLimited() throws IOException {
+    LocalCluster full = new LocalCluster(directory, LocalCluster.NODES_MAX, 8000);
+    full.write("1G", 0, null, /* tls= */ false);
+    assertThrows(IOException.class, full::addNode);
+    assertEquals(full, full.reopened());
+  }
+}

@@ -1,0 +1,66 @@
+package dev.partita.server.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.GroupStatus.State;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.Placement;
+import dev.partita.server.health.ClusterVerdict.Replica;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ClusterVerdictTest {
+  private static final List<NodeId> NODES = Stream.of("a", "b", "c").map(NodeId::new).toList();
+
+  /** Groups 0 and 1, and group 2 in a state. */
+  private static Membership withSecondGroup(State state) {
+    Membership membership = Membership.NONE.writing(GroupStatus.FORMAT);
+    for (NodeId id : NODES) {
+      membership =
+          membership.with(new ClusterNode(id, 1, 1, id.text(), "h", 1, ClusterNode.State.ACTIVE));
+    }
+    for (int group = 0; group <= 2; group++) {
+      membership = membership.with(group, new Placement(NODES));
+    }
+    return membership.with(2, GroupStatus.NEW.in(state));
+  }
+
+  private static String verdict(Membership membership, int... reportedGroups) {
+    Map<NodeId, Map<Integer, Replica>> reports = new HashMap<>();
+    for (NodeId node : NODES) {
+      Map<Integer, Replica> replicas = new HashMap<>();
+      for (int group : reportedGroups) {
+        replicas.put(group, new Replica(node.equals(NODES.getFirst()), true, 3, 0, null));
+      }
+      reports.put(node, replicas);
+    }
+    return ClusterVerdict.of(membership, reports).verdict();
+  }
+
+  @Test
+  void aFoundingGroupNeedsNoReplicas() {
+    assertEquals("healthy", verdict(withSecondGroup(State.FOUNDING), 0, 1));
+    assertEquals("unavailable", verdict(withSecondGroup(State.READY), 0, 1));
+  }
+
+  @Test
+  void aDrainingGroupIsJudgedLikeAnyOther() {
+    assertEquals("healthy", verdict(withSecondGroup(State.DRAINING), 0, 1, 2));
+    assertEquals("unavailable", verdict(withSecondGroup(State.DRAINING), 0, 1));
+  }
+
+  @Test
+  void aRetiredGroupLeavesAGapInTheNumbers() {
+    Membership gap =
+        withSecondGroup(State.RETIRED)
+            .with(3, new Placement(NODES))
+            .with(3, GroupStatus.NEW.in(State.READY));
+    assertEquals("healthy", verdict(gap, 0, 1, 3));
+  }
+}

@@ -1,0 +1,290 @@
+package dev.partita.server.admin;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.balance.BalanceRejectedException;
+import dev.partita.engine.balance.BalanceStatus;
+import dev.partita.engine.balance.Balancer;
+import dev.partita.engine.balance.Proposal;
+import dev.partita.engine.balance.Step;
+import dev.partita.engine.group.PartitionId;
+import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.move.MoveEnding;
+import dev.partita.engine.move.MoveProgress;
+import dev.partita.engine.move.MoveRejectedException;
+import dev.partita.engine.move.PartitionMoves;
+import dev.partita.engine.placement.GroupChangeException;
+import dev.partita.engine.placement.GroupChanges;
+import dev.partita.engine.testcontrol.TestControls;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The commands, status fields and metrics of moves, group changes and the balancer. */
+public final class GrowthRoutes {
+  private static final Logger LOGGER = LoggerFactory.getLogger(GrowthRoutes.class);
+  private static final String TABLE = "TableName";
+  private static final String PARTITION = "Partition";
+  private static final String GROUP = "Group";
+  private static final int CONFLICT = 409;
+  private static final int INTERNAL_ERROR = 500;
+
+  private final NodeParts parts;
+  private final TableCatalog catalog;
+  private final IntSupplier format;
+  private final PartitionMoves moves;
+  private final GroupChanges groups;
+  private final @Nullable Balancer balancer;
+
+  /**
+   * Creates the routes of one region.
+   *
+   * @param format the newest format that all nodes read
+   * @param balancer null outside a cluster
+   */
+  public GrowthRoutes(
+      NodeParts parts,
+      IntSupplier format,
+      PartitionMoves moves,
+      GroupChanges groups,
+      @Nullable Balancer balancer) {
+    this.parts = parts;
+    this.catalog = parts.catalog();
+    this.format = format;
+    this.moves = moves;
+    this.groups = groups;
+    this.balancer = balancer;
+    TestControls controls = parts.controls();
+    if (controls != null) {
+      moves.holdAt(phase -> phase == controls.heldPhase());
+    }
+  }
+
+  void addTo(Map<String, AdminCommand> routes) {
+    Map<String, AdminCommand> led = new LinkedHashMap<>();
+    led.put(
+        "cluster/partitions", new AdminCommand("GET", List.of(TABLE), new PartitionList(parts)));
+    led.put("cluster/moves", AdminCommand.get((_, reply) -> reply.done(movesAndEndings())));
+    led.put("cluster/move", AdminCommand.post(this::move, TABLE, PARTITION, GROUP));
+    led.put("cluster/cancel-move", AdminCommand.post(this::cancel, TABLE, PARTITION));
+    led.put(
+        "cluster/groups",
+        AdminCommand.get((_, reply) -> reply.done(Map.of("Groups", groupStates(catalog)))));
+    led.put("cluster/add-group", AdminCommand.post(this::addGroup, "Leader"));
+    led.put("cluster/retire-group", groupChange(groups::drain));
+    led.put("cluster/keep-group", groupChange(groups::keep));
+    led.put(
+        "cluster/pause-balancer",
+        AdminCommand.post((_, reply) -> answer(balancer().pause(), reply, _ -> activity())));
+    led.put(
+        "cluster/resume-balancer",
+        AdminCommand.post((_, reply) -> answer(balancer().resume(), reply, _ -> activity())));
+    led.put(
+        "cluster/balance-plan",
+        AdminCommand.get((_, reply) -> answer(balancer().dryRun(), reply, GrowthRoutes::of)));
+    new LeaderCommands(led, catalog, format, parts.network(), parts.scheduler()).addTo(routes);
+  }
+
+  /** The data groups that are not retired. */
+  static List<Map<String, Object>> groupStates(TableCatalog catalog) {
+    Membership membership = catalog.membership();
+    return membership.groups(catalog.groupCount()).stream()
+        .map(group -> {
+          Map<String, Object> fields = new LinkedHashMap<>();
+          fields.put(GROUP, group);
+          fields.put("State", membership.state(group));
+          return fields;
+        })
+        .toList();
+  }
+
+  /** The moves in progress and the balancer's state; empty unless this node leads the metadata. */
+  Map<String, Object> activity() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    if (catalog.isLed()) {
+      fields.put("Moves", moves.progress().stream().map(GrowthRoutes::of).toList());
+      if (balancer != null) {
+        BalanceStatus status = balancer.status();
+        fields.put("Balancer", status.state());
+        fields.put("BalancerDetail", status.detail());
+      }
+    }
+    return fields;
+  }
+
+  private Map<String, Object> movesAndEndings() throws AdminException {
+    Map<String, Object> fields = activity();
+    if (fields.isEmpty() || !catalog.isLed()) {
+      throw LeaderCommands.notLeader();
+    }
+    fields.put("Ended", moves.endings().stream().map(GrowthRoutes::of).toList());
+    return fields;
+  }
+
+  private void move(AdminParameters parameters, AdminReply reply) throws AdminException {
+    PartitionId partition = new PartitionId(parameters.id(PARTITION));
+    ReplicationGroupId target = group(parameters);
+    TableDescriptor table = Tables.serving(catalog, parameters.text(TABLE));
+    answer(
+        moves.start(table.name(), PartitionList.mapOf(table, partition), partition, target),
+        reply,
+        GrowthRoutes::of);
+  }
+
+  private void cancel(AdminParameters parameters, AdminReply reply) throws AdminException {
+    PartitionId partition = new PartitionId(parameters.id(PARTITION));
+    TableDescriptor table = Tables.serving(catalog, parameters.text(TABLE));
+    answer(
+        moves.cancel(table.name(), PartitionList.mapOf(table, partition), partition),
+        reply,
+        _ -> Map.of(PARTITION, partition.value()));
+  }
+
+  private static ReplicationGroupId group(AdminParameters parameters) throws AdminException {
+    return new ReplicationGroupId(parameters.number(GROUP, 1, GroupChanges.ID_MAX));
+  }
+
+  private void addGroup(AdminParameters parameters, AdminReply reply) throws AdminException {
+    String name = parameters.optionalText("Leader");
+    NodeId leader = null;
+    if (name != null) {
+      leader =
+          catalog.membership().nodes().keySet().stream()
+              .filter(node -> node.text().equals(name))
+              .findFirst()
+              .orElseThrow(() -> new AdminException(CONFLICT, "there is no node " + name));
+    }
+    answer(groups.add(leader), reply, added -> Map.of(GROUP, added.value()));
+  }
+
+  private static AdminCommand groupChange(
+      Function<ReplicationGroupId, CompletableFuture<@Nullable Void>> change) {
+    return AdminCommand.post(
+        (parameters, reply) -> {
+          ReplicationGroupId group = group(parameters);
+          answer(change.apply(group), reply, _ -> Map.of(GROUP, group.value()));
+        },
+        GROUP);
+  }
+
+  private Balancer balancer() throws AdminException {
+    if (balancer == null) {
+      throw new AdminException(CONFLICT, "a single server has no balancer");
+    }
+    return balancer;
+  }
+
+  private static <T extends @Nullable Object> void answer(
+      CompletableFuture<T> result, AdminReply reply, Function<T, Map<String, ?>> fields) {
+    var _ =
+        result
+            .thenAccept(value -> reply.done(fields.apply(value)))
+            .whenComplete((_, failure) -> {
+              if (failure != null) {
+                Throwable cause =
+                    failure instanceof CompletionException ? failure.getCause() : null;
+                AdminException error = error(cause == null ? failure : cause);
+                reply.failed(error.status(), String.valueOf(error.getMessage()));
+              }
+            });
+  }
+
+  private static AdminException error(Throwable failure) {
+    return switch (failure) {
+      case MoveRejectedException rejected -> rejection(rejected, rejected.isNotLeader());
+      case GroupChangeException rejected -> rejection(rejected, rejected.isNotLeader());
+      case BalanceRejectedException rejected -> rejection(rejected, rejected.isNotLeader());
+      default -> {
+        LOGGER.error("an admin command failed", failure);
+        yield new AdminException(INTERNAL_ERROR, LeaderCommands.DEFECT);
+      }
+    };
+  }
+
+  private static AdminException rejection(Exception rejected, boolean isNotLeader) {
+    return isNotLeader
+        ? LeaderCommands.notLeader()
+        : new AdminException(CONFLICT, String.valueOf(rejected.getMessage()));
+  }
+
+  private static Map<String, Object> of(MoveProgress move) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put(TABLE, move.tableName());
+    if (move.indexName() != null) {
+      fields.put("IndexName", move.indexName());
+    }
+    fields.put(PARTITION, move.partition().value());
+    fields.put("NewPartition", move.child().value());
+    fields.put("Source", move.source().value());
+    fields.put("Target", move.target().value());
+    fields.put("Phase", move.phase());
+    fields.put("BytesCopied", move.bytesCopied());
+    fields.put("BytesTotal", move.bytesTotal());
+    return fields;
+  }
+
+  private static Map<String, Object> of(MoveEnding ending) {
+    Map<String, Object> fields = of(ending.move());
+    fields.put("Result", ending.result());
+    if (!ending.reason().isEmpty()) {
+      fields.put("Reason", ending.reason());
+    }
+    return fields;
+  }
+
+  private static Map<String, Object> of(Proposal proposal) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("Steps", proposal.steps().stream().map(GrowthRoutes::of).toList());
+    fields.put("WaitingFor", Objects.requireNonNullElse(proposal.waitingFor(), ""));
+    return fields;
+  }
+
+  private static Map<String, Object> of(Step step) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("Kind", step.kind());
+    fields.put("Action", step.action());
+    fields.put("Reason", step.reason());
+    return fields;
+  }
+
+  void writeMetrics(MetricsText text) {
+    List<MoveProgress> running = catalog.isLed() ? moves.progress() : List.of();
+    text.gauge("partita_moves_active", "Partition moves in progress.", running.size());
+    text.gauge(
+        "partita_moves_remaining_bytes",
+        "Data that the moves in progress have yet to copy.",
+        running.stream()
+            .mapToLong(each -> Math.max(0, each.bytesTotal() - each.bytesCopied()))
+            .sum());
+    String ended = "partita_moves_total";
+    text.counter(ended, "Partition moves that have ended.")
+        .sample(ended, moves.completedCount(), "result", "completed")
+        .sample(ended, moves.abandonedCount(), "result", "abandoned");
+    String copied = "partita_moves_copied_bytes_total";
+    text.counter(copied, "Data that moves have copied.").sample(copied, moves.bytesCopied());
+    if (balancer == null) {
+      return;
+    }
+    String state = "partita_balancer_state";
+    text.gauge(state, "1 for the balancer's state on the metadata leader, otherwise 0.");
+    BalanceStatus.State present = catalog.isLed() ? balancer.status().state() : null;
+    for (BalanceStatus.State each : BalanceStatus.State.values()) {
+      text.sample(state, each == present ? 1 : 0, "state", each.text());
+    }
+    String steps = "partita_balancer_steps_total";
+    text.counter(steps, "Steps that the balancer has started.");
+    for (Step.Kind kind : Step.Kind.values()) {
+      text.sample(steps, balancer.started(kind), "kind", kind.text());
+    }
+  }
+}
