@@ -56,7 +56,7 @@ public final class SdkClients {
   }
 
   /** A client of DynamoDB Streams without retries. */
-  static DynamoDbStreamsClient streams(URI address) {
+  public static DynamoDbStreamsClient streams(URI address) {
     return configured(DynamoDbStreamsClient.builder(), address, "us-east-1").build();
   }
 

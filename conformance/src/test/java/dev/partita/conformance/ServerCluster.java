@@ -41,6 +41,7 @@ public final class ServerCluster implements AutoCloseable {
   }
 
   private final Path directory;
+  private final int founders;
   private final List<Host> hosts;
 
   /** Where each node is for others. */
@@ -50,7 +51,8 @@ public final class ServerCluster implements AutoCloseable {
   private final List<ServerProcess> nodes = new CopyOnWriteArrayList<>();
   private final List<ServerProcess> former = new CopyOnWriteArrayList<>();
 
-  private ServerCluster(List<Host> hosts, Path directory, String... options) {
+  private ServerCluster(int founders, List<Host> hosts, Path directory, String... options) {
+    this.founders = founders;
     this.hosts = List.copyOf(hosts);
     this.directory = directory;
     this.options = options;
@@ -72,13 +74,28 @@ public final class ServerCluster implements AutoCloseable {
 
   /** Like the method above, with nodes that find each other under names of their own. */
   public static ServerCluster start(List<Host> hosts, Path directory, String... options) {
-    ServerCluster cluster = new ServerCluster(hosts, directory, options);
+    return found(hosts.size(), hosts, directory, options);
+  }
+
+  /** Like the method above, but starts only the first {@code founders} nodes. */
+  public static ServerCluster found(
+      int founders, List<Host> hosts, Path directory, String... options) {
+    ServerCluster cluster = new ServerCluster(founders, hosts, directory, options);
     cluster.makeCertificates();
-    for (int node = 0; node < hosts.size(); node++) {
-      cluster.nodes.add(cluster.launch(node));
-    }
-    cluster.nodes.forEach(cluster::awaitReady);
+    cluster.startUpTo(founders);
     return cluster;
+  }
+
+  /** Starts the nodes that are not founders, and waits until they have joined. */
+  public void startOthers() {
+    startUpTo(hosts.size());
+  }
+
+  private void startUpTo(int size) {
+    while (nodes.size() < size) {
+      nodes.add(launch(nodes.size()));
+    }
+    nodes.forEach(this::awaitReady);
   }
 
   private void makeCertificates() {
@@ -112,7 +129,9 @@ public final class ServerCluster implements AutoCloseable {
     environment.put("PARTITA_CLUSTER", CLUSTER);
     environment.put("PARTITA_CERTIFICATES", directory.resolve(CERTIFICATES).toString());
     environment.put("PARTITA_NODE", "node" + node);
-    environment.put("PARTITA_NODES", String.join(",", addresses));
+    environment.put(
+        "PARTITA_NODES",
+        String.join(",", node < founders ? addresses.subList(0, founders) : addresses));
     try {
       Path objects = Files.createDirectories(directory.resolve("objects"));
       environment.putIfAbsent("PARTITA_OBJECT_STORE", objects.toString());

@@ -14,7 +14,7 @@ import software.amazon.awssdk.services.dynamodb.model.ShardIteratorType;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /** Reads a stream like a client: all its shards, each from its last position. */
-final class StreamReader {
+public final class StreamReader {
   private static final String ENDED = "";
 
   private final DynamoDbStreamsClient client;
@@ -22,7 +22,7 @@ final class StreamReader {
   private final Map<String, String> iterators = new LinkedHashMap<>();
 
   /** Begins at the oldest records. */
-  StreamReader(DynamoDbStreamsClient client, String arn) {
+  public StreamReader(DynamoDbStreamsClient client, String arn) {
     this.client = client;
     this.arn = arn;
   }
@@ -48,7 +48,7 @@ final class StreamReader {
   }
 
   /** The new records. Parents come before their children. */
-  List<Record> next() {
+  public List<Record> next() {
     List<Record> records = new ArrayList<>();
     for (Shard shard : shards()) {
       String iterator =

@@ -58,6 +58,11 @@ final class Aftermath {
           () -> context + indexes.text());
       Patience.await("the stream can be read, " + context, () -> replay(address, sdk));
     }
+    checkReplicas();
+  }
+
+  /** All replicas are equal. */
+  void checkReplicas() {
     Patience.await(
         () -> "all replicas have applied the same entries, " + context + differences(),
         this::areEqual);

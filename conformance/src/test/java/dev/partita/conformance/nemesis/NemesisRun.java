@@ -8,6 +8,7 @@ import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerCluster.Host;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.conformance.growth.QuickBalancer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,9 @@ final class NemesisRun {
     try (Surroundings surroundings = new Surroundings(NODES, directory, length);
         ServerCluster cluster =
             ServerCluster.start(
-                surroundings.hosts().stream().map(NemesisRun::withMemory).toList(),
+                surroundings.hosts().stream()
+                    .map(host -> withMemory(host.with(QuickBalancer.SETTINGS)))
+                    .toList(),
                 directory,
                 "--replication-groups",
                 "2",
@@ -73,13 +76,15 @@ final class NemesisRun {
       assertFalse(faults.isEmpty(), "none of the selected faults is available");
       Nemesis nemesis = new Nemesis(faults, cluster, liveness, new Random(seed));
       try (LargeWrites large = new LargeWrites(cluster, seed, length);
-          RestoredBackups backups = new RestoredBackups(cluster)) {
+          RestoredBackups backups = new RestoredBackups(cluster);
+          RandomMoves moves = new RandomMoves(cluster, seed)) {
         clients.expectFaults();
         workloads.start(seed);
         nemesis.run(length);
         Patience.await(
             "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
         workloads.stop();
+        System.out.println(moves.settle());
         System.out.println(large.judge());
         System.out.println(backups.judge());
         System.out.println(workloads.judge("seed " + seed));

@@ -54,7 +54,7 @@ class SpaceReclaimTest {
   }
 
   /** Unlike {@code Files.walk}, tolerates files that are deleted meanwhile. */
-  private static long dataFileBytes(File file) {
+  static long dataFileBytes(File file) {
     File[] children = file.listFiles();
     if (children == null) {
       return file.getName().endsWith(".sst") ? file.length() : 0;

@@ -59,6 +59,9 @@ class FixtureGenerator {
       if (fixture.hasArchives()) {
         new SampleData(nodes.client(0)).archive();
       }
+      if (GrowthFixture.isIn(fixture, nodes)) {
+        GrowthFixture.write(nodes.client(0));
+      }
       // After a restart, part of the data is in data files and the rest only in the log.
       nodes.stop();
       nodes.start(program);

@@ -64,6 +64,9 @@ class ReleasedDataTest {
     try (Deployment nodes = fixture.deployment(directory)) {
       Fixture.Extracted extracted = fixture.extract(directory);
       nodes.start(extracted.program());
+      if (GrowthFixture.isIn(fixture, nodes)) {
+        GrowthFixture.check(nodes.client(0));
+      }
       FixtureChecks.run(extracted, nodes.client(nodes.size() - 1));
       if (fixture.hasArchives()) {
         FixtureChecks.restore(nodes.client(0));

@@ -41,11 +41,15 @@ class RollingUpgradeCheck {
         nodes.client(0).post("test-controls/split-partitions", "{'TableName':'events'}");
         roll("second-upgrade", nodes, current, workload);
         assertEquals(format, format(nodes, 0));
+        if (format < GrowthFixture.FIRST_FORMAT) {
+          GrowthFixture.assertRefused(nodes.client(1));
+        }
         HttpResponse<String> response = finalizeAt(nodes.client(1));
         assertEquals(200, response.statusCode(), response.body());
         Patience.await(
             "all nodes write the newest format",
             () -> IntStream.range(0, nodes.size()).allMatch(node -> format(nodes, node) == NEWEST));
+        GrowthFixture.moveToNewGroup(nodes.client(2), "balances");
         workload.awaitProgress();
         workload.verify();
       }
