@@ -12,14 +12,15 @@ public interface SalvagedStore {
 
   /**
    * Passes every key of a family that has a readable value in data files to {@code visitor}, in key
-   * order, with its newest value. Ranges that were deleted as a whole may still be included.
+   * order, with its newest value. Keys that a readable range deletion covers are left out.
    *
    * @param lost receives the parts that could not be read
    */
   void readFiles(ColumnFamily family, BiConsumer<byte[], byte[]> visitor, Consumer<LostRange> lost);
 
   /**
-   * Passes the writes that are newer than the data files to {@code visitor}, in order.
+   * Passes the writes that are newer than the data files to {@code visitor}, in order. Puts of
+   * items that a later range deletion covers are left out.
    *
    * @return how many operations could not be read, at least
    */

@@ -260,7 +260,7 @@ public final class Salvage {
       }
     }
 
-    /** Only whole tables are deleted so, and these are known. */
+    /** The store has left out the items that this covers. */
     @Override
     public void deleteRange(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {}
   }

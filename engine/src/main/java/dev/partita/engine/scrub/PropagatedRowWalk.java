@@ -4,6 +4,7 @@ import dev.partita.base.InvariantBrokenException;
 import dev.partita.engine.group.GroupSnapshot;
 import dev.partita.engine.group.ItemCursor;
 import dev.partita.engine.group.PartitionCounters;
+import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
@@ -56,8 +57,9 @@ final class PropagatedRowWalk implements ScrubPart {
 
   @Override
   public Progress step() {
-    if (snapshot.derived().descriptor(placement.partition()) == null) {
-      return Progress.DONE; // The index is gone.
+    PartitionDescriptor partition = snapshot.derived().descriptor(placement.partition());
+    if (partition == null || partition.range().isEmpty()) {
+      return Progress.DONE; // The index is gone, or the partition was split or has moved.
     }
     ItemCursor walked = cursor;
     if (walked == null) {

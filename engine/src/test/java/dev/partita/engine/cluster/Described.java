@@ -1,6 +1,7 @@
 package dev.partita.engine.cluster;
 
 import dev.partita.base.Bytes;
+import dev.partita.engine.group.Handover;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.model.Item;
 import dev.partita.model.expression.Condition;
@@ -30,6 +31,7 @@ final class Described {
       case Projection projection -> of(ExpressionEncoder.encode(projection));
       case List<?> list ->
           list.stream().map(Described::of).collect(Collectors.joining(", ", "[", "]"));
+      case Handover handover -> of(handover.encode());
       case Consumer<?> _ -> "a callback";
       case RuntimeException damage -> damage.getClass().getSimpleName() + text(damage);
       case Record record -> ofRecord(record);

@@ -90,10 +90,12 @@ final class Generated {
 
   private final Random random;
   final GeneratedMerges merges;
+  private final GeneratedMoves moves;
 
   Generated(long seed) {
     random = new Random(seed);
     merges = new GeneratedMerges(random, this::bytes, this::item);
+    moves = new GeneratedMoves(random, this::bytes, this::descriptor);
   }
 
   private <T> List<T> several(Supplier<T> element) {
@@ -240,7 +242,8 @@ final class Generated {
   }
 
   GroupCommand command() {
-    return switch (random.nextInt(23)) {
+    return switch (random.nextInt(25)) {
+      case 23, 24 -> moves.command();
       case 21 -> new TransactionCommand.FindToken(count(), token(), _ -> {});
       case 22 ->
           new GroupCommand.DropIndexMarks(partition(), count(), several(this::partition), _ -> {});
@@ -347,8 +350,9 @@ final class Generated {
   }
 
   Outcome outcome() {
-    int kind = random.nextInt(KINDS_OF_ITEMS + 11);
+    int kind = random.nextInt(KINDS_OF_ITEMS + 12);
     return switch (kind - KINDS_OF_ITEMS) {
+      case 11 -> moves.outcome();
       case 0 -> new Outcome.TransactionApplied(number(), several(this::applied));
       case 1 -> new Outcome.TransactionPrepared(number(), several(this::applied));
       case 2 ->

@@ -25,6 +25,7 @@ final class DataFile implements AutoCloseable {
   private static final int FOOTER_LIST_LENGTH = 13;
   private static final byte[] INDEX = "rocksdb.index".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] PROPERTIES = "rocksdb.properties".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] DELETIONS = "rocksdb.range_del".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] FAMILY =
       "rocksdb.column.family.id".getBytes(StandardCharsets.US_ASCII);
 
@@ -38,6 +39,9 @@ final class DataFile implements AutoCloseable {
 
   /** The position of the properties; null if unknown. */
   private @Nullable BlockPlace properties;
+
+  /** The position of the range deletions; null if unknown or if there are none. */
+  private @Nullable BlockPlace deletions;
 
   private int nextInIndex;
 
@@ -74,6 +78,8 @@ final class DataFile implements AutoCloseable {
         place = listed;
       } else if (Arrays.equals(list.writtenKey(), PROPERTIES)) {
         properties = listed;
+      } else if (Arrays.equals(list.writtenKey(), DELETIONS)) {
+        deletions = listed;
       }
     }
     byte[] entries = place == null ? null : file.read(place.start(), place.length());
@@ -130,6 +136,15 @@ final class DataFile implements AutoCloseable {
       }
     }
     return -1;
+  }
+
+  /** Adds the file's range deletions, if they can be read. */
+  void addDeletions(RangeDeletions all) {
+    byte[] content = deletions == null ? null : file.read(deletions.start(), deletions.length());
+    DataBlock entries = content == null ? null : DataBlock.of(content);
+    while (entries != null && entries.next()) {
+      all.add(entries.key(), entries.value(), entries.sequence());
+    }
   }
 
   /** The next readable block; null at the end. */

@@ -15,8 +15,6 @@ import java.util.function.Consumer;
 /**
  * The newest readable value of every key in the data files of a column family, in key order. Keeps
  * one block of each file in memory whose key range is being read.
- *
- * <p>Ranges that were deleted as a whole are not considered: the caller knows which tables exist.
  */
 final class MergedFiles implements AutoCloseable {
   private final Path directory;
@@ -34,6 +32,7 @@ final class MergedFiles implements AutoCloseable {
   /** Lost key ranges that include the current key. */
   private final List<LostKeys> passing = new ArrayList<>();
 
+  private final RangeDeletions deletions;
   private final Consumer<LostKeys> lost;
 
   private Bytes key = Bytes.wrap(new byte[0]);
@@ -41,7 +40,12 @@ final class MergedFiles implements AutoCloseable {
   private boolean hasBegun;
 
   /** {@code lost} receives each range of lost keys when reading has passed it. */
-  MergedFiles(Path directory, Collection<StoredFile> files, Consumer<LostKeys> lost) {
+  MergedFiles(
+      Path directory,
+      Collection<StoredFile> files,
+      RangeDeletions deletions,
+      Consumer<LostKeys> lost) {
+    this.deletions = deletions;
     this.directory = directory;
     this.lost = lost;
     this.waiting =
@@ -60,7 +64,8 @@ final class MergedFiles implements AutoCloseable {
         return false;
       }
       boolean isOlder = hasBegun && newest.key().equals(key);
-      boolean isValue = !isOlder && newest.isValue();
+      boolean isValue =
+          !isOlder && newest.isValue() && !deletions.cover(newest.key(), newest.sequence());
       if (!isOlder) {
         hasBegun = true;
         key = newest.key();

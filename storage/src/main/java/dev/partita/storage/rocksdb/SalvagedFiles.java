@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -112,15 +113,88 @@ public final class SalvagedFiles implements SalvagedStore {
                     keys.file(),
                     new DamagedRange(family, keys.first(), keys.last()),
                     keys.olderValues()));
-    try (MergedFiles merged = new MergedFiles(directory, ofFamily, report)) {
+    try (MergedFiles merged = new MergedFiles(directory, ofFamily, deletions(family), report)) {
       while (merged.next()) {
         visitor.accept(merged.key().array(), merged.value());
       }
     }
   }
 
+  /** Those in the data files and in the log. */
+  private RangeDeletions deletions(ColumnFamily family) {
+    RangeDeletions deletions = new RangeDeletions();
+    for (StoredFile stored : files) {
+      if (stored.family() == family.id()) {
+        try (DataFile file = new DataFile(directory.resolve(stored.name()))) {
+          file.addDeletions(deletions);
+        } catch (IOException unreadable) {
+          // Its loss is reported when its keys are read.
+        }
+      }
+    }
+    readBatches((batch, first) ->
+        batch.forEach(
+            new Numbered(first) {
+              @Override
+              public void deleteRange(ColumnFamily of, byte[] start, byte[] end) {
+                if (of == family) {
+                  deletions.add(start, end, sequence);
+                }
+                sequence++;
+              }
+            }));
+    return deletions;
+  }
+
+  /** Counts RocksDB's sequence numbers through the operations of a batch. */
+  private abstract static class Numbered implements WriteSetVisitor {
+    long sequence;
+
+    Numbered(long first) {
+      sequence = first;
+    }
+
+    @Override
+    public void put(ColumnFamily family, byte[] key, byte[] value) {
+      sequence++;
+    }
+
+    @Override
+    public void delete(ColumnFamily family, byte[] key) {
+      sequence++;
+    }
+  }
+
   @Override
   public long readLog(WriteSetVisitor visitor) {
+    RangeDeletions deleted = deletions(ColumnFamily.ITEMS);
+    return readBatches((batch, first) ->
+        batch.forEach(
+            new Numbered(first) {
+              @Override
+              public void put(ColumnFamily family, byte[] key, byte[] value) {
+                if (family != ColumnFamily.ITEMS || !deleted.cover(Bytes.wrap(key), sequence)) {
+                  visitor.put(family, key, value);
+                }
+                sequence++;
+              }
+
+              @Override
+              public void delete(ColumnFamily family, byte[] key) {
+                visitor.delete(family, key);
+                sequence++;
+              }
+
+              @Override
+              public void deleteRange(ColumnFamily family, byte[] start, byte[] end) {
+                visitor.deleteRange(family, start, end);
+                sequence++;
+              }
+            }));
+  }
+
+  /** Passes each batch of the log with its first sequence number; returns the lost operations. */
+  private long readBatches(ObjLongConsumer<WriteSet> visitor) {
     lostWrites = 0;
     long nextSequence = -1;
     try {
@@ -135,7 +209,8 @@ public final class SalvagedFiles implements SalvagedStore {
     }
   }
 
-  private long readLog(Path path, long firstSequence, WriteSetVisitor visitor) throws IOException {
+  private long readLog(Path path, long firstSequence, ObjLongConsumer<WriteSet> visitor)
+      throws IOException {
     long nextSequence = firstSequence;
     try (LogRecords records = new LogRecords(path)) {
       for (byte[] record = records.next(); record != null; record = records.next()) {
@@ -146,7 +221,7 @@ public final class SalvagedFiles implements SalvagedStore {
         long sequence = header.getLong(0);
         lostWrites += nextSequence < 0 ? 0 : sequence - nextSequence;
         nextSequence = sequence + header.getInt(BATCH_COUNT_OFFSET);
-        WriteSet.ofBatch(record).forEach(visitor);
+        visitor.accept(WriteSet.ofBatch(record), sequence);
       }
       lostWrites += records.isEndDamaged() ? 1 : 0;
     }

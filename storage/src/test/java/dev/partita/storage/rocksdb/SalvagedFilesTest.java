@@ -69,6 +69,13 @@ class SalvagedFilesTest {
         expected.put(key, value);
       }
     }
+    int first = random.nextInt(KEYS);
+    String start = "key%05d".formatted(first);
+    String end = "key%05d".formatted(first + KEYS / 50);
+    writeSet.deleteRange(ColumnFamily.ITEMS, bytes(start), bytes(end));
+    expected.subMap(start, end).clear();
+    writeSet.put(ColumnFamily.ITEMS, bytes(start), bytes("returned"));
+    expected.put(start, "returned");
     WriteSet other = new WriteSet();
     other.put(ColumnFamily.META, bytes("other"), bytes("family"));
     opened.store.write(writeSet, other);
@@ -101,7 +108,7 @@ class SalvagedFilesTest {
 
               @Override
               public void deleteRange(ColumnFamily family, byte[] start, byte[] end) {
-                throw new AssertionError("nobody deleted a range");
+                // What it covers must have been left out.
               }
             });
     return new Read(found, lost, lostWrites);
