@@ -31,7 +31,8 @@ final class ReplicaLimit {
       return null;
     }
     return ("replicationGroups is %d, which puts %d replicas on this node, but it can carry %d:"
-            + " each needs %d MiB of memory, %d of them heap, and %d open files, and %d is the most")
+            + " each needs %d MiB of memory, %d of them heap, and %d open files;"
+            + " %d is the most")
         .formatted(
             node.replicationGroups(),
             replicas,

@@ -75,11 +75,7 @@ public final class AdminCommands implements AutoCloseable {
                 network == null || place == null
                     ? null
                     : new ClusterCheck(
-                        new NodeId(place.node()),
-                        parts.catalog(),
-                        parts.groups().count(),
-                        scrubber,
-                        network)),
+                        new NodeId(place.node()), parts.catalog(), scrubber, network)),
             "TableName",
             "IndexName"));
     byName.put(

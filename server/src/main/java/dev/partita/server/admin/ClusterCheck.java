@@ -54,20 +54,13 @@ final class ClusterCheck {
 
   private final NodeId here;
   private final TableCatalog catalog;
-  private final int groupCount;
   private final IndexScrubber scrubber;
   private final PeerNetwork network;
 
   /** Answers other nodes from now on. */
-  ClusterCheck(
-      NodeId here,
-      TableCatalog catalog,
-      int groupCount,
-      IndexScrubber scrubber,
-      PeerNetwork network) {
+  ClusterCheck(NodeId here, TableCatalog catalog, IndexScrubber scrubber, PeerNetwork network) {
     this.here = here;
     this.catalog = catalog;
-    this.groupCount = groupCount;
     this.scrubber = scrubber;
     this.network = network;
     network.receive(KIND, (_, request, responder) -> receive(request.body(), responder));
@@ -109,7 +102,7 @@ final class ClusterCheck {
   private Map<NodeId, List<Integer>> groupsByNode() throws AdminException {
     Membership membership = catalog.membership();
     Map<NodeId, List<Integer>> groups = new TreeMap<>();
-    for (int group : membership.groups(groupCount)) {
+    for (int group : membership.groups(catalog.groupCount())) {
       if (membership.state(group) == GroupStatus.State.FOUNDING) {
         continue;
       }
