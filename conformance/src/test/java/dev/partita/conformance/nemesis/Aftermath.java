@@ -123,9 +123,12 @@ final class Aftermath {
   }
 
   private boolean compare(String group, Map<Integer, Replica> replicas) {
-    Set<Integer> equal =
-        equalNodes.computeIfAbsent(
-            group, _ -> new HashSet<>(Set.of(Collections.min(replicas.keySet()))));
+    Set<Integer> equal = equalNodes.computeIfAbsent(group, _ -> new HashSet<>());
+    // Replicas are placed anew when a drained group is retired.
+    equal.retainAll(replicas.keySet());
+    if (equal.isEmpty()) {
+      equal.add(Collections.min(replicas.keySet()));
+    }
     replicas.forEach((node, replica) ->
         replicas.forEach((otherNode, other) -> {
           if (replica.entry().equals(other.entry())) {

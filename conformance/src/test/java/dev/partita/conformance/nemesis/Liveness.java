@@ -20,7 +20,7 @@ final class Liveness {
   private static final Duration REQUEST_MAX = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(200);
 
-  /** Enough to reach every partition of the table, and so every group. */
+  /** Enough to reach every partition of the table, and so every group that has one. */
   private static final int KEYS = 25;
 
   private final ServerCluster cluster;
@@ -70,7 +70,7 @@ final class Liveness {
     assertTrue(node.isAlive(), () -> "a node exited:\n" + String.join("\n", node.output()));
   }
 
-  /** Writes to every data group and to the metadata group, through one node. */
+  /** Writes to the table's data groups and to the metadata group, through one node. */
   void write(int node) {
     writes++;
     String puts =

@@ -19,7 +19,8 @@ record NodeFiles(Path directory) {
   private static final String QUARANTINE = "quarantine";
 
   /** A replica's paths have its group id, or a UUID that ends with it, as their second name. */
-  private static final Pattern GROUP = Pattern.compile("[a-z]+/(?:[0-9a-f-]{35})?([0-9])(?:/.*)?");
+  private static final Pattern GROUP =
+      Pattern.compile("[a-z]+/(?:[0-9a-f-]{28}([0-9a-f]{8})|([0-9]+))(?:/.*)?");
 
   private List<Path> entries() throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
@@ -40,7 +41,13 @@ record NodeFiles(Path directory) {
     Map<Integer, List<Path>> owned = new TreeMap<>();
     for (Path file : entries()) {
       Matcher group = GROUP.matcher(directory.relativize(file).toString());
-      int owner = group.matches() ? Integer.parseInt(group.group(1)) : -1;
+      int owner = -1;
+      if (group.matches()) {
+        owner =
+            group.group(1) != null
+                ? Integer.parseInt(group.group(1), 16)
+                : Integer.parseInt(group.group(2));
+      }
       owned.computeIfAbsent(owner, _ -> new ArrayList<>()).add(file);
     }
     List<Map<String, List<Path>>> owners = new ArrayList<>();

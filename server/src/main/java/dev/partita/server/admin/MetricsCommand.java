@@ -48,6 +48,10 @@ final class MetricsCommand implements AdminCommand.Action {
 
   @Override
   public void run(AdminParameters parameters, AdminReply reply) {
+    reply.done(MetricsText.CONTENT_TYPE, ClosingReplicas.retry(this::read));
+  }
+
+  private String read() {
     MetricsText text = new MetricsText();
     process(text);
     requests(text);
@@ -67,7 +71,7 @@ final class MetricsCommand implements AdminCommand.Action {
       DaxMetrics.write(text, dax);
     }
     sections.forEach(section -> section.accept(text));
-    reply.done(MetricsText.CONTENT_TYPE, text.toString());
+    return text.toString();
   }
 
   /** The resident memory of this process; empty if the system has no /proc. */

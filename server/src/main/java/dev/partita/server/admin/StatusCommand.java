@@ -35,12 +35,19 @@ final class StatusCommand implements AdminCommand.Action {
   /** The state of this node. */
   Map<String, Object> status() {
     Map<String, Object> status = brief();
-    status.put("Tables", parts.catalog().tables().values().stream().map(this::of).toList());
+    status.put(
+        "Tables",
+        ClosingReplicas.retry(
+            () -> parts.catalog().tables().values().stream().map(this::of).toList()));
     return status;
   }
 
   /** The same without the tables. */
   Map<String, Object> brief() {
+    return ClosingReplicas.retry(this::readBrief);
+  }
+
+  private Map<String, Object> readBrief() {
     long now = parts.clock().wallMillis();
     Map<String, Object> status = new LinkedHashMap<>();
     status.put("Region", parts.identity().region());
