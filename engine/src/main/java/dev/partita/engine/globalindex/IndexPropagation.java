@@ -82,6 +82,7 @@ public final class IndexPropagation implements ChangeListener {
   private void begin(ReplicationGroup group, Steps steps) {
     Led next =
         new Led(group, steps, new MarkPruning(Objects.requireNonNull(catalog), group, steps));
+    led.values().removeIf(old -> old.steps.areOver());
     led.put(group.id(), next);
     lookAgain(next);
   }

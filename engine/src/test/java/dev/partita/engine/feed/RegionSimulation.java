@@ -68,6 +68,8 @@ final class RegionSimulation {
     CANCELLED,
     COLLECTED,
     SPLIT,
+    MOVED,
+    SEAL_DELAYED,
     RESYNC
   }
 
@@ -77,6 +79,7 @@ final class RegionSimulation {
   private final List<MemoryRegion> regions = new ArrayList<>();
   private final List<SimulatedLink> links = new ArrayList<>();
   private final Map<MemoryRegion, SimulatedTransaction> transactions = new HashMap<>();
+  private final Map<MemoryRegion, SteppedMove> moves = new HashMap<>();
   private final Map<Integer, VersionedWrite> winners = new HashMap<>();
   private int values;
 
@@ -127,6 +130,9 @@ final class RegionSimulation {
         collect(any(regions));
       } else {
         injectFault(any(links));
+      }
+      if (random.nextBoolean()) {
+        move(any(regions));
       }
     }
     heal();
@@ -240,10 +246,43 @@ final class RegionSimulation {
 
   private void collect(MemoryRegion region) throws IOException {
     long floor =
-        defect == Defect.TOMBSTONES_DROPPED_EARLY
-            ? region.feed().close(0).closed()
-            : links.stream().mapToLong(link -> link.delivered).min().orElseThrow();
+        defect == Defect.TOMBSTONES_DROPPED_EARLY ? region.feed().close(0).closed() : delivered();
     region.replica().collectTombstones(floor);
+  }
+
+  private long delivered() {
+    return links.stream().mapToLong(link -> link.delivered).min().orElseThrow();
+  }
+
+  /** Starts a move, or takes its next step. Nothing is written between the seal and the map. */
+  private void move(MemoryRegion region) throws IOException {
+    SteppedMove move = moves.get(region);
+    if (move == null) {
+      if (random.nextInt(4) == 0) {
+        moves.put(
+            region, new SteppedMove(region, random.nextInt(region.table().partitions().size())));
+      }
+    } else if (move.copy()) {
+      if (!move.seal()) {
+        events.add(Event.SEAL_DELAYED);
+        return;
+      }
+      if (random.nextBoolean()) {
+        region.replica().collectTombstones(delivered());
+      }
+      move.finish();
+      moves.remove(region);
+      events.add(Event.MOVED);
+    }
+  }
+
+  private void split(MemoryRegion region) {
+    int place = random.nextInt(region.table().partitions().size());
+    SteppedMove move = moves.get(region);
+    if (move == null || region.table().partitionMap().placeOf(move.plan.parent()) != place) {
+      region.split(place);
+      events.add(Event.SPLIT);
+    }
   }
 
   private void injectFault(SimulatedLink link) throws IOException {
@@ -254,10 +293,7 @@ final class RegionSimulation {
         link.source.node.restart();
         linksFrom(link.source).forEach(SimulatedLink::restart);
       }
-      case 4 -> {
-        link.source.split(random.nextInt(link.source.table().partitions().size()));
-        events.add(Event.SPLIT);
-      }
+      case 4 -> split(link.source);
       case 5 -> {
         link.breakFeed();
         subscribe(link.source);
@@ -277,6 +313,10 @@ final class RegionSimulation {
     for (MemoryRegion region : regions) {
       while (transactions.containsKey(region)) {
         transact(region);
+      }
+      for (int steps = 0; moves.containsKey(region); steps++) {
+        assertTrue(steps < 1_000, "a move does not end");
+        move(region);
       }
     }
     // The second round closes a time after the write times of all merged tombstones.
@@ -315,6 +355,7 @@ final class RegionSimulation {
       }
     }
     assertEquals(items.size(), region.scan().size(), "no tombstone is left");
+    assertEquals(items.size(), region.size(ColumnFamily.ITEMS), "no copy is left");
     List<PartitionCounters> counters = region.counters();
     assertEquals(items.size(), counters.stream().mapToLong(PartitionCounters::itemCount).sum());
     assertEquals(

@@ -19,6 +19,8 @@ final class SimulatedTransaction {
   private final TransactionId id;
   private final int ledgerKey;
   private final int otherKey;
+  private final ReplicationGroupId ledger;
+  private final ReplicationGroupId other;
   private long preparedTime;
   private Outcome.@Nullable TransactionDecided decision;
 
@@ -28,6 +30,8 @@ final class SimulatedTransaction {
     this.id = new TransactionId(1, number);
     this.ledgerKey = ledgerKey;
     this.otherKey = otherKey;
+    this.ledger = group(ledgerKey);
+    this.other = group(otherKey);
   }
 
   void prepare(int key, ItemWrite write) {
@@ -45,7 +49,7 @@ final class SimulatedTransaction {
             group(key),
             callback ->
                 new TransactionCommand.PrepareTransaction(
-                    id, group(ledgerKey), key == ledgerKey, List.of(item), null, 1, callback));
+                    id, ledger, key == ledgerKey, List.of(item), null, 1, callback));
     long time = assertInstanceOf(Outcome.TransactionPrepared.class, outcome).time();
     preparedTime = Math.max(preparedTime, time);
   }
@@ -68,16 +72,15 @@ final class SimulatedTransaction {
     if (decision == null) {
       Outcome outcome =
           region.submit(
-              group(ledgerKey),
+              ledger,
               callback ->
                   new TransactionCommand.CommitTransaction(
-                      id, List.of(group(otherKey)), preparedTime, List.of(), callback));
+                      id, List.of(other), preparedTime, List.of(), callback));
       decision = assertInstanceOf(Outcome.TransactionDecided.class, outcome);
     } else {
       long time = decision.time();
       region.submit(
-          group(otherKey),
-          callback -> new TransactionCommand.FinishTransaction(id, time, callback));
+          other, callback -> new TransactionCommand.FinishTransaction(id, time, callback));
     }
     return decision.committed();
   }

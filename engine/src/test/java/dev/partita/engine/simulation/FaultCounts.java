@@ -17,6 +17,7 @@ final class FaultCounts {
   int unknown;
   int duplicated;
   int crashes;
+  final MoveCounts moves = new MoveCounts();
 
   /** Adds another run's. */
   void add(FaultCounts other) {
@@ -28,6 +29,7 @@ final class FaultCounts {
     unknown += other.unknown;
     duplicated += other.duplicated;
     crashes += other.crashes;
+    moves.add(other.moves);
   }
 
   @Override
@@ -35,7 +37,7 @@ final class FaultCounts {
     return """
     %d crashes, %d refused, %d leaders lost, %d moved, %d entries fallen with them, \
     %d replicas moved, %d unknown, \
-    %d duplicated\
+    %d duplicated, %s\
     """
         .formatted(
             crashes,
@@ -45,6 +47,7 @@ final class FaultCounts {
             fallenInFlight,
             replicasMoved,
             unknown,
-            duplicated);
+            duplicated,
+            moves);
   }
 }

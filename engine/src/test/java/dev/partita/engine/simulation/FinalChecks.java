@@ -70,6 +70,8 @@ final class FinalChecks {
       int expired) {}
 
   Found check() {
+    new PlacementCheck(node).check();
+    simulation.askAll(lists.repeatOldest());
     simulation.askAll(registers.readAll());
     simulation.askAll(lists.readAll());
     simulation.askAll(List.of(bank.readAll()));
@@ -101,6 +103,7 @@ final class FinalChecks {
     scrub();
     checkCatalog();
     checkNothingIsLeft();
+    new PlacementCheck(node).check();
     return new Found(
         registers.history().size(),
         givenUp,

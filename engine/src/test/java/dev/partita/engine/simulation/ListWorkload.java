@@ -39,6 +39,7 @@ final class ListWorkload implements Workload {
   private static final List<String> NAMES = KeyNames.of("list-", LISTS);
   private static final int LENGTH_MAX = 25;
   private static final int ATTEMPTS_MAX = 6;
+  private static final int REPEATED_AT_THE_END = 8;
   private static final String APPEND =
       "SET l = list_append(if_not_exists(l, :none), :new), w = :w, x = :x";
   private static final String IS = "l = :is";
@@ -52,7 +53,9 @@ final class ListWorkload implements Workload {
   /** The lists that may have something in them. */
   private final Set<String> lists = new LinkedHashSet<>();
 
-  private @Nullable Append finished;
+  /** Committed transactions with a token that no client is repeating, the oldest first. */
+  private final List<Append> finished = new ArrayList<>();
+
   private int transactions;
   private int tokens;
   private int replays;
@@ -79,6 +82,11 @@ final class ListWorkload implements Workload {
     return replays;
   }
 
+  /** Repeats the transactions whose first items have had the most time to move. */
+  List<Exchange> repeatOldest() {
+    return finished.stream().limit(REPEATED_AT_THE_END).map(Append::again).toList();
+  }
+
   /** Reads of all lists, one by one. */
   List<Exchange> readAll() {
     return lists.stream().<Exchange>map(list -> new ReadAtOnce(List.of(list))).toList();
@@ -86,10 +94,10 @@ final class ListWorkload implements Workload {
 
   @Override
   public Exchange next(Dice dice) {
-    Append last = finished;
-    if (last != null && dice.percent(8)) {
-      finished = null;
-      return dice.percent(50) ? new Mismatch(last) : last.again();
+    if (!finished.isEmpty() && dice.percent(8)) {
+      Append done =
+          dice.percent(50) ? finished.removeLast() : finished.remove(dice.below(finished.size()));
+      return dice.percent(50) ? new Mismatch(done) : done.again();
     }
     List<String> chosen = new ArrayList<>();
     int first = dice.below(LISTS);
@@ -208,7 +216,7 @@ final class ListWorkload implements Workload {
       numbers.forEach(write -> writes.end(write, Writes.Fate.DONE));
       record(number, first(start), end, ListTransaction.Result.COMMITTED, actions);
       if (token != null) {
-        finished = this;
+        finished.add(this);
       }
     }
 

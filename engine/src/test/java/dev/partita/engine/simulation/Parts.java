@@ -2,6 +2,7 @@ package dev.partita.engine.simulation;
 
 import dev.partita.base.Clock;
 import dev.partita.base.Scheduler;
+import dev.partita.engine.group.MoveStep;
 import dev.partita.engine.stream.UpkeepSettings;
 import dev.partita.engine.transaction.TransactionGroups;
 
@@ -23,6 +24,11 @@ class Parts {
   /** What transactions and their recovery send to the groups. */
   TransactionGroups transactionGroups(TransactionGroups groups) {
     return groups;
+  }
+
+  /** What a step of a partition's move is when it reaches its group. */
+  MoveStep moveStep(MoveStep step) {
+    return step;
   }
 
   /** What time to live goes by. */

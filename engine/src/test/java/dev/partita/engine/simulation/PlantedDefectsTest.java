@@ -7,6 +7,8 @@ import dev.partita.base.Scheduler;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.group.CommittedTransaction;
 import dev.partita.engine.group.GroupCommand;
+import dev.partita.engine.group.MoveReply;
+import dev.partita.engine.group.MoveStep;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PendingTransaction;
 import dev.partita.engine.group.ReplicationGroupId;
@@ -361,6 +363,46 @@ class PlantedDefectsTest {
         "lists:",
         "the bank",
         "waited in vain");
+  }
+
+  @Test
+  void aCoordinatorThatForgetsTheTokensThatAMoveLeftBehind() {
+    mustBeFound(
+        withGroups((group, command, groups) -> {
+          if (command instanceof TransactionCommand.FindToken find) {
+            find.callback().accept(new Outcome.Applied(null, null));
+          } else {
+            groups.submit(group, command);
+          }
+        }),
+        "stream of",
+        "lists:",
+        "a token");
+  }
+
+  /** The item counts still agree, unless an item was added or deleted during the copy. */
+  @Test
+  void aMoveThatLosesWritesMadeDuringItsCopy() {
+    mustBeFound(
+        new Parts() {
+          @Override
+          MoveStep moveStep(MoveStep step) {
+            return step instanceof MoveStep.Import(var child, var chunk) && chunk.hasChanges()
+                ? new MoveStep.Import(child, emptied(chunk))
+                : step;
+          }
+        },
+        "stream of",
+        "not linearizable",
+        "indexes of",
+        "the scrubber",
+        "the bank",
+        "lists:");
+  }
+
+  private static MoveReply.Chunk emptied(MoveReply.Chunk chunk) {
+    return new MoveReply.Chunk(
+        chunk.session(), chunk.number(), List.of(), true, chunk.remaining(), 0, 0, 0);
   }
 
   private interface Submission {

@@ -16,6 +16,7 @@ import java.time.Duration;
  * @param lostAnswers of a million requests, whose answers do not reach the client
  * @param shardRolls of a million steps, after which the shards of a table are rolled
  * @param splits of a million steps, after which a partition is split
+ * @param partitionMoves of a million steps, after which a partition begins to move to another group
  * @param indexChanges how many indexes are added and deleted
  * @param disorderPercent how often the next step is not the first that was due
  */
@@ -33,7 +34,8 @@ record Profile(
     int indexChanges,
     int disorderPercent,
     GroupLimits limits,
-    UpkeepSettings upkeep) {
+    UpkeepSettings upkeep,
+    int partitionMoves) {
   private static final int DELAY_MICROS_MAX = 8_000;
 
   static Profile of(Dice dice) {
@@ -67,7 +69,13 @@ record Profile(
         new UpkeepSettings(
             Duration.ofSeconds(1),
             Duration.ofHours(24),
-            dice.percent(50) ? Duration.ofHours(4) : Duration.ofMillis(dice.between(500, 3_000))));
+            dice.percent(50) ? Duration.ofHours(4) : Duration.ofMillis(dice.between(500, 3_000))),
+        dice.percent(80) ? dice.below(5_000) : 0);
+  }
+
+  /** Runs without moves keep the oldest data format of clusters. */
+  boolean hasPartitionMoves() {
+    return groups > 1 && partitionMoves > 0;
   }
 
   /** Whether nothing goes wrong, so that every request must succeed. */

@@ -9,12 +9,14 @@ import dev.partita.engine.controlplane.ControlPlaneSettings;
 import dev.partita.engine.fake.FaultyNetwork;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ItemCursor;
+import dev.partita.engine.group.MemoryStore;
 import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.PartitionMap;
+import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -70,6 +72,7 @@ final class SimulatedNode {
 
   private final List<SimulatedMember> members = new ArrayList<>();
   private final ControlPlane controlPlane;
+  private final SimulatedMoves moves;
 
   /** In the order of the members. */
   private final List<SimulatedMember.Serving> serving = new ArrayList<>();
@@ -154,7 +157,10 @@ final class SimulatedNode {
             surroundings.fatalErrorHandler,
             ControlPlaneSettings.DEFAULT);
     controlPlane.startInCluster();
-    byte[] secret = secret(ids);
+    moves =
+        new SimulatedMoves(
+            surroundings, catalog, members.getFirst().groups, controlPlane, sideFlows);
+    byte[] secret = initialize(ids);
     for (SimulatedMember member : members) {
       TableCatalog known = member == members.getFirst() ? catalog : catalogElsewhere;
       serving.add(member.start(known, controlPlane, secret));
@@ -212,8 +218,13 @@ final class SimulatedNode {
         surroundings.counts);
   }
 
-  private byte[] secret(Dice ids) {
+  /** Stores what a new cluster starts with, and returns its secret. */
+  private byte[] initialize(Dice ids) {
     try {
+      if (surroundings.profile.hasPartitionMoves() && catalog.format() < PartitionMove.FORMAT) {
+        catalog.fixGroupCount(surroundings.disks.size());
+        catalog.useFormat(PartitionMove.FORMAT);
+      }
       return catalog.secret(ids);
     } catch (MetadataUnavailableException unavailable) {
       throw new AssertionError(unavailable);
@@ -279,6 +290,9 @@ final class SimulatedNode {
                       || !index.partitionMap().retired().isEmpty())) {
         waiting.append("a partition of %s is split; ".formatted(table.name()));
       }
+      if (table.maps().stream().anyMatch(map -> !map.moves().isEmpty())) {
+        waiting.append("a partition of %s moves: %s; ".formatted(table.name(), moves.progress()));
+      }
       if (table.status() != TableStatus.ACTIVE) {
         waiting.append("%s is %s; ".formatted(table.name(), table.status()));
       }
@@ -338,6 +352,16 @@ final class SimulatedNode {
       }
     }
     return key;
+  }
+
+  /** Starts or cancels the move of a partition. */
+  void movePartition(String tableName) {
+    moves.disturb(table(tableName));
+  }
+
+  /** The store of a data group. */
+  MemoryStore store(ReplicationGroupId group) {
+    return surroundings.disks.get(group.value() - 1).store();
   }
 
   /** Has a child take over from every open shard. */
@@ -400,6 +424,7 @@ final class SimulatedNode {
 
   /** Loses its memory. Entries in flight become durable or do not. */
   void crash() {
+    moves.end();
     life.end();
     metadataLog.crash();
     logs.forEach(SimulatedLog::crash);

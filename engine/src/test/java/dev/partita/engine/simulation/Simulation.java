@@ -240,6 +240,9 @@ final class Simulation {
     if (dice.perMillion(profile.splits())) {
       node.split(dice.oneOf(Tables.ALL), dice);
     }
+    if (profile.hasPartitionMoves() && dice.perMillion(profile.partitionMoves())) {
+      node.movePartition(dice.oneOf(Tables.ALL));
+    }
     if (dice.perMillion(SHIFTS_PER_MILLION_STEPS)) {
       serviceClock.shift(Duration.ofMillis(dice.below(3_000)));
     }
@@ -363,10 +366,11 @@ final class Simulation {
     return seed % PATIENT_SEEDS == 0;
   }
 
-  /** How many partitions tables have lost to others. */
+  /** How many partitions of tables were split. */
   private int splits() {
     return Tables.ALL.stream()
-        .mapToInt(table -> node.table(table).partitionMap().retired().size())
+        .flatMap(table -> node.table(table).partitionMap().retired().stream())
+        .mapToInt(retired -> retired.moved() == null ? 1 : 0)
         .sum();
   }
 

@@ -26,6 +26,7 @@ class SimulationTest {
       counts.add(Simulation.run(seed, new Parts()).counts());
     }
     assertTrue(counts.leadersLost > 0, counts::toString);
+    assertTrue(counts.moves.ofTables > 0, counts::toString);
   }
 
   @Test
@@ -79,6 +80,10 @@ class SimulationTest {
     assertTrue(counts.leadersMoved >= 2 * seeds, counts.toString());
     assertTrue(counts.fallenInFlight >= seeds / 2, counts.toString());
     assertTrue(counts.replicasMoved >= 2 * seeds, counts.toString());
+    assertTrue(counts.moves.ofTables >= 2 * seeds, counts.toString());
+    assertTrue(counts.moves.ofIndexes >= seeds, counts.toString());
+    assertTrue(counts.moves.abandoned >= seeds / 10, counts.toString());
+    assertTrue(counts.moves.crashedIn.size() >= 6, counts.toString());
     // A leader is back soon, and writes wait for it.
     int withoutLeader = sum(reports, Simulation.Report::writesWithoutLeader);
     assertTrue(
