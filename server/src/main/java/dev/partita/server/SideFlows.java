@@ -99,6 +99,25 @@ record SideFlows(
             scheduler,
             ExpirySettings.DEFAULT.withPollInterval(configuration.expiryPollInterval()));
     expirySweeper.start();
+    PartitionSplitter splitter = startSplits(basics, groups, controlPlane, network);
+    return new SideFlows(
+        router,
+        changeLogUpkeep,
+        streams,
+        transactions,
+        recovery,
+        expirySweeper,
+        splitter,
+        moves(basics, groups, controlPlane));
+  }
+
+  private static PartitionSplitter startSplits(
+      NodeBasics basics,
+      DataGroups groups,
+      ControlPlane controlPlane,
+      @Nullable Transport network) {
+    TableCatalog catalog = groups.catalog();
+    Scheduler scheduler = basics.scheduler();
     PartitionSplitter splitter =
         network == null
             ? controlPlane::split
@@ -112,15 +131,7 @@ record SideFlows(
             scheduler,
             GrowthWatch.PARTITION_BYTES_MAX)
         .start();
-    return new SideFlows(
-        router,
-        changeLogUpkeep,
-        streams,
-        transactions,
-        recovery,
-        expirySweeper,
-        splitter,
-        moves(basics, groups, controlPlane));
+    return splitter;
   }
 
   private static PartitionMoves moves(

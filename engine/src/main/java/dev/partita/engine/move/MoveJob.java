@@ -58,13 +58,15 @@ final class MoveJob {
   private volatile long bytesTotal;
   private volatile boolean isCancelRequested;
   private volatile boolean isFinished;
+  private volatile boolean isSealed;
+  private volatile @Nullable String failure;
 
   // Only steps use the fields below, and one step runs at a time.
   private MovePlans.@Nullable Edit turn;
-  private @Nullable String failure;
+
   private @Nullable Long targetFailingSinceNanos;
   private long retryMillis = RETRY_MILLIS_MIN;
-  private boolean isSealed;
+
   private boolean isReported;
 
   private MoveJob(
@@ -232,7 +234,7 @@ final class MoveJob {
       retry(reason);
       return;
     }
-    failure = failure == null ? reason : failure;
+    failure = Objects.requireNonNullElse(failure, reason);
     enter(
         MovePhase.ABANDONING,
         () -> send(move.source(), new MoveStep.Abandon(move.parent(), move.child()), this::fenced));
@@ -336,12 +338,18 @@ final class MoveJob {
     after(millis, this::resume);
   }
 
-  /** Runs {@code next} unless the move has to be abandoned. */
-  void unlessStopped(Runnable next) {
+  /** Why the move has to be abandoned; null if it continues. Any thread. */
+  @Nullable String stopReason() {
     TableDescriptor table = parts.catalog().find(tableName);
     String unfit = table == null ? null : MoveRules.unfit(table, mapId);
     String reason = failure != null ? failure : isCancelRequested ? "it was cancelled" : unfit;
-    if (reason == null || isSealed) {
+    return isSealed ? null : reason;
+  }
+
+  /** Runs {@code next} unless the move has to be abandoned. */
+  void unlessStopped(Runnable next) {
+    String reason = stopReason();
+    if (reason == null) {
       next.run();
     } else {
       abandon(reason);

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class RangeCopy {
   private static final int RESTARTS_MAX = 10;
+  private static final long DELAY_SLICE_MILLIS = 250;
 
   /** After this many chunks that do not shorten the backlog, only a freeze can. */
   private static final int STAGNANT_CHUNKS_MAX = 16;
@@ -55,14 +56,18 @@ final class RangeCopy {
     MoveStep step =
         new MoveStep.Export(
             move.parent(), move.child(), session, number, bytes, /* freezes= */ false);
-    if (delayMillis == 0) {
-      job.submit(move.source(), step, exported::complete);
-    } else {
-      job.parts
-          .scheduler()
-          .schedule(() -> job.submit(move.source(), step, exported::complete), delayMillis);
-    }
+    runAfter(delayMillis, () -> job.submit(move.source(), step, exported::complete));
     return exported;
+  }
+
+  /** At a low bandwidth the delay can be minutes, for which a cancellation must not wait. */
+  private void runAfter(long millis, Runnable submit) {
+    if (millis <= 0 || job.stopReason() != null) {
+      submit.run();
+    } else if (!job.isOver()) {
+      long slice = Math.min(millis, DELAY_SLICE_MILLIS);
+      job.parts.scheduler().schedule(() -> runAfter(millis - slice, submit), slice);
+    }
   }
 
   private void take(MoveReply.Received received, CompletableFuture<Outcome> exported) {

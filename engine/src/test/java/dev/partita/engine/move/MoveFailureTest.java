@@ -197,6 +197,28 @@ class MoveFailureTest {
   }
 
   @Test
+  void isCancelledWhileItWaitsForBandwidth() {
+    node.moves.setBytesPerSecond(1);
+    MoveProgress move = node.start();
+    node.scheduler.advance(Duration.ofSeconds(5));
+    long asked = node.clock.passedMillis();
+
+    node.await(node.moves.cancel(MovingNode.TABLE, move.mapId(), move.partition()));
+
+    assertTrue(node.clock.passedMillis() - asked < 1_000);
+  }
+
+  @Test
+  void givesUpRatherThanTrackChangesWithoutLimit() {
+    node.startUntil(MovePhase.SEALING);
+    node.fill(20_000);
+
+    assertEquals(
+        "the partition is written faster than the move can copy it", node.finish().reason());
+    assertEquals(node.model.size(), node.size(ColumnFamily.ITEMS));
+  }
+
+  @Test
   void isNotCancelledAfterTheSeal() {
     MoveProgress move = node.startUntil(MovePhase.ACTIVATING);
 
