@@ -52,6 +52,7 @@ final class SimulatedNode {
       List.of(new NodeId("a"), new NodeId("b"), new NodeId("c"));
 
   private static final int REPLICAS = 2;
+  private static final int CATALOG_LAG_MILLIS_MAX = 100;
 
   private final Surroundings surroundings;
   private final Life life = new Life();
@@ -69,6 +70,8 @@ final class SimulatedNode {
 
   /** That of nodes that do not lead the metadata group. */
   private final TableCatalog catalogElsewhere;
+
+  private final FollowingLog followingLog;
 
   private final List<SimulatedMember> members = new ArrayList<>();
   private final ControlPlane controlPlane;
@@ -117,12 +120,9 @@ final class SimulatedNode {
     metadataLog.joins(this::electForMetadata, metadataReplicas::leadingNode);
     catalog = new TableCatalog(surroundings.metadataDisk.store(), metadataLog, timeline, ids);
     metadataReplicas.add(new Replicas.Replica(NODES.getFirst(), metadataLog, null));
+    followingLog = new FollowingLog(surroundings.metadataDisk, sideFlows, ids.split());
     catalogElsewhere =
-        new TableCatalog(
-            surroundings.metadataDisk.store(),
-            new FollowingLog(surroundings.metadataDisk),
-            timeline,
-            ids);
+        new TableCatalog(surroundings.metadataDisk.store(), followingLog, timeline, ids);
     network =
         new FaultyNetwork(
             new SimulatedScheduler(timeline, life, "network"),
@@ -276,7 +276,11 @@ final class SimulatedNode {
 
   /** Whether side flows have nothing to do but to look whether there is something to do. */
   boolean isAtRest() {
-    return groupsAreIdle() && metadataLog.isIdle() && !isBackfilling() && waiting().isEmpty();
+    return groupsAreIdle()
+        && metadataLog.isIdle()
+        && followingLog.isUpToDate()
+        && !isBackfilling()
+        && waiting().isEmpty();
   }
 
   /** What keeps the node from its rest, in words. */
@@ -419,6 +423,7 @@ final class SimulatedNode {
     boolean isFaulty = !faults.equals(LogFaults.none(faults.delayMicrosMax()));
     network.repeated = isFaulty ? 50 : 0;
     network.refused = isFaulty ? 20 : 0;
+    followingLog.setLagMillisMax(isFaulty ? CATALOG_LAG_MILLIS_MAX : 0);
     network.lost = isFaulty ? 5 : 0;
   }
 
