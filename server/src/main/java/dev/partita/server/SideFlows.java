@@ -137,7 +137,8 @@ record SideFlows(
   private static PartitionMoves moves(
       NodeBasics basics, DataGroups groups, ControlPlane controlPlane) {
     NodeConfiguration configuration = basics.configuration();
-    boolean isDurable = configuration.durability() != Durability.ASYNC;
+    boolean isDurable =
+        configuration.cluster() != null || configuration.durability() != Durability.ASYNC;
     PartitionMoves moves =
         new PartitionMoves(
             groups.catalog(),
