@@ -32,7 +32,7 @@ import software.amazon.awssdk.services.dynamodb.model.InvalidRestoreTimeExceptio
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
-/** Backups and recovery under splits, kills, outages of the store and corrupt files. */
+/** Backups and recovery under splits, moves, kills, outages of the store and corrupt files. */
 @Tag("slow")
 class BackupFaultsTest {
   @TempDir Path directory;
@@ -78,6 +78,10 @@ class BackupFaultsTest {
     new Admin(server).control(name, "'TableName':'" + table + "'");
   }
 
+  private PartitionMover mover() {
+    return PartitionMover.of(server, 4);
+  }
+
   private void unmountStore() throws IOException {
     Files.move(store, directory.resolve("away"));
   }
@@ -103,7 +107,7 @@ class BackupFaultsTest {
   }
 
   @Test
-  void aDelayedScanIsExactThroughSplitsAndKills() throws IOException {
+  void aDelayedScanIsExactThroughSplitsMovesAndKills() throws IOException {
     Random random = new Random(1);
     for (int key = 0; key < 100; key++) {
       backups.put(table, "k" + key, Backups.noise(random, key < 10 ? 100 : 400_000));
@@ -116,6 +120,7 @@ class BackupFaultsTest {
     control("split-partitions");
     backups.put(table, "k0", "again");
     backups.put(table, "k50", "shrunk");
+    mover().start(table);
     backups.put(table, "added", "later");
     String target = backups.startRestore(arn);
     restart();
@@ -283,7 +288,7 @@ class BackupFaultsTest {
   }
 
   @Test
-  void transactionsAreRestoredWhole() {
+  void transactionsAreRestoredWholeThroughMovesAndSplits() {
     increment();
     backups.enableRecovery(table, 1);
     AtomicBoolean stop = new AtomicBoolean();
@@ -296,6 +301,7 @@ class BackupFaultsTest {
     List<Instant> times = new ArrayList<>();
     try {
       for (int round = 0; round < 20; round++) {
+        mover().start(table);
         times.add(Backups.moment());
         // Each restore uploads a run, so this also causes compactions.
         assertWhole(
@@ -303,6 +309,7 @@ class BackupFaultsTest {
                 ? backups.startRestore(backups.create(table))
                 : backups.startRestore(table, null));
         if (round == 10) {
+          mover().await();
           control("split-partitions");
         }
       }
@@ -310,6 +317,7 @@ class BackupFaultsTest {
       stop.set(true);
     }
     writer.join();
+    mover().await();
     backups.awaitArchived(table, times.getLast());
     times.forEach(time -> assertWhole(backups.startRestore(table, time)));
     assertTrue(

@@ -43,6 +43,7 @@ class KinesisDestinationTest {
   private LoopbackServer kinesis;
   private ServerProcess server;
   private DynamoDbClient client;
+  private PartitionMover mover;
   private String table;
   private String iterator;
 
@@ -80,8 +81,11 @@ class KinesisDestinationTest {
             directory.resolve("data"),
             LoopbackServer.ENVIRONMENT,
             "--kinesis-endpoint=" + kinesis.endpoint(),
+            "--replication-groups=2",
             "--change-backlog-max=2M");
-    client = SdkClients.of(server.address());
+    Server started = Server.of(server);
+    client = started.sdk();
+    mover = PartitionMover.of(started, 2);
   }
 
   @AfterEach
@@ -205,13 +209,16 @@ class KinesisDestinationTest {
   }
 
   @Test
-  void survivesAKillAndAnOutageAndReportsOverflow() throws Exception {
+  void survivesMovesAKillAndAnOutageAndReportsOverflow() throws Exception {
     enable(ARN);
     awaitStatus("ACTIVE");
     for (int i = 0; i < 200; i++) {
       put("k" + i, "x");
       if (i == 100) {
         kinesis.kill();
+      }
+      if (i % 50 == 25) {
+        mover.start(table);
       }
     }
     Patience.await("a delivery fails", () -> !isZero("failures"));
