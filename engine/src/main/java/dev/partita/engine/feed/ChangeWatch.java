@@ -5,7 +5,9 @@ import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.PartitionPlacement;
 import java.io.InterruptedIOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -40,6 +42,12 @@ public final class ChangeWatch implements AutoCloseable {
   /** Returns once the table may have changed since the last call, or after {@code millisMax}. */
   public void await(long millisMax) throws InterruptedIOException {
     Set<ReplicationGroupId> ids = PartitionPlacement.byGroup(feed.table().partitions()).keySet();
+    for (ReplicationGroupId id : List.copyOf(watched.keySet())) {
+      if (!ids.contains(id)) { // The table has moved out.
+        Objects.requireNonNull(watched.remove(id)).watchers().remove(watcher);
+        lastEntries.remove(id);
+      }
+    }
     try {
       for (long left = millisMax; left > 0; ) {
         boolean isLedHere = true;
