@@ -1,39 +1,36 @@
 package dev.partita.engine.membership;
 
 import dev.partita.base.NodeId;
+import dev.partita.engine.membership.Layout.Holder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Where the replicas of groups should be: in different zones first, then few on each node, and no
- * more changes than that takes. The same input gives the same plan, and a plan that is carried out
- * needs no further change.
+ * Where the replicas of groups should be: within the nodes' limits, in different zones, then about
+ * as many on each node, and no more changes than that takes. The same input gives the same plan,
+ * and a plan that is carried out needs no further change.
+ *
+ * <p>It knows no sizes or loads. The balancer chooses among the placements whose counts are in
+ * range, and this plan leaves those alone.
  */
 public final class PlacementPlan {
-  private static final int REPLICAS = 3;
-
   /** With five nodes or more, the metadata survives the loss of two at a time. */
   private static final int METADATA_REPLICAS = 5;
 
   private final Membership membership;
+  private final Layout layout;
 
-  /** Nodes that can take replicas. */
-  private final Set<NodeId> available;
+  /** The groups that may change: a founding group keeps the nodes that were asked to found it. */
+  private final List<Integer> groups = new ArrayList<>(List.of(0));
 
-  private final Map<Integer, Placement> placements;
-
-  private PlacementPlan(Membership membership, Set<NodeId> available) {
+  private PlacementPlan(Membership membership, int initial, List<NodeId> available) {
     this.membership = membership;
-    this.available = available;
-    this.placements = new TreeMap<>(membership.placements());
+    this.layout = new Layout(membership, available);
+    membership.groups(initial).stream().filter(this::isMovable).forEach(groups::add);
   }
 
   /**
@@ -43,65 +40,75 @@ public final class PlacementPlan {
    * @param away nodes that have been out of reach for so long that others should take over
    */
   public static Membership next(Membership membership, int groups, Collection<NodeId> away) {
-    List<NodeId> all = membership.members().stream().map(ClusterNode::id).toList();
+    Collection<ClusterNode> members = membership.members();
+    Set<NodeId> absent = Set.copyOf(away);
     List<NodeId> available =
-        membership.members().stream()
+        members.stream()
             .filter(node -> node.state() == ClusterNode.State.ACTIVE)
             .map(ClusterNode::id)
-            .filter(node -> !away.contains(node))
+            .filter(node -> !absent.contains(node))
             .toList();
     PlacementPlan plan =
-        new PlacementPlan(membership, Set.copyOf(available.isEmpty() ? all : available));
-    plan.complete(0);
-    membership.groups(groups).forEach(plan::complete);
-    plan.balance();
+        new PlacementPlan(
+            membership,
+            groups,
+            available.isEmpty() ? members.stream().map(ClusterNode::id).toList() : available);
+    // A move can make room on a node at its limit, and so allow a repair that was impossible.
+    long edits;
+    do {
+      edits = plan.layout.edits();
+      plan.groups.forEach(plan::complete);
+      plan.spreadReplicas();
+    } while (plan.layout.edits() != edits);
     plan.spreadLeaders();
-    return membership.placedAs(plan.placements);
+    return plan.layout.membership();
   }
 
-  private static int replicas(int group) {
-    return group == 0 ? METADATA_REPLICAS : REPLICAS;
+  private boolean isMovable(int group) {
+    return membership.state(group) != GroupStatus.State.FOUNDING;
+  }
+
+  private boolean isAvailable(NodeId node) {
+    return layout.holder(node).isAvailable;
   }
 
   /**
-   * Replaces nodes that are gone, as far as there are others, and adds replicas that are missing.
+   * Replaces nodes that are gone or over their limit, as far as there are others, and adds replicas
+   * that are missing.
    */
   private void complete(int group) {
-    Placement present = placements.get(group);
-    List<NodeId> nodes = new ArrayList<>();
-    if (present != null) {
-      present.nodes().stream().filter(this::isMember).forEach(nodes::add);
-    }
-    int replicas = replicas(group);
-    for (NodeId node : List.copyOf(nodes)) {
-      if (!available.contains(node)) {
-        NodeId next = candidate(nodes, node, other -> true);
-        if (next != null) {
-          nodes.set(nodes.indexOf(node), next);
-          put(group, nodes);
+    boolean isData = group > 0;
+    List<NodeId> nodes = new ArrayList<>(layout.nodes(group));
+    nodes.removeIf(node -> !isMember(node));
+    for (int place = 0; place < nodes.size(); place++) {
+      Holder holder = layout.holder(nodes.get(place));
+      if (!holder.isAvailable || (isData && !holder.hasRoomFor(0))) {
+        NodeId next = layout.candidate(isData, nodes, holder.id());
+        if (next != null
+            && (!holder.isAvailable || layout.mayMoveReplica(group, holder.id(), next))) {
+          nodes.set(place, next);
         }
       }
     }
-    if (nodes.stream().filter(available::contains).count() >= REPLICAS) {
+    int replicas = isData ? Layout.REPLICAS : METADATA_REPLICAS;
+    while (nodes.size() < replicas) {
+      NodeId next = layout.candidate(isData, nodes, null);
+      if (next == null) {
+        break;
+      }
+      nodes.add(next);
+    }
+    if (nodes.size() > Layout.REPLICAS
+        && nodes.stream().filter(this::isAvailable).count() >= Layout.REPLICAS) {
       // They would count for majorities without taking part.
-      nodes.removeIf(node -> !available.contains(node));
+      nodes.removeIf(node -> !isAvailable(node));
     }
     while (nodes.size() > replicas) {
       nodes.remove(leastNeeded(nodes));
     }
-    for (NodeId next = candidate(nodes, null, other -> true);
-        nodes.size() < replicas && next != null;
-        next = candidate(nodes, null, other -> true)) {
-      nodes.add(next);
-      put(group, nodes);
-    }
-    spreadOverZones(nodes);
-    put(group, nodes);
-  }
-
-  private void put(int group, List<NodeId> nodes) {
+    spreadOverZones(isData, nodes);
     if (!nodes.isEmpty()) {
-      placements.put(group, new Placement(nodes));
+      layout.place(group, nodes);
     }
   }
 
@@ -113,90 +120,73 @@ public final class PlacementPlan {
   private NodeId leastNeeded(List<NodeId> nodes) {
     return nodes.stream()
         .max(
-            Comparator.comparing((NodeId node) -> !available.contains(node))
+            Comparator.comparing((NodeId node) -> !isAvailable(node))
                 .thenComparing(node -> sharesZone(node, nodes))
-                .thenComparingLong(this::load)
+                .thenComparingInt(node -> layout.holder(node).replicas())
                 .thenComparing(Comparator.naturalOrder()))
         .orElseThrow();
   }
 
   /** Gives a group a replica in another zone if two of its replicas share one. */
-  private void spreadOverZones(List<NodeId> nodes) {
-    for (NodeId node : List.copyOf(nodes)) {
-      if (sharesZone(node, nodes)) {
-        NodeId next = candidate(nodes, node, other -> !isInZoneOfAny(other, nodes));
-        if (next != null) {
-          nodes.set(nodes.indexOf(node), next);
+  private void spreadOverZones(boolean isData, List<NodeId> nodes) {
+    for (int place = 0; place < nodes.size(); place++) {
+      if (sharesZone(nodes.get(place), nodes) && layout.lacksZone(nodes, null)) {
+        NodeId next = layout.candidate(isData, nodes, null);
+        if (next != null && !layout.hasZone(nodes, null, zone(next))) {
+          nodes.set(place, next);
         }
       }
     }
-  }
-
-  /**
-   * The best node for one more replica; null if there is none.
-   *
-   * @param gone whose replica it takes; null if it takes none
-   */
-  private @Nullable NodeId candidate(
-      List<NodeId> nodes, @Nullable NodeId gone, Predicate<NodeId> fits) {
-    List<NodeId> others = nodes.stream().filter(node -> !node.equals(gone)).toList();
-    return available.stream()
-        .filter(node -> !nodes.contains(node))
-        .filter(fits)
-        .min(
-            Comparator.comparing((NodeId node) -> isInZoneOfAny(node, others))
-                .thenComparingLong(this::load)
-                .thenComparing(Comparator.naturalOrder()))
-        .orElse(null);
   }
 
   private String zone(NodeId node) {
-    return Objects.requireNonNull(membership.find(node)).zone();
-  }
-
-  private boolean isInZoneOfAny(NodeId node, List<NodeId> nodes) {
-    return nodes.stream().anyMatch(other -> zone(other).equals(zone(node)));
+    return layout.holder(node).node.zone();
   }
 
   private boolean sharesZone(NodeId node, List<NodeId> nodes) {
-    return isInZoneOfAny(node, nodes.stream().filter(other -> !other.equals(node)).toList());
-  }
-
-  private long load(NodeId node) {
-    return placements.values().stream().filter(group -> group.nodes().contains(node)).count();
-  }
-
-  private long leaderships(NodeId node) {
-    return placements.values().stream().filter(group -> group.first().equals(node)).count();
+    return layout.hasZone(nodes, node, zone(node));
   }
 
   /** Moves replicas from nodes with many to nodes with few, as long as that keeps the zones. */
-  private void balance() {
-    List<NodeId> byLoad = new ArrayList<>(available);
-    boolean moved = true;
-    while (moved) {
-      moved = false;
-      byLoad.sort(Comparator.comparingLong(this::load).thenComparing(Comparator.naturalOrder()));
-      for (int most = byLoad.size() - 1; most > 0 && !moved; most--) {
-        for (int least = 0; least < most && !moved; least++) {
-          moved = moveOne(byLoad.get(most), byLoad.get(least));
+  private void spreadReplicas() {
+    Set<Holder> stuck = new HashSet<>();
+    while (stuck.size() < layout.available().size()) {
+      for (Holder from : layout.available().descendingSet()) {
+        if (!stuck.contains(from)) {
+          if (giveReplica(from)) {
+            break;
+          }
+          stuck.add(from);
         }
       }
     }
   }
 
-  private boolean moveOne(NodeId from, NodeId to) {
-    if (load(from) - load(to) < 2) {
-      return false;
-    }
-    for (Map.Entry<Integer, Placement> group : placements.entrySet()) {
-      List<NodeId> nodes = group.getValue().nodes();
-      List<NodeId> others = nodes.stream().filter(node -> !node.equals(from)).toList();
-      if (nodes.contains(from)
-          && !nodes.contains(to)
-          && (!isInZoneOfAny(to, others) || isInZoneOfAny(from, others))) {
-        group.setValue(group.getValue().replace(from, to));
-        return true;
+  private boolean giveReplica(Holder from) {
+    Set<String> closedZones = new HashSet<>();
+    for (Holder to : layout.available()) {
+      if (layout.replicaCountChange(from.id(), to.id()) >= 0) {
+        return false;
+      }
+      String zone = to.node.zone();
+      if (closedZones.contains(zone)) {
+        continue;
+      }
+      boolean isZoneOpen = false;
+      for (int group : from.groups) {
+        if (isMovable(group) && layout.keepsZones(group, from.id(), zone)) {
+          if (layout.mayMoveReplica(group, from.id(), to.id())) {
+            layout.moveReplica(group, from.id(), to.id());
+            return true;
+          }
+          isZoneOpen = true;
+          if (group > 0 && !to.hasRoomFor(1)) {
+            break;
+          }
+        }
+      }
+      if (!isZoneOpen) {
+        closedZones.add(zone);
       }
     }
     return false;
@@ -204,26 +194,26 @@ public final class PlacementPlan {
 
   /** Has each available node lead about as many groups as the others. */
   private void spreadLeaders() {
-    boolean changed = true;
-    while (changed) {
-      changed = false;
-      for (Map.Entry<Integer, Placement> group : placements.entrySet()) {
-        Placement next = betterLed(group.getValue());
-        changed |= !next.equals(group.getValue());
-        group.setValue(next);
-      }
-    }
+    long edits;
+    do {
+      edits = layout.edits();
+      groups.forEach(this::chooseLeader);
+    } while (layout.edits() != edits);
   }
 
-  private Placement betterLed(Placement placement) {
-    NodeId first = placement.first();
-    NodeId fewest =
-        placement.nodes().stream()
-            .filter(available::contains)
-            .min(Comparator.comparingLong(this::leaderships))
-            .orElse(first);
-    return !available.contains(first) || leaderships(first) - leaderships(fewest) >= 2
-        ? placement.ledBy(fewest)
-        : placement;
+  private void chooseLeader(int group) {
+    List<NodeId> nodes = layout.nodes(group);
+    Holder fewest = null;
+    for (NodeId node : nodes) {
+      Holder holder = layout.holder(node);
+      if (holder.isAvailable && (fewest == null || holder.leaderships < fewest.leaderships)) {
+        fewest = holder;
+      }
+    }
+    if (fewest != null
+        && (!isAvailable(nodes.getFirst())
+            || layout.leaderCountChange(nodes.getFirst(), fewest.id()) < 0)) {
+      layout.moveLeader(group, fewest.id());
+    }
   }
 }

@@ -28,6 +28,9 @@ final class PlacementLoop {
   /** Since when each node has been out of reach; empty while another node leads. */
   private final Map<NodeId, Long> missingSince = new HashMap<>();
 
+  /** Needs no change while no node is away. Planning a large cluster every second would be slow. */
+  private Membership settled = Membership.NONE;
+
   PlacementLoop(
       TableCatalog catalog,
       Predicate<NodeId> isReachable,
@@ -47,8 +50,13 @@ final class PlacementLoop {
       return;
     }
     List<NodeId> away = away(present);
+    if (present.equals(settled) && away.isEmpty()) {
+      return;
+    }
     Membership next = PlacementPlan.next(present, catalog.groupCount(), away);
-    if (!next.equals(present)) {
+    if (next.equals(present)) {
+      settled = away.isEmpty() ? present : Membership.NONE;
+    } else {
       catalog.changeMembership(
           latest -> PlacementPlan.next(latest, catalog.groupCount(), away), _ -> {});
     }

@@ -83,6 +83,59 @@ class PlacementPlanTest {
     assertEquals(5, names(PlacementPlan.next(nodes(12), 4, Set.of()), 0).size());
   }
 
+  private static long dataReplicas(Membership plan, String name) {
+    return plan.placements().keySet().stream()
+        .filter(group -> group > 0 && names(plan, group).contains(name))
+        .count();
+  }
+
+  private static Membership limited(String name, int replicas, Membership membership) {
+    return membership.with(node(membership, new NodeId(name)).limitedTo(replicas));
+  }
+
+  @Test
+  void aNodeGetsNoReplicasBeyondItsLimitAndGivesUpThoseItHas() {
+    Membership plan = PlacementPlan.next(limited("a1", 2, nodes(6)), 12, Set.of());
+    assertEquals(2, dataReplicas(plan, "a1"));
+    assertEquals(10, dataReplicas(plan, "a2"));
+    Membership later = PlacementPlan.next(limited("b1", 1, plan), 12, Set.of());
+    assertEquals(1, dataReplicas(later, "b1"));
+    assertEquals(11, dataReplicas(later, "b2"));
+    assertEquals(later, PlacementPlan.next(later, 12, Set.of()));
+  }
+
+  @Test
+  void aNodeOverItsLimitKeepsReplicasThatNobodyCanTake() {
+    Membership plan = limited("a1", 1, PlacementPlan.next(nodes(3), 3, Set.of()));
+    assertEquals(plan, PlacementPlan.next(plan, 3, Set.of()));
+  }
+
+  @Test
+  void aFoundingGroupKeepsItsNodes() {
+    Placement founders = placement(PlacementPlan.next(nodes(3), 1, Set.of()), 1);
+    Membership founding = nodes(9).with(2, GroupStatus.NEW).with(2, founders).with(1, founders);
+    Membership plan = PlacementPlan.next(founding, 1, Set.of(new NodeId("a1")));
+    assertEquals(founders, placement(plan, 2));
+  }
+
+  @Test
+  void countsNearTheMeanAreLeftAsTheBalancerChoseThem() {
+    Membership plan = PlacementPlan.next(nodes(3), 89, Set.of());
+    NodeId first = new NodeId("a1");
+    Membership chosen = plan;
+    int moved = 0;
+    for (int group = 1; group <= 89; group++) {
+      Membership next = chosen.with(group, placement(chosen, group).ledBy(first));
+      if (!next.equals(chosen) && next.equals(PlacementPlan.next(next, 89, Set.of()))) {
+        chosen = next;
+        moved++;
+      }
+    }
+    long led =
+        chosen.placements().values().stream().filter(one -> one.first().equals(first)).count();
+    assertEquals(33, led, moved + " moved");
+  }
+
   /** Nodes come, go and return in any order. */
   @Test
   void everyPlanKeepsTheRules() {

@@ -1,0 +1,277 @@
+package dev.partita.engine.membership;
+
+import dev.partita.base.NodeId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Placements that are being edited, indexed by node, and the rules that every edit must follow:
+ * zones, replica limits and even counts. {@link PlacementPlan} and the balancer both edit through
+ * it. Not thread-safe.
+ */
+public final class Layout {
+  /** The replicas of a data group. */
+  static final int REPLICAS = 3;
+
+  private final Membership membership;
+  private final Map<Integer, Placement> placements;
+  private final Map<NodeId, Holder> holders = new HashMap<>();
+
+  /** The nodes that can take replicas, those with few first. */
+  private final NavigableSet<Holder> byReplicas =
+      new TreeSet<>(Comparator.comparingInt(Holder::replicas).thenComparing(Holder::id));
+
+  private final Set<String> zones = new HashSet<>();
+
+  /** Of the available nodes. */
+  private int replicaTotal;
+
+  private long edits;
+
+  /** A node and what is placed on it. */
+  static final class Holder {
+    final ClusterNode node;
+    final boolean isAvailable;
+
+    /** In ascending order. */
+    final List<Integer> groups = new ArrayList<>();
+
+    int leaderships;
+
+    private Holder(ClusterNode node, boolean isAvailable) {
+      this.node = node;
+      this.isAvailable = isAvailable;
+    }
+
+    NodeId id() {
+      return node.id();
+    }
+
+    int replicas() {
+      return groups.size();
+    }
+
+    int dataReplicas() {
+      return replicas() - (!groups.isEmpty() && groups.getFirst() == 0 ? 1 : 0);
+    }
+
+    /** Whether its limit allows {@code more} replicas of data groups than it has. */
+    boolean hasRoomFor(int more) {
+      return node.canCarry(dataReplicas() + more);
+    }
+  }
+
+  /** The placements of {@code membership}; only {@code available} nodes take replicas. */
+  public Layout(Membership membership, Collection<NodeId> available) {
+    this.membership = membership;
+    this.placements = new HashMap<>(membership.placements());
+    Set<NodeId> taking = new HashSet<>(available);
+    membership
+        .nodes()
+        .forEach((id, node) -> holders.put(id, new Holder(node, taking.contains(id))));
+    for (int group : placements.keySet().stream().mapToInt(id -> id).sorted().toArray()) {
+      Placement placement = placement(group);
+      for (NodeId node : placement.nodes()) {
+        Holder holder = holders.get(node);
+        if (holder != null) {
+          holder.groups.add(group);
+          holder.leaderships += node.equals(placement.first()) ? 1 : 0;
+        }
+      }
+    }
+    for (Holder holder : holders.values()) {
+      if (holder.isAvailable) {
+        byReplicas.add(holder);
+        zones.add(holder.node.zone());
+        replicaTotal += holder.replicas();
+      }
+    }
+  }
+
+  /** The membership with all edits. */
+  public Membership membership() {
+    return edits == 0 ? membership : membership.placedAs(placements);
+  }
+
+  Holder holder(NodeId node) {
+    return Objects.requireNonNull(holders.get(node));
+  }
+
+  /** The nodes of a group; none if it is not placed. */
+  List<NodeId> nodes(int group) {
+    Placement placement = placements.get(group);
+    return placement == null ? List.of() : placement.nodes();
+  }
+
+  /** How many placements were changed. */
+  long edits() {
+    return edits;
+  }
+
+  private Placement placement(int group) {
+    return Objects.requireNonNull(placements.get(group));
+  }
+
+  /** The available nodes, those with few replicas first. Any edit invalidates its iterators. */
+  NavigableSet<Holder> available() {
+    return byReplicas;
+  }
+
+  /** Places a group, or changes its placement. */
+  public void place(int group, List<NodeId> nodes) {
+    List<NodeId> old = nodes(group);
+    if (old.equals(nodes)) {
+      return;
+    }
+    edits++;
+    placements.put(group, new Placement(nodes));
+    for (NodeId node : old) {
+      Holder holder = holders.get(node);
+      if (holder != null) {
+        holder.leaderships -= node.equals(old.getFirst()) ? 1 : 0;
+        if (!nodes.contains(node)) {
+          count(holder, group, /* isAdded= */ false);
+        }
+      }
+    }
+    holder(nodes.getFirst()).leaderships++;
+    for (NodeId node : nodes) {
+      if (!old.contains(node)) {
+        count(holder(node), group, /* isAdded= */ true);
+      }
+    }
+  }
+
+  private void count(Holder holder, int group, boolean isAdded) {
+    byReplicas.remove(holder);
+    int place = Collections.binarySearch(holder.groups, group);
+    if (isAdded) {
+      holder.groups.add(-place - 1, group);
+    } else {
+      holder.groups.remove(/* index */ place);
+    }
+    if (holder.isAvailable) {
+      byReplicas.add(holder);
+      replicaTotal += isAdded ? 1 : -1;
+    }
+  }
+
+  /** Replaces the replica on {@code from} by one on {@code to}, which leads if that one did. */
+  public void moveReplica(int group, NodeId from, NodeId to) {
+    place(group, placement(group).replace(from, to).nodes());
+  }
+
+  /** Has {@code leader}, which has a replica of the group, lead it. */
+  public void moveLeader(int group, NodeId leader) {
+    place(group, placement(group).ledBy(leader).nodes());
+  }
+
+  /** Whether zones and the limit of {@code to} allow {@link #moveReplica}. */
+  public boolean mayMoveReplica(int group, NodeId from, NodeId to) {
+    Holder target = holder(to);
+    return !placement(group).nodes().contains(to)
+        && (group == 0 || target.hasRoomFor(1))
+        && keepsZones(group, from, target.node.zone());
+  }
+
+  /** Whether a group has as many zones if its replica on {@code from} moves to {@code zone}. */
+  boolean keepsZones(int group, NodeId from, String zone) {
+    List<NodeId> nodes = placement(group).nodes();
+    return !hasZone(nodes, from, zone) || hasZone(nodes, from, holder(from).node.zone());
+  }
+
+  /** Whether one of {@code nodes}, other than {@code except}, is in a zone. */
+  boolean hasZone(List<NodeId> nodes, @Nullable NodeId except, String zone) {
+    for (NodeId node : nodes) {
+      if (!node.equals(except) && holder(node).node.zone().equals(zone)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether an available node is in a zone that {@code nodes}, without {@code except}, lack. */
+  boolean lacksZone(List<NodeId> nodes, @Nullable NodeId except) {
+    for (String zone : zones) {
+      if (!hasZone(nodes, except, zone)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Below zero if moving a replica makes the counts more even, as {@link PlacementPlan} will do by
+   * itself; above zero if that plan would undo the move.
+   */
+  public long replicaCountChange(NodeId from, NodeId to) {
+    return CountRange.of(replicaTotal, byReplicas.size())
+        .change(holder(from).replicas(), holder(to).replicas());
+  }
+
+  /** As {@link #replicaCountChange}, for a leadership. */
+  public long leaderCountChange(NodeId from, NodeId to) {
+    return CountRange.of(placements.size(), byReplicas.size())
+        .change(holder(from).leaderships, holder(to).leaderships);
+  }
+
+  /**
+   * The best node for one more replica: in another zone first, then with few replicas. Null if none
+   * has room.
+   *
+   * @param nodes those that have a replica of the group
+   * @param gone whose replica it takes; null if it takes none
+   */
+  @Nullable NodeId candidate(boolean isData, List<NodeId> nodes, @Nullable NodeId gone) {
+    boolean seeksZone = lacksZone(nodes, gone);
+    NodeId fallback = null;
+    for (Holder holder : byReplicas) {
+      if (!nodes.contains(holder.id()) && (!isData || holder.hasRoomFor(1))) {
+        if (!seeksZone || !hasZone(nodes, gone, holder.node.zone())) {
+          return holder.id();
+        }
+        fallback = fallback == null ? holder.id() : fallback;
+      }
+    }
+    return fallback;
+  }
+
+  /** Whether the limit of a node allows one more replica. */
+  public boolean hasRoom(NodeId node) {
+    return holder(node).hasRoomFor(1);
+  }
+
+  /** The nodes that a new group led by {@code leader} would get; empty if too few have room. */
+  public List<NodeId> votersFor(NodeId leader) {
+    if (!hasRoom(leader)) {
+      return List.of();
+    }
+    List<NodeId> nodes = new ArrayList<>(List.of(leader));
+    while (nodes.size() < Math.min(REPLICAS, byReplicas.size())) {
+      Holder next =
+          byReplicas.stream()
+              .filter(holder -> holder.hasRoomFor(1) && !nodes.contains(holder.id()))
+              .min(
+                  Comparator.comparing((Holder holder) -> hasZone(nodes, null, holder.node.zone()))
+                      .thenComparingInt(Holder::dataReplicas)
+                      .thenComparing(Holder::id))
+              .orElse(null);
+      if (next == null) {
+        return List.of();
+      }
+      nodes.add(next.id());
+    }
+    return nodes;
+  }
+}
