@@ -182,7 +182,8 @@ final class ClusterLink {
   }
 
   /** All replicas are open: admits new nodes and starts to reconcile placements. */
-  void serve(DataGroups groups, Executor background) throws MetadataUnavailableException {
+  void serve(DataGroups groups, Balancer started, Executor background)
+      throws MetadataUnavailableException {
     TableCatalog catalog = groups.catalog();
     ClusterIdentity completed =
         identity.completed(cluster.cluster(), catalog.secret(basics.random()));
@@ -201,7 +202,7 @@ final class ClusterLink {
             network,
             peers::isReachable);
     entry.know(catalog);
-    balancer = new Balancer(catalog);
+    balancer = started;
     new PlacementKeeper(
             cluster.node(),
             catalog,
@@ -210,7 +211,9 @@ final class ClusterLink {
             basics.scheduler(),
             background,
             basics.clock(),
-            PlacementSettings.DEFAULT.replacingAfter(cluster.replaceAfter()))
+            PlacementSettings.DEFAULT
+                .replacingAfter(cluster.replaceAfter())
+                .calmAtMost(basics.configuration().balance().after()))
         .start();
   }
 

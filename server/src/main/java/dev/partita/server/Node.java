@@ -4,6 +4,7 @@ import dev.partita.access.audit.AuditSettings;
 import dev.partita.access.audit.FileAuditLog;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
+import dev.partita.engine.balance.Balancer;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.http.HttpServer;
@@ -94,10 +95,12 @@ public final class Node implements AutoCloseable {
     for (Region region : regions) {
       services.add(new RegionServices(parts, region, shared));
       routes.put(region.name(), services.getLast().routes());
-    }
-    ClusterLink cluster = home.link();
-    if (cluster != null) {
-      cluster.serve(home.groups(), parts.open(Executors.newVirtualThreadPerTaskExecutor()));
+      Balancer balancer = BalanceWiring.start(region);
+      ClusterLink cluster = region.link();
+      if (cluster != null) {
+        cluster.serve(
+            region.groups(), balancer, parts.open(Executors.newVirtualThreadPerTaskExecutor()));
+      }
     }
     if (links != null) {
       parts.open(links).start(); // They are closed before their receivers.

@@ -26,7 +26,9 @@ public enum PeerMessage {
   REGION_REQUEST(41),
   REMOVE_REGION(42),
   GROUPS(45),
-  ADMIN_COMMAND(50);
+  ADMIN_COMMAND(50),
+  LOAD_REPORT(51),
+  SPLIT_KEY(52);
 
   private final int kind;
 

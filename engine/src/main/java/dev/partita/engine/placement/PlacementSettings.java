@@ -18,4 +18,9 @@ public record PlacementSettings(Duration interval, Duration replaceAfter, Durati
   public PlacementSettings replacingAfter(Duration time) {
     return new PlacementSettings(interval, time, calm);
   }
+
+  /** With a handover that waits no longer than {@code time}. */
+  public PlacementSettings calmAtMost(Duration time) {
+    return new PlacementSettings(interval, replaceAfter, time.compareTo(calm) < 0 ? time : calm);
+  }
 }

@@ -1,0 +1,180 @@
+package dev.partita.engine.balance;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.balance.Backoffs.Subject;
+import dev.partita.engine.balance.NodeReport.Part;
+import dev.partita.engine.balance.NodeReport.Replica;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.GroupStatus.State;
+import dev.partita.engine.metadata.PartitionMap;
+import dev.partita.engine.metadata.PartitionPlacement;
+import dev.partita.engine.metadata.PartitionSplit;
+import dev.partita.engine.metadata.PropagatedIndex;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.move.MovePhase;
+import dev.partita.engine.move.MoveProgress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Combines a complete survey with the catalog and the running moves into the planner's input. */
+final class ClusterView {
+  private final Survey survey;
+  private final TableCatalog catalog;
+  private final Backoffs backoffs;
+  private final Map<Integer, Sum> sums = new HashMap<>();
+  private final Set<Integer> busy = new HashSet<>();
+
+  /** What the replicas of a group have reported together. */
+  private static final class Sum {
+    final Map<Long, Part> parts = new LinkedHashMap<>();
+    long bytes;
+    double load;
+    boolean isMeasured;
+  }
+
+  ClusterView(Survey survey, TableCatalog catalog, List<MoveProgress> moves, Backoffs backoffs) {
+    this.survey = survey;
+    this.catalog = catalog;
+    this.backoffs = backoffs;
+    survey.groups.forEach(group -> sums.put(group, sum(group)));
+    moves.forEach(this::anticipate);
+    Set<Integer> draining = new HashSet<>(survey.groups);
+    draining.removeIf(group -> survey.membership.state(group) != State.DRAINING);
+    for (TableDescriptor table : catalog.allTables().values()) {
+      for (PartitionMap map : table.maps()) {
+        PartitionSplit split = map.split();
+        if (split != null) {
+          busy.add(map.partitions().get(map.placeOf(split.parent())).group().value());
+        }
+        if (!draining.isEmpty()) {
+          listAll(map, draining);
+        }
+      }
+    }
+  }
+
+  /**
+   * The load of all replicas counts for the group. So it does not depend on which of them leads,
+   * although each serves the eventually consistent reads of its own node's clients.
+   */
+  private Sum sum(int group) {
+    Sum sum = new Sum();
+    NodeId leader = survey.leader(group);
+    if (leader == null || survey.membership.state(group) == State.FOUNDING) {
+      sum.isMeasured = true;
+      return sum;
+    }
+    Replica led = Objects.requireNonNull(survey.replica(leader, group));
+    led.parts().forEach(part -> sum.parts.put(part.id(), part));
+    sum.bytes = led.bytes();
+    sum.load = led.load();
+    // A handover is still to come unless the first node leads.
+    sum.isMeasured = led.isMeasured() && leader.equals(survey.nodes(group).getFirst());
+    for (NodeId node : survey.nodes(group)) {
+      Replica follower = node.equals(leader) ? null : survey.replica(node, group);
+      if (follower != null) {
+        sum.load += follower.load();
+        follower.parts().forEach(part -> sum.parts.merge(part.id(), part, ClusterView::withLoadOf));
+      }
+    }
+    return sum;
+  }
+
+  private static Part withLoadOf(Part part, Part other) {
+    return new Part(
+        part.mapId(),
+        part.id(),
+        part.bytes(),
+        part.load() + other.load(),
+        part.dividesLoad(),
+        part.dividesBytes());
+  }
+
+  /** Counts a moving partition for its target. */
+  private void anticipate(MoveProgress move) {
+    busy.add(move.source().value());
+    busy.add(move.target().value());
+    Sum source = sums.get(move.source().value());
+    Sum target = sums.get(move.target().value());
+    if (source != null && target != null && move.phase() != MovePhase.ABANDONING) {
+      Part part = source.parts.remove(move.partition().value());
+      if (part != null) {
+        source.bytes -= part.bytes();
+        source.load -= part.load();
+        target.bytes += part.bytes();
+        target.load += part.load();
+      }
+    }
+  }
+
+  /** Reports omit small and idle partitions, but a draining group must give up those too. */
+  private void listAll(PartitionMap map, Set<Integer> draining) {
+    for (PartitionPlacement placement : map.partitions()) {
+      if (draining.contains(placement.group().value())) {
+        long id = placement.partition().value();
+        Objects.requireNonNull(sums.get(placement.group().value()))
+            .parts
+            .putIfAbsent(id, new Part(map.tableId(), id, 0, 0, false, false));
+      }
+    }
+  }
+
+  /** The groups in which a move or split is under way. */
+  Set<Integer> busyGroups() {
+    return busy;
+  }
+
+  /** The planner's input. The reports on {@code changed} groups may precede their last change. */
+  ClusterLoad load(Set<Integer> changed) {
+    List<ClusterLoad.Node> nodes = new ArrayList<>();
+    for (ClusterNode node : survey.membership.members()) {
+      if (node.state() == ClusterNode.State.ACTIVE) {
+        NodeReport report = survey.report(node.id());
+        nodes.add(new ClusterLoad.Node(node.id(), report.processors(), report.isShortOfSpace()));
+      }
+    }
+    List<GroupLoad> groups = new ArrayList<>();
+    for (int group : survey.groups) {
+      Sum sum = Objects.requireNonNull(sums.get(group));
+      groups.add(
+          new GroupLoad(
+              group,
+              sum.bytes,
+              Math.max(0, sum.load),
+              movable(sum),
+              busy.contains(group),
+              sum.isMeasured && !changed.contains(group),
+              backoffs.holds(Subject.TARGET, group)));
+    }
+    return new ClusterLoad(survey.membership, catalog.groupCount(), nodes, groups);
+  }
+
+  private List<PartitionLoad> movable(Sum sum) {
+    List<PartitionLoad> partitions = new ArrayList<>();
+    for (Part part : sum.parts.values()) {
+      TableDescriptor table = catalog.owner(part.mapId());
+      if (table != null && table.servesItems() && !backoffs.holds(Subject.MOVE, part.id())) {
+        PropagatedIndex index = table.derived().propagatedIndex(part.mapId());
+        boolean maySplit = !backoffs.holds(Subject.SPLIT, part.id());
+        partitions.add(
+            new PartitionLoad(
+                table.name(),
+                index == null ? null : index.name(),
+                part.mapId(),
+                part.id(),
+                part.bytes(),
+                part.load(),
+                maySplit && part.dividesLoad(),
+                maySplit && part.dividesBytes()));
+      }
+    }
+    return partitions;
+  }
+}

@@ -1,0 +1,224 @@
+package dev.partita.engine.balance;
+
+import static dev.partita.engine.balance.Dimension.BYTES;
+import static dev.partita.engine.balance.Dimension.LOAD;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.membership.GroupStatus.State;
+import dev.partita.engine.membership.Layout;
+import dev.partita.engine.membership.Membership;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster as it would be after the steps proposed so far, and what a further change would gain.
+ *
+ * <p>The cost of a dimension is the sum of the squared relative deviations of all nodes from the
+ * mean. A gain is a decrease of that cost. The excess counts only deviations beyond {@link #MILD}.
+ */
+final class Draft {
+  /** The balancer stops this near to the mean. */
+  static final double MILD = 0.1;
+
+  /** A replica of this size is copied in about an hour. */
+  static final long GROUP_BYTES_MAX = 400_000_000_000L;
+
+  /** In multiples of the minimum load. One writer is busy at about this load. */
+  private static final double GROUP_LOAD_MAX = 50;
+
+  /** While all writers are busy, a group may exceed its even share of the load by this factor. */
+  private static final double GROUP_SHARE_MAX = 1.25;
+
+  /**
+   * The giver must stay this much of the mean above where the taker was, or noise moves it back.
+   */
+  private static final double FRICTION = 0.05;
+
+  final BalanceSettings settings;
+  final int initialGroups;
+  final List<Host> hosts = new ArrayList<>();
+  final List<Bin> bins = new ArrayList<>();
+  final List<Step> steps = new ArrayList<>();
+
+  /** How many groups the processors of all nodes can keep busy. */
+  final int writers;
+
+  private final Membership membership;
+  private final Map<NodeId, Host> hostsById = new HashMap<>();
+
+  /** By dimension: the sum over all groups. */
+  private final double[] totals = new double[2];
+
+  /** By dimension: the mean of the nodes; 0 if the dimension is not balanced. */
+  private final double[] means = new double[2];
+
+  private @Nullable Layout layout;
+  private int lastGroup;
+  private int keptGroups;
+
+  Draft(ClusterLoad cluster, BalanceSettings settings) {
+    this.settings = settings;
+    this.membership = cluster.membership();
+    this.initialGroups = cluster.initialGroups();
+    for (ClusterLoad.Node node : cluster.nodes()) {
+      Host host = new Host(node, Objects.requireNonNull(membership.find(node.id())).zone());
+      hosts.add(host);
+      hostsById.put(host.id, host);
+    }
+    this.writers = hosts.stream().mapToInt(host -> host.writers).sum();
+    for (GroupLoad group : cluster.groups()) {
+      List<NodeId> nodes = Objects.requireNonNull(membership.placements().get(group.id())).nodes();
+      Bin bin = new Bin(group, membership.state(group.id()), hosts(nodes));
+      bin.leader().isMeasured &= group.isMeasured();
+      add(bin);
+    }
+    for (Dimension dimension : Dimension.values()) {
+      double most = hosts.stream().mapToDouble(host -> host.amount(dimension)).max().orElse(0);
+      double sum = hosts.stream().mapToDouble(host -> host.amount(dimension)).sum();
+      means[index(dimension)] = most < dimension.minimum(settings) ? 0 : sum / hosts.size();
+    }
+  }
+
+  private static int index(Dimension dimension) {
+    return dimension == LOAD ? 0 : 1;
+  }
+
+  private List<Host> hosts(List<NodeId> nodes) {
+    List<Host> found = new ArrayList<>(nodes.size());
+    nodes.forEach(node -> found.add(Objects.requireNonNull(hostsById.get(node))));
+    return found;
+  }
+
+  private void add(Bin bin) {
+    bins.add(bin);
+    bin.leader().take(LOAD, bin);
+    bin.hosts.forEach(host -> host.take(BYTES, bin));
+    totals[index(LOAD)] += bin.amount(LOAD);
+    totals[index(BYTES)] += bin.amount(BYTES);
+    lastGroup = Math.max(lastGroup, bin.id);
+    keptGroups += bin.isDraining() ? 0 : 1;
+  }
+
+  /** The placements, with the rules that their changes must follow. */
+  Layout layout() {
+    if (layout == null) {
+      layout = new Layout(membership, hostsById.keySet());
+    }
+    return layout;
+  }
+
+  /** How many groups are not draining. */
+  int keptGroups() {
+    return keptGroups;
+  }
+
+  double total(Dimension dimension) {
+    return totals[index(dimension)];
+  }
+
+  /** A node's amount as a multiple of the mean; 1 if the dimension is not balanced. */
+  double level(Dimension dimension, Host host) {
+    double mean = means[index(dimension)];
+    return mean == 0 ? 1 : host.amount(dimension) / mean;
+  }
+
+  /** What one group should not exceed. */
+  double groupMax(Dimension dimension) {
+    return dimension == BYTES
+        ? GROUP_BYTES_MAX
+        : Math.max(GROUP_LOAD_MAX * settings.loadMin(), GROUP_SHARE_MAX * total(LOAD) / writers);
+  }
+
+  /** The gain if a node gets {@code amount} more, or less if that is negative. */
+  double gain(Dimension dimension, Host host, double amount) {
+    double mean = means[index(dimension)];
+    if (mean == 0) {
+      return 0;
+    }
+    double change = amount / mean;
+    return -change * (2 * (host.amount(dimension) / mean - 1) + change);
+  }
+
+  /** By how much the excess of the loads grows if a node leads {@code load} more. */
+  double addedExcess(Host host, double load) {
+    double mean = means[index(LOAD)];
+    return mean == 0
+        ? 0
+        : excess((host.amount(LOAD) + load) / mean) - excess(host.amount(LOAD) / mean);
+  }
+
+  private static double excess(double level) {
+    double beyond = Math.max(0, Math.abs(level - 1) - MILD);
+    return beyond * beyond;
+  }
+
+  /** As {@link #gain(Dimension, Host, double)}, less the friction. */
+  double netGain(Dimension dimension, Host host, double amount) {
+    double mean = means[index(dimension)];
+    return mean == 0 ? 0 : gain(dimension, host, amount) - FRICTION * Math.abs(amount) / mean;
+  }
+
+  /**
+   * The gain in one dimension if {@code amount} moves between groups.
+   *
+   * @param isNet whether friction is deducted
+   */
+  double gain(Dimension dimension, Bin source, Bin target, double amount, boolean isNet) {
+    return side(dimension, source, target, -amount, isNet)
+        + side(dimension, target, source, amount, isNet);
+  }
+
+  private double side(Dimension dimension, Bin bin, Bin other, double amount, boolean isNet) {
+    double gain = 0;
+    int count = dimension == LOAD ? 1 : bin.hosts.size();
+    for (int place = 0; place < count; place++) {
+      Host host = bin.hosts.get(place);
+      if (dimension == LOAD ? !other.leader().equals(host) : !other.hosts.contains(host)) {
+        gain += isNet ? netGain(dimension, host, amount) : gain(dimension, host, amount);
+      }
+    }
+    return gain;
+  }
+
+  /** An empty group that {@code leader} could lead, not yet added; null if nodes lack room. */
+  @Nullable Bin possibleGroup(Host leader) {
+    List<Host> voters = hosts(layout().votersFor(leader.id));
+    if (voters.isEmpty() || voters.stream().anyMatch(host -> !host.hasSpace)) {
+      return null;
+    }
+    GroupLoad empty = new GroupLoad(lastGroup + 1, 0, 0, List.of(), false, true, false);
+    return new Bin(empty, State.FOUNDING, voters);
+  }
+
+  /** Proposes to add a {@link #possibleGroup}. */
+  void addGroup(Bin bin, String reason) {
+    add(bin);
+    layout().place(bin.id, bin.hosts.stream().map(host -> host.id).toList());
+    steps.add(new Step.AddGroup(bin.leader().id, reason));
+  }
+
+  void moveLeader(Bin bin, Host to, String reason) {
+    Host from = bin.leader();
+    from.drop(LOAD, bin);
+    to.take(LOAD, bin);
+    bin.hosts.remove(to);
+    bin.hosts.addFirst(to);
+    bin.isTaken = true;
+    layout().moveLeader(bin.id, to.id);
+    steps.add(new Step.MoveLeader(bin.id, from.id, to.id, reason));
+  }
+
+  /** Proposes to move a follower. */
+  void moveReplica(Bin bin, Host from, Host to, String reason) {
+    from.drop(BYTES, bin);
+    to.take(BYTES, bin);
+    bin.hosts.set(bin.hosts.indexOf(from), to);
+    bin.isTaken = true;
+    layout().moveReplica(bin.id, from.id, to.id);
+    steps.add(new Step.MoveReplica(bin.id, from.id, to.id, (long) bin.amount(BYTES), reason));
+  }
+}

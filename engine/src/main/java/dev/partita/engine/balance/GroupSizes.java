@@ -1,0 +1,205 @@
+package dev.partita.engine.balance;
+
+import static dev.partita.engine.balance.Dimension.BYTES;
+import static dev.partita.engine.balance.Dimension.LOAD;
+
+import dev.partita.engine.balance.Imbalance.Kind;
+import dev.partita.engine.balance.Imbalance.Severity;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps groups within their maximum and their number near what the cluster needs: empties draining
+ * groups, relieves overfull ones, adds groups when the others are full and retires surplus ones.
+ */
+final class GroupSizes {
+  /** Groups are retired only down to this average fill, far from where they are added. */
+  private static final double SURPLUS_FILL = 0.4;
+
+  private static final int TARGETS_COMPARED = 4;
+
+  /** How many groups that still hold partitions may drain at once. */
+  private static final int DRAINS_MAX = 8;
+
+  private final Draft draft;
+
+  GroupSizes(Draft draft) {
+    this.draft = draft;
+  }
+
+  /** Adds overfull groups and a surplus of groups to {@code found}. */
+  void findImbalances(Map<Imbalance, Severity> found) {
+    for (Dimension dimension : Dimension.values()) {
+      overfull(dimension).forEach(bin -> found.put(imbalance(dimension, bin), Severity.SEVERE));
+    }
+    if (draft.keptGroups() > groupsNeeded()) {
+      found.put(Imbalance.SURPLUS, Severity.SEVERE);
+    }
+  }
+
+  private static Imbalance imbalance(Dimension dimension, Bin bin) {
+    return new Imbalance(Kind.GROUP_HIGH, dimension, Integer.toString(bin.id));
+  }
+
+  private List<Bin> overfull(Dimension dimension) {
+    double max = draft.groupMax(dimension);
+    return draft.bins.stream()
+        .filter(bin -> bin.amount(dimension) > max && !bin.isDraining())
+        .toList();
+  }
+
+  private int groupsNeeded() {
+    double forBytes = Math.ceil(draft.total(BYTES) / (SURPLUS_FILL * Draft.GROUP_BYTES_MAX));
+    return Math.max(Math.max(draft.initialGroups, draft.writers), (int) forBytes);
+  }
+
+  /** Moves one partition out of each draining group, however small. */
+  void emptyDraining() {
+    List<Bin> sources =
+        draft.bins.stream()
+            .filter(bin -> bin.isDraining() && !bin.isTaken && !bin.partitions.isEmpty())
+            .toList();
+    Deque<Bin> targets = sources.isEmpty() ? new ArrayDeque<>() : emptiest(draft.bins, BYTES);
+    for (Bin source : sources) {
+      PartitionLoad partition = source.partitions.getFirst();
+      targets.stream()
+          .limit(TARGETS_COMPARED)
+          .max(
+              Comparator.comparingDouble(
+                  target -> nodeGain(source, target, partition.load(), (double) partition.bytes())))
+          .ifPresent(target -> {
+            targets.remove(target);
+            new Transfer(BYTES, source, target, partition, /* share= */ 1, /* score= */ 1)
+                .propose(draft, "group " + source.id + " is draining");
+          });
+    }
+  }
+
+  private static Deque<Bin> emptiest(List<Bin> bins, Dimension dimension) {
+    return new ArrayDeque<>(
+        bins.stream()
+            .filter(Bin::accepts)
+            .sorted(Comparator.comparingDouble(bin -> bin.amount(dimension)))
+            .toList());
+  }
+
+  private double nodeGain(Bin source, Bin target, double load, double bytes) {
+    return draft.gain(LOAD, source, target, load, /* isNet= */ false)
+        + draft.gain(BYTES, source, target, bytes, /* isNet= */ false);
+  }
+
+  /** Moves a partition out of each group that has been overfull for long, and adds groups. */
+  void relieveOverfull(Dimension dimension, Set<Imbalance> due) {
+    List<Bin> sources = new ArrayList<>(overfull(dimension));
+    sources.removeIf(bin -> !due.contains(imbalance(dimension, bin)));
+    if (sources.isEmpty()) {
+      return;
+    }
+    sources.sort(Comparator.comparingDouble(bin -> -bin.amount(dimension)));
+    List<Bin> roomy =
+        draft.bins.stream()
+            .filter(bin -> !bin.isDraining() && room(BYTES, bin) > 0 && room(dimension, bin) > 0)
+            .toList();
+    addGroups(dimension, sources, roomy);
+    Deque<Bin> targets = emptiest(roomy.stream().filter(Bin::isFree).toList(), dimension);
+    for (Bin source : sources) {
+      Transfer best = null;
+      double bestGain = Double.NEGATIVE_INFINITY;
+      for (Bin target : targets.stream().limit(source.isFree() ? TARGETS_COMPARED : 0).toList()) {
+        Transfer transfer = target.isTaken ? null : relief(dimension, source, target);
+        if (transfer != null) {
+          PartitionLoad partition = transfer.partition();
+          double gain = nodeGain(source, target, partition.load(), (double) partition.bytes());
+          if (gain > bestGain) {
+            best = transfer;
+            bestGain = gain;
+          }
+        }
+      }
+      if (best != null) {
+        targets.remove(best.target());
+        best.propose(draft, describe(dimension, source));
+      }
+    }
+  }
+
+  private double room(Dimension dimension, Bin bin) {
+    return Transfer.ROOM * draft.groupMax(dimension) - bin.amount(dimension);
+  }
+
+  /** The transfer that leaves both groups most even. */
+  private @Nullable Transfer relief(Dimension dimension, Bin source, Bin target) {
+    double gap = source.amount(dimension) - target.amount(dimension);
+    return Transfer.best(
+        draft,
+        dimension,
+        source,
+        target,
+        (load, bytes) -> {
+          double amount = dimension == LOAD ? load : bytes;
+          return Transfer.fits(draft, BYTES, source, target, bytes)
+                  && Transfer.fits(draft, dimension, source, target, amount)
+              ? amount * (gap - amount)
+              : 0;
+        });
+  }
+
+  /** Adds groups while the excess outweighs the room, but only as many as can be filled at once. */
+  private void addGroups(Dimension dimension, List<Bin> sources, List<Bin> roomy) {
+    double max = draft.groupMax(dimension);
+    double lacking =
+        sources.stream().mapToDouble(bin -> bin.amount(dimension) - max).sum()
+            - roomy.stream().mapToDouble(bin -> room(dimension, bin)).sum();
+    int targets = roomy.size();
+    for (Bin source : sources) {
+      if (lacking <= 0 || (dimension == LOAD && draft.keptGroups() >= draft.writers)) {
+        return;
+      }
+      Bin added = targets-- > 0 ? null : possibleGroup(dimension);
+      if (added != null && relief(dimension, source, added) != null) {
+        draft.addGroup(added, describe(dimension, source) + ", and the other groups are full");
+        lacking -= room(dimension, added);
+      }
+    }
+  }
+
+  private @Nullable Bin possibleGroup(Dimension dimension) {
+    return draft.hosts.stream()
+        .filter(host -> host.hasSpace && (dimension == BYTES || host.hasIdleWriter()))
+        .filter(host -> draft.layout().hasRoom(host.id))
+        .min(Comparator.comparingInt(host -> host.bins(LOAD).size()))
+        .map(draft::possibleGroup)
+        .orElse(null);
+  }
+
+  /** Drains the smallest groups that the cluster does not need. */
+  void retireSurplus() {
+    int needed = groupsNeeded();
+    long draining =
+        draft.bins.stream().filter(bin -> bin.isDraining() && !bin.partitions.isEmpty()).count();
+    // A group that is being founded may still fail, so it does not count.
+    long ready = draft.bins.stream().filter(Bin::isReady).count();
+    String reason = "the cluster has " + ready + " groups and needs at most " + needed;
+    draft.bins.stream()
+        .filter(Bin::isFree)
+        .sorted(
+            Comparator.comparingDouble((Bin bin) -> bin.amount(BYTES))
+                .thenComparingInt(bin -> -bin.id))
+        .limit(Math.max(0, Math.min(ready - needed, DRAINS_MAX - draining)))
+        .forEach(bin -> {
+          bin.isTaken = true;
+          draft.steps.add(new Step.RetireGroup(bin.id, reason));
+        });
+  }
+
+  private static String describe(Dimension dimension, Bin bin) {
+    return "group %d %s, too much for one group"
+        .formatted(bin.id, dimension.describe(bin.amount(dimension)));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.partita.engine.balance;
+
+import dev.partita.base.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A node in a {@link Draft}. */
+final class Host {
+  private static final int PROCESSORS_PER_WRITER = 8;
+
+  final NodeId id;
+  final String zone;
+  final boolean hasSpace;
+
+  /** How many led groups its processors can keep busy: each group has one writer. */
+  final int writers;
+
+  private final List<Bin> led = new ArrayList<>();
+  private final List<Bin> held = new ArrayList<>();
+  private double load;
+  private double bytes;
+
+  /** Whether the load of all groups that it leads is certain. */
+  boolean isMeasured = true;
+
+  Host(ClusterLoad.Node node, String zone) {
+    this.id = node.id();
+    this.zone = zone;
+    this.hasSpace = !node.isShortOfSpace();
+    this.writers = Math.max(1, node.processors() / PROCESSORS_PER_WRITER);
+  }
+
+  /** The groups that count for it in a dimension. */
+  List<Bin> bins(Dimension dimension) {
+    return dimension == Dimension.LOAD ? led : held;
+  }
+
+  double amount(Dimension dimension) {
+    return dimension == Dimension.LOAD ? load : bytes;
+  }
+
+  void add(Dimension dimension, double amount) {
+    if (dimension == Dimension.LOAD) {
+      load += amount;
+    } else {
+      bytes += amount;
+    }
+  }
+
+  /** A group counts for it from now on. */
+  void take(Dimension dimension, Bin bin) {
+    bins(dimension).add(bin);
+    add(dimension, bin.amount(dimension));
+  }
+
+  void drop(Dimension dimension, Bin bin) {
+    bins(dimension).remove(bin);
+    add(dimension, -bin.amount(dimension));
+  }
+
+  /** Whether it has processors for the writer of one more group. */
+  boolean hasIdleWriter() {
+    return keptGroups() < writers;
+  }
+
+  /** How many groups it leads that are not draining. */
+  long keptGroups() {
+    return led.stream().filter(bin -> !bin.isDraining()).count();
+  }
+}

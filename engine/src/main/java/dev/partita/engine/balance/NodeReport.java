@@ -1,0 +1,136 @@
+package dev.partita.engine.balance;
+
+import dev.partita.base.NodeId;
+import dev.partita.storage.format.FieldReader;
+import dev.partita.storage.format.FieldWriter;
+import java.util.List;
+
+/**
+ * What a node tells the balancer. The bytes are listed in {@code docs/internals/formats.md}.
+ *
+ * @param replicas those that were asked for and exist
+ */
+record NodeReport(int processors, boolean isShortOfSpace, List<Replica> replicas) {
+  /** A replica lists this many of its busiest partitions, and as many of its largest. */
+  static final int LISTED = 32;
+
+  private static final int PART_BYTES_MAX = 56;
+  private static final int REPLICA_BYTES_MAX = 2 * LISTED * PART_BYTES_MAX + 1_024;
+
+  /** Loads are sent in thousandths. */
+  private static final double LOAD_SCALE = 1_000;
+
+  private static final int PROCESSORS = 1;
+  private static final int SHORT_OF_SPACE = 2;
+  private static final int REPLICA = 3;
+
+  private static final int ID = 1;
+  private static final int BYTES = 2;
+  private static final int LOAD = 3;
+  private static final int VOTER = 4;
+  private static final int CAUGHT_UP = 5;
+  private static final int MEASURED = 6;
+  private static final int PART = 7;
+  private static final int LEADS = 8;
+  private static final int MAP = 4;
+  private static final int DIVIDES_LOAD = 5;
+  private static final int DIVIDES_BYTES = 6;
+
+  /**
+   * A replica of a data group.
+   *
+   * @param voters known only to the leader, like the sizes
+   * @param load served by this replica; followers serve eventually consistent reads
+   * @param isMeasured whether the load rests on enough samples
+   */
+  record Replica(
+      int group,
+      boolean leads,
+      List<NodeId> voters,
+      boolean isCaughtUp,
+      long bytes,
+      double load,
+      boolean isMeasured,
+      List<Part> parts) {}
+
+  /** A partition in a replica; see {@link PartitionLoad}. */
+  record Part(
+      int mapId, long id, long bytes, double load, boolean dividesLoad, boolean dividesBytes) {}
+
+  /** The longest report about so many replicas. */
+  static long bytesMax(int replicas) {
+    return (1L + replicas) * REPLICA_BYTES_MAX;
+  }
+
+  byte[] encode() {
+    FieldWriter fields =
+        new FieldWriter()
+            .integer(PROCESSORS, processors)
+            .integer(SHORT_OF_SPACE, bit(isShortOfSpace));
+    replicas.forEach(replica -> fields.nested(REPLICA, encode(replica)));
+    return fields.toRecord();
+  }
+
+  private static FieldWriter encode(Replica replica) {
+    FieldWriter fields =
+        new FieldWriter()
+            .integer(ID, replica.group)
+            .integer(BYTES, replica.bytes)
+            .integer(LOAD, Math.round(replica.load * LOAD_SCALE))
+            .integer(CAUGHT_UP, bit(replica.isCaughtUp))
+            .integer(MEASURED, bit(replica.isMeasured))
+            .integer(LEADS, bit(replica.leads));
+    replica.voters.forEach(voter -> fields.text(VOTER, voter.text()));
+    for (Part part : replica.parts) {
+      fields.nested(
+          PART,
+          new FieldWriter()
+              .integer(ID, part.id)
+              .integer(BYTES, part.bytes)
+              .integer(LOAD, Math.round(part.load * LOAD_SCALE))
+              .integer(MAP, part.mapId)
+              .integer(DIVIDES_LOAD, bit(part.dividesLoad))
+              .integer(DIVIDES_BYTES, bit(part.dividesBytes)));
+    }
+    return fields;
+  }
+
+  /** Reads what {@link #encode} wrote; throws if it is malformed. */
+  static NodeReport decode(byte[] record) {
+    FieldReader fields = FieldReader.ofRecord(record);
+    return new NodeReport(
+        (int) fields.integer(PROCESSORS, 1),
+        flag(fields, SHORT_OF_SPACE),
+        fields.nested(REPLICA).stream().map(NodeReport::replica).toList());
+  }
+
+  private static Replica replica(FieldReader fields) {
+    return new Replica(
+        (int) fields.integer(ID, 0),
+        flag(fields, LEADS),
+        fields.texts(VOTER).stream().map(NodeId::new).toList(),
+        flag(fields, CAUGHT_UP),
+        fields.integer(BYTES, 0),
+        fields.integer(LOAD, 0) / LOAD_SCALE,
+        flag(fields, MEASURED),
+        fields.nested(PART).stream().map(NodeReport::part).toList());
+  }
+
+  private static Part part(FieldReader fields) {
+    return new Part(
+        (int) fields.integer(MAP, 0),
+        fields.integer(ID, 0),
+        fields.integer(BYTES, 0),
+        fields.integer(LOAD, 0) / LOAD_SCALE,
+        flag(fields, DIVIDES_LOAD),
+        flag(fields, DIVIDES_BYTES));
+  }
+
+  private static int bit(boolean flag) {
+    return flag ? 1 : 0;
+  }
+
+  private static boolean flag(FieldReader fields, int field) {
+    return fields.integer(field, 0) != 0;
+  }
+}

@@ -1,0 +1,245 @@
+package dev.partita.engine.balance;
+
+import dev.partita.base.Clock;
+import dev.partita.base.NodeId;
+import dev.partita.engine.balance.Backoffs.Subject;
+import dev.partita.engine.membership.Layout;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.move.MoveEnding;
+import dev.partita.replication.AppendOutcome;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts as many steps of a round as the bandwidth allows; the next round proposes the others
+ * again. Used by one thread at a time, except for {@link #started}.
+ */
+final class StepRunner {
+  private static final Logger LOGGER = LoggerFactory.getLogger(StepRunner.class);
+
+  /** Moves share one budget, so more at once would only make each slower. */
+  static final int MOVES_MAX = 4;
+
+  private static final int NEW_GROUPS_MAX = 4;
+
+  private final TableCatalog catalog;
+  private final ClusterChanges changes;
+  private final LoadSource source;
+  private final Backoffs backoffs;
+  private final Clock clock;
+  private final long bytesPerSecond;
+  private final Map<Step.Kind, Long> started = new ConcurrentHashMap<>();
+
+  /** Requests whose effect the catalog may not show yet. */
+  private final AtomicInteger pending = new AtomicInteger();
+
+  /** The endings that were looked at, by the ids of their moves. */
+  private Set<Long> seenEndings = Set.of();
+
+  /** Replicas are copied at their own speed. Nothing else is copied until the budget has paid. */
+  private long paidNanos;
+
+  StepRunner(
+      TableCatalog catalog,
+      ClusterChanges changes,
+      LoadSource source,
+      Backoffs backoffs,
+      Clock clock,
+      long bytesPerSecond) {
+    this.catalog = catalog;
+    this.changes = changes;
+    this.source = source;
+    this.backoffs = backoffs;
+    this.clock = clock;
+    this.bytesPerSecond = bytesPerSecond;
+    this.paidNanos = clock.monotonicNanos();
+  }
+
+  long started(Step.Kind kind) {
+    return started.getOrDefault(kind, 0L);
+  }
+
+  boolean hasPending() {
+    return pending.get() > 0;
+  }
+
+  /** Backs off from moves that were abandoned or cancelled. Returns whether any move has ended. */
+  boolean noteEndings() {
+    Set<Long> present = new HashSet<>();
+    boolean hasEnded = false;
+    for (MoveEnding ending : changes.endings()) {
+      long id = ending.move().child().value();
+      present.add(id);
+      if (!seenEndings.contains(id)) {
+        hasEnded = true;
+        if (ending.result() == MoveEnding.Result.COMPLETED) {
+          backoffs.succeeded(Subject.TARGET, ending.move().target().value());
+        } else {
+          backoffs.failed(Subject.TARGET, ending.move().target().value());
+          backoffs.failed(Subject.MOVE, ending.move().partition().value());
+        }
+      }
+    }
+    seenEndings = present;
+    return hasEnded;
+  }
+
+  /** Starts steps that were planned from {@code survey}, and returns the groups they involve. */
+  Set<Integer> start(List<Step> steps, Survey survey) {
+    Round round = new Round(survey);
+    steps.forEach(round::start);
+    if (!round.placements.isEmpty()) {
+      place(round.placements, survey.membership);
+    }
+    return round.groups;
+  }
+
+  /** What one round has started. */
+  private final class Round {
+    final Survey survey;
+    final List<Step> placements = new ArrayList<>();
+    final Set<Integer> groups = new HashSet<>();
+    final Set<String> splitTables = new HashSet<>();
+    int moves = changes.moves().size();
+    int added;
+
+    /** A copy has had to wait. Those behind it wait too, or it might never get its turn. */
+    boolean isBudgetSpent;
+
+    Round(Survey survey) {
+      this.survey = survey;
+    }
+
+    void start(Step step) {
+      switch (step) {
+        case Step.MoveLeader move -> {
+          placements.add(move);
+          groups.add(move.group());
+        }
+        case Step.MoveReplica move -> {
+          if (mayCopy(moves == 0)) {
+            paidNanos =
+                clock.monotonicNanos()
+                    + TimeUnit.MILLISECONDS.toNanos(1_000 * move.bytes() / bytesPerSecond);
+            placements.add(move);
+            groups.add(move.group());
+          }
+        }
+        case Step.MovePartition move -> {
+          if (mayCopy(moves < MOVES_MAX)) {
+            moves++;
+            groups.addAll(List.of(move.source(), move.target()));
+            await(
+                move,
+                changes.move(move.partition(), move.target()),
+                () -> backoffs.failed(Subject.MOVE, move.partition().id()));
+          }
+        }
+        case Step.SplitPartition split -> split(split);
+        case Step.AddGroup add -> {
+          if (added++ < NEW_GROUPS_MAX && !backoffs.holds(Subject.ADD, 0)) {
+            await(add, changes.addGroup(add.leader()), () -> backoffs.failed(Subject.ADD, 0));
+          }
+        }
+        case Step.RetireGroup retire -> await(retire, changes.drainGroup(retire.group()), () -> {});
+      }
+    }
+
+    private boolean mayCopy(boolean hasSlot) {
+      isBudgetSpent |= !hasSlot || clock.monotonicNanos() - paidNanos < 0;
+      return !isBudgetSpent;
+    }
+
+    private void split(Step.SplitPartition split) {
+      PartitionLoad partition = split.partition();
+      TableDescriptor table = catalog.owner(partition.mapId());
+      // A table has one split at a time.
+      if (table == null
+          || table.maps().stream().anyMatch(map -> map.split() != null)
+          || !splitTables.add(table.name())) {
+        return;
+      }
+      // A split that succeeds retires the id, so this only delays the retry of one that does not.
+      backoffs.failed(Subject.SPLIT, partition.id());
+      groups.add(split.group());
+      NodeId leader = Objects.requireNonNull(survey.leader(split.group()));
+      await(
+          split,
+          source
+              .cut(leader, split.group(), partition.id(), split.isByLoad())
+              .thenAccept(cut ->
+                  changes.split(
+                      partition,
+                      cut.orElseThrow(() -> new IllegalStateException("no key divides it")))),
+          () -> {});
+    }
+  }
+
+  private void await(Step step, CompletableFuture<?> request, Runnable onFailure) {
+    pending.incrementAndGet();
+    var _ =
+        request.whenComplete((_, failure) -> {
+          if (failure == null) {
+            count(step);
+          } else {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            LOGGER.warn(
+                "balancer: failed to {}: {}",
+                step.action(),
+                Objects.requireNonNullElse(cause, failure).getMessage());
+            onFailure.run();
+          }
+          pending.decrementAndGet();
+        });
+  }
+
+  private void count(Step step) {
+    started.merge(step.kind(), 1L, Long::sum);
+    LOGGER.info("balancer: {}: {}", step.action(), step.reason());
+  }
+
+  /** Stores all changes of placements together, unless the membership has changed since. */
+  private void place(List<Step> steps, Membership planned) {
+    Membership next = placed(planned, steps);
+    AtomicBoolean isCurrent = new AtomicBoolean();
+    pending.incrementAndGet();
+    catalog.changeMembership(
+        latest -> {
+          isCurrent.set(latest.equals(planned));
+          return isCurrent.get() ? next : latest;
+        },
+        outcome -> {
+          if (outcome instanceof AppendOutcome.Applied && isCurrent.get()) {
+            steps.forEach(this::count);
+          }
+          pending.decrementAndGet();
+        });
+  }
+
+  /** The membership after those of {@code steps} that move leaders and replicas. */
+  static Membership placed(Membership membership, List<Step> steps) {
+    Layout layout = new Layout(membership, List.of());
+    for (Step step : steps) {
+      if (step instanceof Step.MoveLeader move) {
+        layout.moveLeader(move.group(), move.to());
+      } else if (step instanceof Step.MoveReplica move) {
+        layout.moveReplica(move.group(), move.from(), move.to());
+      }
+    }
+    return layout.membership();
+  }
+}

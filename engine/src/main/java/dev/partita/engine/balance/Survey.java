@@ -1,0 +1,146 @@
+package dev.partita.engine.balance;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.balance.NodeReport.Replica;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.GroupStatus.State;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.Placement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/** The reports of all nodes on the replicas that one membership places on them. */
+final class Survey {
+  /** How many nodes are asked at once, which bounds the bytes in flight. */
+  private static final int LANES = 16;
+
+  final Membership membership;
+
+  /** The data groups that are not retired. */
+  final List<Integer> groups;
+
+  private final Map<NodeId, NodeReport> reports = new ConcurrentHashMap<>();
+  private final Map<NodeId, Map<Integer, Replica>> replicas = new ConcurrentHashMap<>();
+
+  private Survey(Membership membership, int initialGroups) {
+    this.membership = membership;
+    this.groups = membership.groups(initialGroups);
+  }
+
+  /** Asks all members. */
+  static CompletableFuture<Survey> take(
+      Membership membership, int initialGroups, LoadSource source, long periodMillis) {
+    Survey survey = new Survey(membership, initialGroups);
+    Map<NodeId, List<Integer>> placed = new HashMap<>();
+    for (int group : survey.groups) {
+      survey
+          .nodes(group)
+          .forEach(node -> placed.computeIfAbsent(node, _ -> new ArrayList<>()).add(group));
+    }
+    Queue<NodeId> waiting = new ConcurrentLinkedQueue<>();
+    membership.members().forEach(node -> waiting.add(node.id()));
+    CompletableFuture<?>[] lanes = new CompletableFuture<?>[LANES];
+    for (int lane = 0; lane < LANES; lane++) {
+      lanes[lane] = survey.askNext(waiting, placed, source, periodMillis);
+    }
+    return CompletableFuture.allOf(lanes).thenApply(_ -> survey);
+  }
+
+  private CompletableFuture<Survey> askNext(
+      Queue<NodeId> waiting, Map<NodeId, List<Integer>> placed, LoadSource source, long period) {
+    NodeId node = waiting.poll();
+    if (node == null) {
+      return CompletableFuture.completedFuture(this);
+    }
+    return source
+        .report(node, placed.getOrDefault(node, List.of()), period)
+        .thenCompose(report -> {
+          report.ifPresent(present -> add(node, present));
+          return askNext(waiting, placed, source, period);
+        });
+  }
+
+  private void add(NodeId node, NodeReport report) {
+    Map<Integer, Replica> byGroup = new HashMap<>();
+    report.replicas().forEach(replica -> byGroup.put(replica.group(), replica));
+    replicas.put(node, byGroup);
+    reports.put(node, report);
+  }
+
+  /** The nodes that should have the replicas of a group, the one that should lead first. */
+  List<NodeId> nodes(int group) {
+    Placement placement = membership.placements().get(group);
+    return placement == null ? List.of() : placement.nodes();
+  }
+
+  NodeReport report(NodeId node) {
+    return Objects.requireNonNull(reports.get(node));
+  }
+
+  @Nullable Replica replica(NodeId node, int group) {
+    return replicas.getOrDefault(node, Map.of()).get(group);
+  }
+
+  /** The node that leads a group; null if none does. */
+  @Nullable NodeId leader(int group) {
+    for (NodeId node : nodes(group)) {
+      Replica replica = replica(node, group);
+      if (replica != null && replica.leads()) {
+        return node;
+      }
+    }
+    return null;
+  }
+
+  /** Why the balancer must wait; null if the cluster is healthy and all reports are complete. */
+  @Nullable String problem() {
+    for (ClusterNode node : membership.members()) {
+      if (!reports.containsKey(node.id())) {
+        return "node " + node.id() + " does not report";
+      }
+    }
+    for (int group : groups) {
+      String problem = problem(group);
+      if (problem != null) {
+        return "group " + group + " " + problem;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable String problem(int group) {
+    List<NodeId> nodes = nodes(group);
+    for (NodeId node : nodes) {
+      ClusterNode known = membership.find(node);
+      if (known == null || known.state() != ClusterNode.State.ACTIVE) {
+        return "has a replica on " + node + ", which is leaving";
+      }
+    }
+    if (membership.state(group) == State.FOUNDING && !nodes.isEmpty()) {
+      return null;
+    }
+    NodeId leader = leader(group);
+    if (leader == null) {
+      return "has no leader";
+    }
+    for (NodeId node : nodes) {
+      Replica replica = replica(node, group);
+      if (replica == null || !replica.isCaughtUp()) {
+        return "has a replica on " + node + " that is catching up";
+      }
+    }
+    List<NodeId> voters = Objects.requireNonNull(replica(leader, group)).voters();
+    // The groups of a single server have no voters.
+    return voters.isEmpty() || (voters.size() == nodes.size() && voters.containsAll(nodes))
+        ? null
+        : "is changing its voters";
+  }
+}

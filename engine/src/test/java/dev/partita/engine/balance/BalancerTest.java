@@ -1,0 +1,209 @@
+package dev.partita.engine.balance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.balance.BalanceStatus.State;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.Placement;
+import dev.partita.engine.membership.PlacementPlan;
+import dev.partita.engine.move.MoveEnding.Result;
+import dev.partita.engine.move.MoveProgress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** When the balancer acts, and when it does not. Default settings; times are in seconds. */
+class BalancerTest {
+  /** The setting, two periods for smoothing, and two for the rounds. */
+  private static final int DUE = 160;
+
+  /** Two nodes lead one group each. The two partitions that group 1 has at first are busy. */
+  private static ReportingCluster lopsided(int format) {
+    ReportingCluster cluster = new ReportingCluster(2, 2, 4, format);
+    cluster.change(present ->
+        present
+            .with(1, new Placement(List.of(new NodeId("n0"), new NodeId("n1"))))
+            .with(2, new Placement(List.of(new NodeId("n1"), new NodeId("n0")))));
+    cluster.load = one -> one.partition().value() % 2 == first(cluster) % 2 ? 1_000 : 0;
+    return cluster;
+  }
+
+  private static long first(ReportingCluster cluster) {
+    return cluster.table().partitions().getFirst().partition().value();
+  }
+
+  @Test
+  void actsOnceOnAnImbalanceThatHasLasted() {
+    ReportingCluster cluster = lopsided(6);
+    cluster.pass(120);
+    assertEquals(List.of(), cluster.requests);
+    assertEquals(State.OBSERVING, cluster.balancer.status().state());
+    cluster.pass(1_000);
+    assertEquals(State.BALANCING, cluster.balancer.status().state());
+    cluster.end(Result.COMPLETED);
+    cluster.pass(1_000);
+    assertEquals(List.of("move 1>2"), cluster.requests);
+    assertEquals(1, cluster.balancer.started(Step.Kind.MOVE_PARTITION));
+    assertEquals(State.BALANCED, cluster.balancer.status().state());
+    assertEquals(new Proposal(null, List.of()), cluster.balancer.dryRun().join());
+  }
+
+  @Test
+  void ignoresImbalancesThatPass() {
+    ReportingCluster cluster = lopsided(6);
+    var skewed = cluster.load;
+    for (int spike = 0; spike < 10; spike++) {
+      cluster.load = skewed;
+      cluster.pass(110);
+      cluster.load = _ -> 500;
+      cluster.pass(20);
+    }
+    assertEquals(List.of(), cluster.requests);
+  }
+
+  @Test
+  void sendsAndStoresNothingBeforeFormat6() {
+    ReportingCluster cluster = lopsided(5);
+    cluster.pass(1_000);
+    Stream.of(cluster.balancer.pause(), cluster.balancer.resume(), cluster.balancer.dryRun())
+        .map(request -> assertInstanceOf(BalanceRejectedException.class, request.exceptionNow()))
+        .forEach(
+            rejection -> assertTrue(rejection.getMessage().contains("partita cluster finalize")));
+    assertEquals(0, cluster.reportsAsked);
+    cluster.change(present -> present.writing(6));
+    cluster.pass(DUE);
+    assertEquals(List.of("move 1>2"), cluster.requests);
+  }
+
+  @Test
+  void waitsWhileTheClusterIsDegraded() {
+    ReportingCluster cluster = lopsided(6);
+    for (Set<NodeId> fault : List.of(cluster.silent, cluster.behind)) {
+      fault.add(new NodeId("n1"));
+      cluster.pass(1_000);
+      BalanceStatus status = cluster.balancer.status();
+      assertEquals(State.WAITING, status.state());
+      assertTrue(status.detail().contains("n1"), status.detail());
+      assertEquals(new Proposal(status.detail(), List.of()), cluster.balancer.dryRun().join());
+      fault.clear();
+      cluster.pass(100);
+      assertEquals(List.of(), cluster.requests);
+    }
+    cluster.pass(DUE);
+    assertEquals(List.of("move 1>2"), cluster.requests);
+  }
+
+  @Test
+  void movesNothingToAFullDisk() {
+    ReportingCluster cluster = lopsided(6);
+    cluster.full.add(new NodeId("n1"));
+    cluster.pass(1_000);
+    assertEquals(List.of(), cluster.requests);
+  }
+
+  @Test
+  void aPauseIsStoredAndLeavesTheDryRunWorking() {
+    ReportingCluster cluster = lopsided(6);
+    cluster.balancer.pause().join();
+    cluster.pass(1_000);
+    List<Step> steps = cluster.balancer.dryRun().join().steps();
+    assertEquals(
+        List.of("move partition " + first(cluster) + " of table table from group 1 to group 2"),
+        steps.stream().map(Step::action).toList());
+    assertEquals(
+        "n0 serves 2000 units/s (200% of the mean); n1 serves 0 units/s (0% of the mean)",
+        steps.getFirst().reason());
+    assertEquals(List.of(), cluster.requests);
+
+    cluster.node.restart();
+    Balancer restarted = cluster.newBalancer();
+    assertTrue(restarted.isPaused());
+    restarted.start();
+    restarted.resume().join();
+    assertFalse(restarted.isPaused());
+    cluster.pass(DUE);
+    assertEquals(List.of("move 1>2"), cluster.requests);
+  }
+
+  @Test
+  void aDrainingGroupGivesUpIdlePartitionsEvenDuringAPause() {
+    ReportingCluster cluster = new ReportingCluster(3, 3, 9, 6);
+    cluster.balancer.pause().join();
+    cluster.change(present -> present.with(2, present.status(2).in(GroupStatus.State.DRAINING)));
+    cluster.pass(10);
+    for (int move = 0; move < 3; move++) {
+      assertEquals(1, cluster.moves.size());
+      cluster.end(Result.COMPLETED);
+      cluster.pass(2);
+    }
+    assertEquals(List.of(), cluster.moves);
+    assertTrue(cluster.table().partitions().stream().noneMatch(one -> one.group().value() == 2));
+  }
+
+  @Test
+  void backsOffLongerAfterEachAbandonedMove() {
+    ReportingCluster cluster = lopsided(6);
+    cluster.pass(DUE);
+    for (int pause = 120; pause <= 1_000; pause *= 2) {
+      cluster.end(Result.ABANDONED);
+      cluster.pass(pause - 1);
+      assertEquals(List.of(), cluster.moves);
+      assertEquals(State.WAITING, cluster.balancer.status().state());
+      cluster.pass(DUE);
+      assertEquals(1, cluster.moves.size());
+    }
+  }
+
+  @Test
+  void splitsAndNewGroupsThatFailAreNotRequestedInEveryRound() {
+    for (int groups : List.of(1, 3)) {
+      ReportingCluster cluster = new ReportingCluster(3, groups, 1, 6);
+      cluster.load = _ -> 3_000;
+      cluster.pass(3_600);
+      assertEquals(Set.of(groups == 1 ? "add" : "split"), Set.copyOf(cluster.requests));
+      assertTrue(cluster.requests.size() <= 10, cluster.requests.toString());
+    }
+  }
+
+  @Test
+  void fewMovesRunAtOnceAndOneInEachGroup() {
+    ReportingCluster cluster = new ReportingCluster(16, 16, 64, 6);
+    cluster.load = one -> one.group().value() <= 8 ? 1_000 : 0;
+    cluster.pass(1_000);
+    assertEquals(StepRunner.MOVES_MAX, cluster.moves.size());
+    Set<Object> groups = new HashSet<>();
+    for (MoveProgress move : cluster.moves) {
+      assertTrue(groups.add(move.source()) && groups.add(move.target()));
+    }
+  }
+
+  @Test
+  void replicaMovesAreStoredAndPaidForFromTheBudget() {
+    ReportingCluster cluster = new ReportingCluster(6, 40, 40, 6);
+    Set<Integer> large = new HashSet<>();
+    for (int group = 1; group <= 40; group++) {
+      if (cluster.nodes(group).indexOf(new NodeId("n1")) > 0) {
+        large.add(group);
+      }
+    }
+    // A large replica takes the budget of 1,000 s.
+    cluster.bytes = one -> large.contains(one.group().value()) ? 32_000L << 20 : 0;
+    Membership before = cluster.catalog().membership();
+    cluster.pass(DUE + 900);
+    Membership after = cluster.catalog().membership();
+    assertNotEquals(before, after);
+    assertEquals(after, PlacementPlan.next(after, 40, List.of()));
+    assertEquals(1, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
+    assertEquals(List.of(), cluster.requests);
+    cluster.pass(200);
+    assertEquals(2, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
+  }
+}

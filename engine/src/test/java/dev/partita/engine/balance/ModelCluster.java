@@ -1,0 +1,322 @@
+package dev.partita.engine.balance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.base.NodeId;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.GroupStatus;
+import dev.partita.engine.membership.GroupStatus.State;
+import dev.partita.engine.membership.Layout;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.PlacementPlan;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An imaginary cluster in a closed loop with the planner and the placement plan. A round takes 20
+ * seconds, in which all its steps complete.
+ */
+final class ModelCluster {
+  private static final long ROUND_MILLIS = 20_000;
+
+  final Map<Step.Kind, Integer> counts = new EnumMap<>(Step.Kind.class);
+  Membership membership = Membership.NONE.writing(GroupStatus.FORMAT);
+  int processors = 8;
+  int rounds;
+  long partitionBytesMoved;
+  long replicaBytesMoved;
+
+  /** Multiplies each measured load; null for exact measurements. */
+  @Nullable DoubleSupplier noise;
+
+  private final int initialGroups;
+  private final Persistence persistence;
+  private final Map<Integer, List<PartitionLoad>> groups = new TreeMap<>();
+  private final Map<Integer, GroupLoad> reports = new HashMap<>();
+
+  /** The load of the one hot key that a partition may have. */
+  private final Map<Long, Double> hotKeys = new HashMap<>();
+
+  private long nextPartition = 1;
+
+  ModelCluster(BalanceSettings settings, int initialGroups) {
+    this.initialGroups = initialGroups;
+    this.persistence = new Persistence(settings);
+    for (int group = 1; group <= initialGroups; group++) {
+      groups.put(group, new ArrayList<>());
+    }
+  }
+
+  /** Adds nodes to the zones in turn. */
+  void join(int count, int zones, int replicasMax) {
+    Map<NodeId, ClusterNode> nodes = new HashMap<>(membership.nodes());
+    for (int added = 0; added < count; added++) {
+      NodeId id = new NodeId("n%04d".formatted(nodes.size()));
+      String zone = "z" + nodes.size() % zones;
+      nodes.put(id, new ClusterNode(id, 1, 0, zone, "", 0, ClusterNode.State.ACTIVE, replicasMax));
+    }
+    membership =
+        new Membership(nodes, membership.placements(), membership.format(), membership.statuses());
+    place();
+  }
+
+  void remove(ClusterNode node) {
+    membership = membership.with(node.in(ClusterNode.State.REMOVED));
+    place();
+  }
+
+  /** Runs the placement plan. */
+  private void place() {
+    Membership before = membership;
+    membership = PlacementPlan.next(before, initialGroups, List.of());
+    if (membership.equals(before)) {
+      return;
+    }
+    before
+        .placements()
+        .forEach((group, old) -> {
+          if (group > 0 && !old.nodes().equals(nodes(group))) {
+            long copies = nodes(group).stream().filter(node -> !old.nodes().contains(node)).count();
+            replicaBytesMoved += copies * report(group).bytes();
+          }
+        });
+  }
+
+  List<NodeId> nodes(int group) {
+    return Objects.requireNonNull(membership.placements().get(group)).nodes();
+  }
+
+  Set<Integer> groups() {
+    return groups.keySet();
+  }
+
+  int partitionCount() {
+    return groups.values().stream().mapToInt(List::size).sum();
+  }
+
+  /** Adds a partition; one key has {@code hot} of its load. */
+  void put(int group, long bytes, double load, double hot) {
+    long id = nextPartition++;
+    if (hot > 0) {
+      hotKeys.put(id, hot);
+    }
+    boolean divides = load > 0 && hot <= 0.9 * load;
+    edit(group).add(new PartitionLoad("t", null, 1, id, bytes, load, divides, bytes > 1_000));
+  }
+
+  /** Deletes all tables. */
+  void clear() {
+    groups.keySet().forEach(group -> edit(group).clear());
+  }
+
+  private List<PartitionLoad> edit(int group) {
+    reports.remove(group);
+    return Objects.requireNonNull(groups.get(group));
+  }
+
+  private GroupLoad report(int group) {
+    return reports.computeIfAbsent(group, this::measure);
+  }
+
+  /** As nodes do, lists only the busiest and the largest partitions. */
+  private GroupLoad measure(int group) {
+    List<PartitionLoad> all = new ArrayList<>(Objects.requireNonNull(groups.get(group)));
+    if (noise != null) {
+      all.replaceAll(
+          one -> withLoad(one, one.load() * Objects.requireNonNull(noise).getAsDouble()));
+    }
+    long bytes = 0;
+    double load = 0;
+    for (PartitionLoad partition : all) {
+      bytes += partition.bytes();
+      load += partition.load();
+    }
+    if (all.size() > 2 * NodeReport.LISTED) {
+      all.sort(Comparator.comparingDouble(PartitionLoad::load).reversed());
+      all.subList(NodeReport.LISTED, all.size())
+          .sort(Comparator.comparingLong(PartitionLoad::bytes).reversed());
+      all = all.subList(0, 2 * NodeReport.LISTED);
+    }
+    return new GroupLoad(group, bytes, load, all, false, true, false);
+  }
+
+  private static PartitionLoad withLoad(PartitionLoad one, double load) {
+    return new PartitionLoad(
+        "t", null, 1, one.id(), one.bytes(), load, one.dividesLoad(), one.dividesBytes());
+  }
+
+  ClusterLoad load() {
+    if (noise != null) {
+      reports.clear();
+    }
+    return new ClusterLoad(
+        membership,
+        initialGroups,
+        membership.members().stream()
+            .map(node -> new ClusterLoad.Node(node.id(), processors, false))
+            .toList(),
+        groups.keySet().stream().map(this::report).toList());
+  }
+
+  /** What a dry run would propose. */
+  List<Step> proposal() {
+    return persistence.preview(load());
+  }
+
+  /** Runs a round, and returns whether the cluster is at rest. */
+  boolean round() {
+    Membership before = membership;
+    List<Step> steps = persistence.next(load(), ++rounds * ROUND_MILLIS);
+    if (!steps.isEmpty()) {
+      carryOut(steps);
+    }
+    boolean hasRetired = retireEmpty();
+    if (!membership.equals(before)) {
+      place();
+    }
+    return steps.isEmpty() && !hasRetired && !persistence.isObserving();
+  }
+
+  /** Runs rounds until the cluster is at rest. */
+  void settle(int roundsMax, String where) {
+    int last = rounds + roundsMax;
+    while (!round()) {
+      assertTrue(rounds < last, () -> where + " does not come to rest: " + counts + proposal());
+    }
+    assertEquals(List.of(), proposal(), where);
+  }
+
+  private void carryOut(List<Step> steps) {
+    Set<Integer> used = new HashSet<>();
+    Layout layout =
+        new Layout(membership, membership.members().stream().map(ClusterNode::id).toList());
+    Map<Integer, GroupStatus> statuses = new HashMap<>(membership.statuses());
+    int last = membership.lastGroup(initialGroups);
+    for (Step step : steps) {
+      counts.merge(step.kind(), 1, Integer::sum);
+      switch (step) {
+        case Step.MoveLeader move -> {
+          assertTrue(used.add(move.group()) && nodes(move.group()).contains(move.to()));
+          layout.moveLeader(move.group(), move.to());
+        }
+        case Step.MoveReplica move -> {
+          assertTrue(used.add(move.group()) && !nodes(move.group()).contains(move.to()));
+          replicaBytesMoved += move.bytes();
+          layout.moveReplica(move.group(), move.from(), move.to());
+        }
+        case Step.AddGroup add -> {
+          layout.place(++last, layout.votersFor(add.leader()));
+          statuses.put(last, GroupStatus.INITIAL);
+          groups.put(last, new ArrayList<>());
+        }
+        case Step.SplitPartition split -> {
+          assertTrue(used.add(split.group()));
+          split(split);
+        }
+        case Step.MovePartition move -> {
+          assertTrue(used.add(move.source()) && used.add(move.target()));
+          assertEquals(State.READY, membership.state(move.target()));
+          edit(move.target()).add(take(move.source(), move.partition()));
+          partitionBytesMoved += move.partition().bytes();
+        }
+        case Step.RetireGroup retire -> {
+          assertTrue(used.add(retire.group()));
+          statuses.put(retire.group(), GroupStatus.INITIAL.in(State.DRAINING));
+        }
+      }
+    }
+    Membership placed = layout.membership();
+    membership = new Membership(placed.nodes(), placed.placements(), placed.format(), statuses);
+  }
+
+  private PartitionLoad take(int group, PartitionLoad reported) {
+    List<PartitionLoad> partitions = edit(group);
+    PartitionLoad real =
+        partitions.stream().filter(one -> one.id() == reported.id()).findFirst().orElseThrow();
+    partitions.remove(real);
+    return real;
+  }
+
+  /** A hot key stays on one side, with as little of the other load as halving leaves it. */
+  private void split(Step.SplitPartition split) {
+    PartitionLoad parent = take(split.group(), split.partition());
+    assertTrue(split.isByLoad() ? parent.dividesLoad() : parent.dividesBytes());
+    double hot = hotKeys.getOrDefault(parent.id(), 0.0);
+    double other = (parent.load() - hot) / 2;
+    put(split.group(), parent.bytes() / 2, hot + other, hot);
+    put(split.group(), parent.bytes() - parent.bytes() / 2, other, 0);
+  }
+
+  private boolean retireEmpty() {
+    List<Integer> empty =
+        membership.statuses().keySet().stream()
+            .filter(group -> membership.state(group) == State.DRAINING && edit(group).isEmpty())
+            .toList();
+    for (int group : empty) {
+      membership = membership.with(group, membership.status(group).in(State.RETIRED));
+      groups.remove(group);
+    }
+    return !empty.isEmpty();
+  }
+
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder(counts.toString());
+    groups.forEach((group, partitions) -> {
+      text.append("\n  group ").append(group).append(' ').append(nodes(group));
+      partitions.forEach(
+          one -> text.append(" %d MB at %.0f;".formatted(one.bytes() / 1_000_000, one.load())));
+    });
+    return text.toString();
+  }
+
+  int count(Step.Kind kind) {
+    return counts.getOrDefault(kind, 0);
+  }
+
+  int stepCount() {
+    return counts.values().stream().mapToInt(count -> count).sum();
+  }
+
+  /** Each node's share of all load or bytes, in ascending order. Computed without the planner. */
+  double[] shares(Dimension dimension) {
+    Map<NodeId, Double> amounts = new HashMap<>();
+    membership.members().forEach(node -> amounts.put(node.id(), 0.0));
+    double total = 0;
+    for (Map.Entry<Integer, List<PartitionLoad>> group : groups.entrySet()) {
+      double amount = group.getValue().stream().mapToDouble(dimension::of).sum();
+      List<NodeId> nodes = nodes(group.getKey());
+      (dimension == Dimension.LOAD ? nodes.subList(0, 1) : nodes)
+          .forEach(node -> amounts.merge(node, amount, Double::sum));
+      total += amount;
+    }
+    double all = total;
+    return amounts.values().stream().mapToDouble(amount -> amount / all).sorted().toArray();
+  }
+
+  double largestShare(Dimension dimension) {
+    double[] shares = shares(dimension);
+    return shares[shares.length - 1];
+  }
+
+  /** The fullest node as a multiple of the mean. */
+  double peak(Dimension dimension) {
+    int nodes = membership.members().size();
+    return largestShare(dimension) * nodes / (dimension == Dimension.LOAD ? 1 : Math.min(3, nodes));
+  }
+
+  long largestGroupBytes() {
+    return groups.keySet().stream().mapToLong(group -> report(group).bytes()).max().orElseThrow();
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of the balancer against imaginary clusters. */
+@NullMarked
+package dev.partita.engine.balance;
+
+import org.jspecify.annotations.NullMarked;
