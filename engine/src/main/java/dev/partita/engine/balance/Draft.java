@@ -145,14 +145,16 @@ final class Draft {
 
   /** By how much the excess of the loads grows if a node leads {@code load} more. */
   double addedExcess(Host host, double load) {
-    double mean = means[index(LOAD)];
-    return mean == 0
-        ? 0
-        : excess((host.amount(LOAD) + load) / mean) - excess(host.amount(LOAD) / mean);
+    return excess(host.amount(LOAD) + load) - excess(host.amount(LOAD));
   }
 
-  private static double excess(double level) {
-    double beyond = Math.max(0, Math.abs(level - 1) - MILD);
+  /** Loads that are too small to be balanced have an excess only near the minimum. */
+  private double excess(double load) {
+    double mean = means[index(LOAD)];
+    double beyond =
+        Math.max(
+            0,
+            mean == 0 ? load / settings.loadMin() - (1 - MILD) : Math.abs(load / mean - 1) - MILD);
     return beyond * beyond;
   }
 

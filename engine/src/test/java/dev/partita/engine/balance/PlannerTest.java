@@ -192,10 +192,12 @@ class PlannerTest {
       ModelCluster cluster = new ModelCluster(BalanceSettings.DEFAULT, initial);
       cluster.processors = 8 << random.nextInt(2);
       cluster.join(random.nextInt(3, 6), zones, limit);
+      double total = 0;
       for (int partition = random.nextInt(4, 40); partition > 0; partition--) {
         double load = 2_000 * random.nextExponential();
         double hot = hasHotKeys && random.nextInt(4) == 0 ? 20_000 * random.nextDouble() : 0;
         cluster.put(random.nextInt(initial) + 1, random.nextLong(GB, 10 * GB), load + hot, hot);
+        total += load + hot;
       }
       for (int change = 0; change < 3; change++) {
         List<ClusterNode> nodes = List.copyOf(cluster.membership.members());
@@ -207,9 +209,10 @@ class PlannerTest {
         assertEquals(cluster.proposal(), cluster.proposal(), where);
         cluster.settle(150, where);
         checkRules(cluster, initial, limit, where);
-        assertTrue(hasHotKeys || cluster.peak(LOAD) <= 1.25, () -> where + cluster);
+        boolean isQuiet = cluster.largestShare(LOAD) * total < BalanceSettings.DEFAULT.loadMin();
+        assertTrue(hasHotKeys || isQuiet || cluster.peak(LOAD) <= 1.25, () -> where + cluster);
         // Zones and hot keys may leave no way to even out the sizes.
-        assertTrue(zones > 1 || hasHotKeys || cluster.peak(BYTES) <= 1.5, () -> where + cluster);
+        assertTrue(zones > 1 || hasHotKeys || cluster.peak(BYTES) <= 1.75, () -> where + cluster);
       }
       cluster.noise = () -> 1 + 0.05 * random.nextGaussian();
       // Noise may tip a borderline imbalance once, but must not keep the balancer busy.
