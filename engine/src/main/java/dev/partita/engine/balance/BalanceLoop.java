@@ -163,7 +163,7 @@ final class BalanceLoop {
     ClusterLoad load = view.load(changed);
     List<Step> steps =
         isAlone() || BalancePause.isSet(catalog)
-            ? Planner.plan(load, settings, Set.of())
+            ? new Planner(load, settings).plan(Set.of())
             : persistence.next(load, nowMillis());
     Set<Integer> next = new HashSet<>(view.busyGroups());
     next.addAll(runner.start(steps, taken));

@@ -28,13 +28,14 @@ final class Persistence {
 
   /** The steps to take now. To be called in every round. */
   List<Step> next(ClusterLoad cluster, long nowMillis) {
-    see(Planner.imbalances(cluster, settings), nowMillis);
-    List<Step> steps = Planner.plan(cluster, settings, due);
+    Planner planner = new Planner(cluster, settings);
+    see(planner.imbalances(), nowMillis);
+    List<Step> steps = planner.plan(due);
     if (steps.isEmpty()
         && cluster.groups().stream().allMatch(group -> group.isMeasured() && !group.isBusy())) {
       severeSince.keySet().removeAll(due);
       due.clear();
-      if (isObserving() && Planner.plan(cluster, settings, severeSince.keySet()).isEmpty()) {
+      if (isObserving() && planner.plan(severeSince.keySet()).isEmpty()) {
         severeSince.clear();
       }
     }
@@ -60,11 +61,12 @@ final class Persistence {
 
   /** The steps that would be taken if every severe imbalance had lasted. Changes nothing. */
   List<Step> preview(ClusterLoad cluster) {
-    Map<Imbalance, Severity> present = Planner.imbalances(cluster, settings);
+    Planner planner = new Planner(cluster, settings);
+    Map<Imbalance, Severity> present = new HashMap<>(planner.imbalances());
     present
         .entrySet()
         .removeIf(one -> one.getValue() == Severity.MILD && !due.contains(one.getKey()));
-    return Planner.plan(cluster, settings, present.keySet());
+    return planner.plan(present.keySet());
   }
 
   /** Whether a severe imbalance is not due yet. */

@@ -1,40 +1,46 @@
 package dev.partita.engine.balance;
 
 import dev.partita.engine.balance.Imbalance.Severity;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides what the balancer does. Both functions are pure: the same input gives the same result.
+ * Decides what the balancer does. It is pure: the same input gives the same result.
  *
  * <p>Under a steady load it comes to rest, because each step improves one of these and worsens none
  * before it: the groups that drain, the size of groups, their load, the load of nodes, and their
  * size. Changes of placements also respect the counts that the placement plan keeps.
  */
 final class Planner {
-  private Planner() {}
+  private final Draft draft;
+  private final GroupSizes groups;
+  private final Map<Imbalance, Severity> imbalances = new HashMap<>();
 
-  /** What is out of balance now. */
-  static Map<Imbalance, Severity> imbalances(ClusterLoad cluster, BalanceSettings settings) {
-    Draft draft = new Draft(cluster, settings);
-    Map<Imbalance, Severity> found = new HashMap<>();
-    new GroupSizes(draft).findImbalances(found);
+  /** Plans one round. */
+  Planner(ClusterLoad cluster, BalanceSettings settings) {
+    this.draft = new Draft(cluster, settings);
+    this.groups = new GroupSizes(draft);
+    groups.findImbalances(imbalances);
     for (Dimension dimension : Dimension.values()) {
-      NodeSpread.findImbalances(draft, dimension, found);
+      NodeSpread.findImbalances(draft, dimension, imbalances);
     }
-    return found;
+  }
+
+  /** What is out of balance before the round. */
+  Map<Imbalance, Severity> imbalances() {
+    return Collections.unmodifiableMap(imbalances);
   }
 
   /**
-   * One round of steps, the most urgent first. No group takes part in two of them.
+   * The steps of the round, the most urgent first. No group takes part in two of them. May be
+   * called again only if it found none.
    *
    * @param due the imbalances to act on
    */
-  static List<Step> plan(ClusterLoad cluster, BalanceSettings settings, Set<Imbalance> due) {
-    Draft draft = new Draft(cluster, settings);
-    GroupSizes groups = new GroupSizes(draft);
+  List<Step> plan(Set<Imbalance> due) {
     if (due.contains(Imbalance.SURPLUS)) {
       groups.retireSurplus();
     }

@@ -8,7 +8,9 @@ import dev.partita.storage.format.FieldWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,13 +65,72 @@ public final class MembershipRecords {
 
   /** Takes a record of the metadata group, if it is one of these. */
   public static Membership read(Membership known, byte[] key, byte[] value) {
-    return switch (key[0]) {
-      case NODE -> known.with(node(text(key), FieldReader.ofRecord(value)));
-      case PLACEMENT ->
-          withGroup(known, ByteBuffer.wrap(key).getInt(1), FieldReader.ofRecord(value));
-      case FORMAT -> known.writing((int) FieldReader.ofRecord(value).integer(NUMBER, 0));
-      default -> known;
-    };
+    Reader reader = new Reader(known);
+    reader.read(key, value);
+    return reader.membership();
+  }
+
+  /** Reads many records, and copies the membership only once. */
+  public static final class Reader {
+    private final Membership known;
+    private final Map<NodeId, ClusterNode> nodes = new HashMap<>();
+    private final Map<Integer, Placement> placements = new HashMap<>();
+    private final Map<Integer, GroupStatus> statuses = new HashMap<>();
+    private int format;
+
+    /** The records replace what {@code known} has. */
+    public Reader(Membership known) {
+      this.known = known;
+      this.format = known.format();
+    }
+
+    /** Takes a record of the metadata group, if it is one of these. */
+    public void read(byte[] key, byte[] value) {
+      switch (key[0]) {
+        case NODE -> {
+          ClusterNode node = node(text(key), FieldReader.ofRecord(value));
+          nodes.put(node.id(), node);
+        }
+        case PLACEMENT -> readGroup(ByteBuffer.wrap(key).getInt(1), FieldReader.ofRecord(value));
+        case FORMAT -> format = (int) FieldReader.ofRecord(value).integer(NUMBER, 0);
+        default -> {}
+      }
+    }
+
+    private void readGroup(int group, FieldReader fields) {
+      List<NodeId> replicas = fields.texts(REPLICA).stream().map(NodeId::new).toList();
+      if (!replicas.isEmpty()) {
+        placements.put(group, new Placement(replicas));
+      }
+      if (fields.has(GROUP_STATE)) {
+        GroupStatus.State state = GroupStatus.State.valueOf(fields.text(GROUP_STATE));
+        statuses.put(group, new GroupStatus(state, (int) fields.integer(DRAINS, 0)));
+      }
+    }
+
+    /** The membership after the records; the known one itself if there were none. */
+    public Membership membership() {
+      if (nodes.isEmpty()
+          && placements.isEmpty()
+          && statuses.isEmpty()
+          && format == known.format()) {
+        return known;
+      }
+      Map<Integer, Placement> placed = merged(known.placements(), placements);
+      statuses.forEach((group, status) -> {
+        if (status.state() == GroupStatus.State.RETIRED) {
+          placed.remove(group);
+        }
+      });
+      return new Membership(
+          merged(known.nodes(), nodes), placed, format, merged(known.statuses(), statuses));
+    }
+
+    private static <K, V> Map<K, V> merged(Map<K, V> before, Map<K, V> changes) {
+      Map<K, V> merged = new HashMap<>(before);
+      merged.putAll(changes);
+      return merged;
+    }
   }
 
   private static ClusterNode node(String id, FieldReader fields) {
@@ -120,18 +181,6 @@ public final class MembershipRecords {
       fields.text(GROUP_STATE, status.state().name()).integer(DRAINS, status.drains());
     }
     return fields.toRecord();
-  }
-
-  private static Membership withGroup(Membership known, int group, FieldReader fields) {
-    List<NodeId> nodes = fields.texts(REPLICA).stream().map(NodeId::new).toList();
-    Membership placed = nodes.isEmpty() ? known : known.with(group, new Placement(nodes));
-    return fields.has(GROUP_STATE)
-        ? placed.with(
-            group,
-            new GroupStatus(
-                GroupStatus.State.valueOf(fields.text(GROUP_STATE)),
-                (int) fields.integer(DRAINS, 0)))
-        : placed;
   }
 
   private static byte[] key(byte kind, String name) {

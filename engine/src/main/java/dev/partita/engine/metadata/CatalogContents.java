@@ -57,7 +57,7 @@ final class CatalogContents {
       KeyValueStore store, CatalogIds ids, Consumer<TableDescriptor> listener) {
     CatalogContents contents = new CatalogContents(listener);
     TableRecords records = new TableRecords();
-    Membership membership = Membership.NONE;
+    MembershipRecords.Reader members = new MembershipRecords.Reader(Membership.NONE);
     try (Cursor cursor =
         store.cursor(
             ColumnFamily.META,
@@ -69,11 +69,11 @@ final class CatalogContents {
         if (table != null) {
           contents.put(table);
         }
-        membership = MembershipRecords.read(membership, cursor.key(), cursor.value());
+        members.read(cursor.key(), cursor.value());
       }
     }
-    contents.membership = membership;
-    contents.draft = membership;
+    contents.membership = members.membership();
+    contents.draft = contents.membership;
     contents.access = AccessRecords.load(store);
     BalancePause.read(store.get(ColumnFamily.META, BalancePause.KEY), contents);
     contents.readSettings(store.get(ColumnFamily.META, TableCatalog.SETTINGS_KEY), ids);

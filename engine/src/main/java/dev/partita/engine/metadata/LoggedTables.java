@@ -37,11 +37,13 @@ final class LoggedTables {
       }
     }
     after.forEach(contents::put);
+    MembershipRecords.Reader members = new MembershipRecords.Reader(contents.membership);
     changed.byKey.forEach((key, value) -> {
       if (value != null) {
-        contents.membership = MembershipRecords.read(contents.membership, key.array(), value);
+        members.read(key.array(), value);
       }
     });
+    contents.membership = members.membership();
     contents.readSettings(changed.byKey.get(Bytes.wrap(TableCatalog.SETTINGS_KEY)), ids);
     contents.access = AccessRecords.changed(contents.access, changed.byKey);
     BalancePause.read(changed.byKey.get(Bytes.wrap(BalancePause.KEY)), contents);
