@@ -77,15 +77,11 @@ class GrowthCommandsTest {
   }
 
   @Test
-  void aGroupIsReplacedByANewOne() throws Exception {
+  void partitionsMoveToANewGroupAndAnEmptyOneIsRetired() throws Exception {
     start(Formats.CURRENT);
     run(0, "demo");
     String items = run(0, "sql --json -c SELECT~*~FROM~shop");
     expect(0, "cluster add-group", "group 2 is ready");
-    run(0, "cluster retire-group 1");
-    expect(0, "admin status", "DRAINING");
-    expect(0, "cluster retire-group 1 --cancel", "group 1 accepts partitions");
-
     List<String[]> before = partitions();
     for (String[] partition : before) {
       run(0, "cluster move shop " + partition[0] + " --to 2 --no-wait");
@@ -101,9 +97,14 @@ class GrowthCommandsTest {
     assertEquals(items, run(0, "sql --json -c SELECT~*~FROM~shop"));
     run(0, "admin check-index");
 
+    run(0, "admin hold-moves copying");
+    run(0, "cluster retire-group 2");
+    expect(0, "admin status", "DRAINING");
+    expect(0, "cluster retire-group 2 --cancel", "group 2 accepts partitions");
+
     expect(0, "cluster add-group", "group 3 is ready");
     expect(0, "cluster retire-group 3 --wait", "group 3 is retired");
-    expect(1, "cluster move shop " + after.getLast()[0] + " --to 3", "group 3");
+    expect(1, "cluster retire-group 3", "group 3 is already retired");
   }
 
   @Test

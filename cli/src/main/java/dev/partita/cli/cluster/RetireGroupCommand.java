@@ -12,8 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "retire-group",
     description =
-        "Drains a replication group, which is deleted once it is empty. In a cluster the balancer"
-            + " moves its partitions away; on a single server, use move.")
+        "Moves all partitions out of a replication group, and deletes it once it is empty.")
 final class RetireGroupCommand extends GrowthSubcommand {
   @Parameters(paramLabel = "GROUP", description = "Its number.")
   private int group;

@@ -100,9 +100,8 @@ class GrowthRoutesTest {
     post(409, "pause-balancer", "{}");
 
     assertEquals(Map.of("Group", 2L), post(200, "add-group", "{}"));
-    post(200, "retire-group", "{'Group':1}");
     assertEquals(
-        List.of(Map.of("Group", 1L, "State", "DRAINING"), Map.of("Group", 2L, "State", "READY")),
+        List.of(Map.of("Group", 1L, "State", "READY"), Map.of("Group", 2L, "State", "READY")),
         list("groups", "Groups"));
     Object successor = post(200, "move", move(partition, 2)).get("NewPartition");
     while (!list("moves", "Moves").isEmpty()) {
@@ -120,5 +119,7 @@ class GrowthRoutesTest {
             "ItemBytes", 4L),
         partition());
     post(409, "move", move(partition, 2));
+    post(200, "retire-group", "{'Group':1}");
+    post(409, "move", move(successor, 1));
   }
 }
