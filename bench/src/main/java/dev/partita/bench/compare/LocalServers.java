@@ -98,8 +98,10 @@ final class LocalServers implements Servers {
     }
     List<Child> nodes = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
-      List<String> options =
-          new ArrayList<>(List.of("--cluster=bench", "--node=n" + node, "--nodes=" + members));
+      // These settings have no options.
+      Path file = Path.of(home(subject, node) + ".conf");
+      Files.writeString(file, "cluster: bench\nnode: n" + node + "\nnodes: " + members + "\n");
+      List<String> options = new ArrayList<>(List.of("--config=" + file));
       sizes.groups().ifPresent(groups -> options.add("--replication-groups=" + groups));
       nodes.add(partita(launcher, home(subject, node), sizes.memoryMebibytes(), options));
     }
