@@ -7,4 +7,17 @@ public final class NoSpaceException extends StorageException {
   public NoSpaceException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  /** Whether a full disk caused a failure, whichever layer or library reports it. */
+  public static boolean isCauseOf(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      String message = String.valueOf(cause.getMessage());
+      if (cause instanceof NoSpaceException
+          || message.contains("No space left")
+          || message.contains("quota exceeded")) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

@@ -4,6 +4,7 @@ import dev.partita.base.NodeId;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
+import dev.partita.storage.NoSpaceException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,8 +17,7 @@ import org.slf4j.LoggerFactory;
  * their group has let go. Founding and retired groups are left to {@link GroupHost}.
  */
 final class ReplicaLoop {
-  private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaLoop.class);
-
+  private final Logger logger;
   private final NodeId here;
   private final LocalReplicas replicas;
   private final Executor background;
@@ -25,12 +25,20 @@ final class ReplicaLoop {
   /** Groups whose replica is being opened or deleted. */
   private final Set<Integer> busy = ConcurrentHashMap.newKeySet();
 
+  /** Groups whose last attempt failed because the disk was full. */
+  private final Set<Integer> waitingForSpace = ConcurrentHashMap.newKeySet();
+
   /**
    * Creates it.
    *
    * @param background runs what takes long
    */
   ReplicaLoop(NodeId here, LocalReplicas replicas, Executor background) {
+    this(here, replicas, background, LoggerFactory.getLogger(ReplicaLoop.class));
+  }
+
+  ReplicaLoop(NodeId here, LocalReplicas replicas, Executor background, Logger logger) {
+    this.logger = logger;
     this.here = here;
     this.replicas = replicas;
     this.background = background;
@@ -62,7 +70,7 @@ final class ReplicaLoop {
     GroupMembers members = replicas.members(group);
     if (members != null && members.isRemoved(MemberLoop.nodes(placement.nodes(), membership))) {
       replicas.delete(group);
-      LOGGER.info("group {} has no replica here any more", group);
+      logger.info("group {} has no replica here any more", group);
     }
   }
 
@@ -71,8 +79,13 @@ final class ReplicaLoop {
       background.execute(() -> {
         try {
           change.run();
+          waitingForSpace.remove(group);
         } catch (RuntimeException failed) {
-          LOGGER.error("group {}: failed to open or delete the local replica", group, failed);
+          if (!NoSpaceException.isCauseOf(failed)) {
+            logger.error("group {}: failed to open or delete the local replica", group, failed);
+          } else if (waitingForSpace.add(group)) {
+            logger.warn("group {}: the disk is too full for the local replica; retrying", group);
+          }
         } finally {
           busy.remove(group);
         }

@@ -1,6 +1,7 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.storage.NoSpaceException;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreClosedException;
 import java.io.IOException;
@@ -61,7 +62,7 @@ final class Attendance {
     if (isOver) {
       return;
     }
-    if (!RaftFiles.isNoSpace(cause)) {
+    if (!NoSpaceException.isCauseOf(cause)) {
       node.fatalErrorHandler().fatal("failed to write the Raft log", cause);
     } else if (isAway.compareAndSet(false, true)) {
       isFull = true;

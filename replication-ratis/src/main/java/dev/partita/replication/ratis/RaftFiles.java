@@ -14,17 +14,6 @@ final class RaftFiles {
 
   private RaftFiles() {}
 
-  /** Whether a write failed because the disk was full. */
-  static boolean isNoSpace(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      String message = String.valueOf(cause.getMessage());
-      if (message.contains("No space left") || message.contains("quota exceeded")) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /** Whether a mebibyte can be written to the disk of a directory. */
   static boolean hasRoom(Path directory) {
     Path probe = directory.resolve("probe");
