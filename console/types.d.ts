@@ -182,6 +182,7 @@ interface TableHeat extends ResourceHeat {
 
 interface ReplicaStatus {
   Group: number;
+  State?: string;
   Leader?: string;
   Partitions?: number;
   WaitingBytes?: number;
@@ -191,7 +192,30 @@ interface ReplicaStatus {
   Repairs?: number;
 }
 
-interface NodeStatus {
+interface PartitionMove {
+  TableName: string;
+  IndexName?: string;
+  Partition: number;
+  Source: number;
+  Target: number;
+  Phase: string;
+  BytesCopied: number;
+  BytesTotal: number;
+}
+
+/** Only the metadata leader reports these. */
+interface Growth {
+  Moves?: PartitionMove[];
+  Balancer?: string;
+  BalancerDetail?: string;
+}
+
+interface GroupState {
+  Group: number;
+  State: string;
+}
+
+interface NodeStatus extends Growth {
   Region: string;
   UptimeSeconds: number;
   Cluster?: string;
@@ -207,7 +231,8 @@ interface ClusterNode {
   Status?: NodeStatus;
 }
 
-interface ClusterStatus {
+interface ClusterStatus extends Growth {
+  Groups?: GroupState[];
   Nodes: ClusterNode[];
   Verdict: string;
   Problems: string[];

@@ -12,6 +12,7 @@ import dev.partita.conformance.ServerProcess;
 import dev.partita.conformance.access.ClosedServer;
 import dev.partita.conformance.regions.TestRegions;
 import dev.partita.testing.FreePorts;
+import dev.partita.testing.reference.Json;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.URI;
@@ -171,6 +172,27 @@ class ConsoleTest {
   }
 
   @Test
+  void showsAMoveWithItsProgress() {
+    open()
+        .call(
+            "CreateTable",
+            "{'TableName':'Moving','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],"
+                + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
+                + "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}}");
+    page.call("PutItem", "{'TableName':'Moving','Item':{'p':{'S':'key'}}}");
+    String listed = client.getFromAdmin("cluster/partitions?table=Moving").text();
+    String partition = listed.replaceFirst("(?s).*\"Partition\" : (\\d+).*", "$1");
+    Json group = client.postToAdmin("cluster/add-group", "{}").json().member("Group").orElseThrow();
+    client.postToAdmin("test-controls/hold-moves", "{'Phase':'sealing'}");
+    client.postToAdmin(
+        "cluster/move",
+        "{'TableName':'Moving','Partition':%s,'Group':%s}".formatted(partition, group.print()));
+    page.click("Cluster").see("Sealing").see("4 B of 4 B").inspect("moves");
+    client.postToAdmin("test-controls/hold-moves", "{'Phase':'off'}");
+    page.gone("Partition moves");
+  }
+
+  @Test
   void describesASingleServerAndRemembersTheTheme() {
     open().click("Regions").see("This server has one region").inspect("one-region");
     page.click("Cluster").see("This is a single server").inspect("server");
@@ -257,7 +279,7 @@ class ConsoleTest {
     page.open(cluster.nodes().getFirst().address()).inspect("sign-in");
     signIn(id, "wrong").see("InvalidSignatureException");
     signIn(id, key.getProperty("aws_secret_access_key")).click("Cluster").see("Healthy");
-    page.see("node2").see("Leader").inspect("cluster");
+    page.see("node2").see("Leader").see("Balancer").inspect("cluster");
     Patience.await(
         "every node reports its repairs",
         () -> page.evaluate("document.body.innerText.split('start: nothing').length").asInt() == 4);

@@ -1,6 +1,6 @@
-// Nodes by zone, and the leader, lag and repairs of every replica.
+// Nodes by zone, the leader, lag and repairs of every replica, and moving partitions.
 
-import { code, div, li, span, strong, ul } from '../ui/dom.js';
+import { code, div, li, progress, span, strong, ul } from '../ui/dom.js';
 import { bytes, counted, duration, number } from '../ui/format.js';
 import { useApi, useLoad } from '../ui/hooks.js';
 import { badge, card, empty, figures, heading, listing, loaded, note } from '../ui/layout.js';
@@ -48,21 +48,55 @@ function replicaView({ Node, Status }, group) {
   ];
 }
 
-/** @param {ClusterNode[]} nodes */
-function groupListing(nodes) {
+/** @param {ClusterNode[]} nodes @param {GroupState[]} states */
+function groupListing(nodes, states) {
   const groups = new Set(
-    nodes.flatMap((node) => node.Status?.Groups.map(({ Group }) => Group) ?? []),
+    [...states, ...nodes.flatMap((node) => node.Status?.Groups ?? [])].map(({ Group }) => Group),
   );
+  /** @param {number} group */
+  const name = (group) => {
+    const state = states.find(({ Group }) => Group === group)?.State ?? 'READY';
+    return group === 0 ? '0 (metadata)' : [group, state !== 'READY' && [' ', badge(state)]];
+  };
   /** @type {import('../ui/layout.js').Column<number>[]} */
   const columns = nodes.map((node) => [node.Node, (group) => replicaView(node, group)]);
   return listing(
     [...groups].toSorted((x, y) => x - y),
-    [['Replication group', (group) => (group === 0 ? '0 (metadata)' : group)], ...columns],
+    [['Replication group', name], ...columns],
   );
 }
 
+/** A partition may grow while it is copied. @param {PartitionMove} move */
+function copiedView({ BytesCopied, BytesTotal }) {
+  const total = Math.max(BytesCopied, BytesTotal);
+  return div(
+    'row',
+    progress({ value: BytesCopied, max: total || 1, 'aria-label': 'Copied' }),
+    span('note', `${bytes(BytesCopied)} of ${bytes(total)}`),
+  );
+}
+
+/** @param {Growth} growth */
+const movesView = ({ Moves = [], Balancer, BalancerDetail }) =>
+  (Moves.length > 0 || Balancer) &&
+  card(
+    'Partition moves',
+    Balancer && [span('note', 'Balancer'), badge(Balancer)],
+    BalancerDetail && note(BalancerDetail),
+    Moves.length === 0
+      ? note('No partition is moving.')
+      : listing(Moves, [
+          ['Table', (move) => [move.TableName, move.IndexName && ` / ${move.IndexName}`]],
+          ['Partition', (move) => move.Partition, 'number'],
+          ['Groups', (move) => `${move.Source} → ${move.Target}`],
+          ['Phase', (move) => badge(move.Phase)],
+          ['Copied', copiedView],
+        ]),
+  );
+
 /** @param {ClusterStatus} cluster */
-function clusterView({ Nodes, Verdict, Problems, NextStep }) {
+function clusterView(cluster) {
+  const { Nodes, Groups = [], Verdict, Problems, NextStep } = cluster;
   const zones = [...new Set(Nodes.map((node) => node.Zone))].toSorted();
   return [
     card(
@@ -85,9 +119,14 @@ function clusterView({ Nodes, Verdict, Problems, NextStep }) {
         ),
       ),
     ),
-    groupListing(Nodes),
+    movesView(cluster),
+    groupListing(Nodes, Groups),
   ];
 }
+
+/** @param {ReplicaStatus} group */
+const stateView = ({ Fault, State = 'READY' }) =>
+  Fault ? span('alert', Fault) : badge(State === 'READY' ? 'HEALTHY' : State);
 
 /** @param {NodeStatus} status */
 const serverView = (status) => [
@@ -96,9 +135,10 @@ const serverView = (status) => [
     ['Uptime', duration(status.UptimeSeconds)],
     ['Replication groups', status.Groups.length],
   ]),
+  movesView(status),
   listing(status.Groups, [
     ['Replication group', (group) => group.Group],
-    ['State', (group) => (group.Fault ? span('alert', group.Fault) : badge('HEALTHY'))],
+    ['State', stateView],
     ['Partitions', (group) => number(group.Partitions), 'number'],
     ['Queued writes', (group) => bytes(group.WaitingBytes), 'number'],
   ]),

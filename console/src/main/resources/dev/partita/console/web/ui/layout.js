@@ -51,7 +51,7 @@ export const loaded = ({ data, error, reload }, render) =>
 
 const GOOD = /^(ACTIVE|AVAILABLE|ENABLED|OK|HEALTHY|STREAMING|CONNECTED|INSERT|LEADER|MEMBER)$/i;
 const BAD = /^(ALARM|UNAVAILABLE|DISCONNECTED|REMOVE|DOWN|FENCED|.*FAIL.*)$/i;
-const NEUTRAL = /^(DISABLED|FOLLOWER|INSUFFICIENT_DATA)$/i;
+const NEUTRAL = /^(DISABLED|BALANCED|FOLLOWER|INSUFFICIENT_DATA)$/i;
 
 /** A state, colored by its meaning. @param {string} state */
 export function badge(state) {
