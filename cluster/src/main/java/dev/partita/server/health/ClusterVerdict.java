@@ -45,8 +45,8 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
     down.forEach(node -> problems.add("node " + node + " does not respond"));
     boolean isAvailable = true;
     boolean hasQuorums = true;
-    for (Map.Entry<Integer, Placement> placed :
-        new TreeMap<>(placements(membership, reports.keySet())).entrySet()) {
+    Map<Integer, Placement> placements = new TreeMap<>(placements(membership, reports.keySet()));
+    for (Map.Entry<Integer, Placement> placed : placements.entrySet()) {
       int group = placed.getKey();
       if (membership.state(group) == GroupStatus.State.FOUNDING) {
         continue; // It holds no data, and is abandoned if its founding fails.
@@ -88,17 +88,40 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
           });
     }
     if (problems.isEmpty()) {
-      return new ClusterVerdict(
-          "healthy",
-          problems,
-          membership.members().size() < 3
-              ? "add nodes: it takes three to tolerate the loss of one"
-              : "none; one node at a time may be stopped");
+      return ofPlacements(membership, placements);
     }
     return new ClusterVerdict(
         isAvailable ? "degraded" : "unavailable",
         problems,
         nextStep(down, isAvailable, hasQuorums));
+  }
+
+  /** The verdict if every replica is where it is placed: the placements may still lack some. */
+  private static ClusterVerdict ofPlacements(
+      Membership membership, Map<Integer, Placement> placements) {
+    long active =
+        membership.members().stream()
+            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
+            .count();
+    List<String> problems = new ArrayList<>();
+    placements.forEach((group, placement) -> {
+      int replicas = placement.nodes().size();
+      if (replicas < Math.min(3, active) && membership.state(group) != GroupStatus.State.FOUNDING) {
+        problems.add(
+            "group %d has only %d replicas: the other nodes are at their replica limit"
+                .formatted(group, replicas));
+      }
+    });
+    if (!problems.isEmpty()) {
+      return new ClusterVerdict(
+          "degraded", problems, "add a node or retire groups, and stop no node until then");
+    }
+    return new ClusterVerdict(
+        "healthy",
+        problems,
+        membership.members().size() < 3
+            ? "add nodes: it takes three to tolerate the loss of one"
+            : "none; one node at a time may be stopped");
   }
 
   /**

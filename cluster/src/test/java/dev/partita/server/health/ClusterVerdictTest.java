@@ -50,6 +50,23 @@ class ClusterVerdictTest {
   }
 
   @Test
+  void aGroupThatLacksRoomForItsThirdReplicaIsDegraded() {
+    Membership full = withSecondGroup(State.READY).with(2, new Placement(NODES.subList(0, 2)));
+    full = full.with(full.find(NODES.getLast()).limitedTo(1));
+    Map<NodeId, Map<Integer, Replica>> reports = new HashMap<>();
+    for (NodeId node : NODES) {
+      boolean leads = node.equals(NODES.getFirst());
+      Replica ofThree = new Replica(leads, true, 3, 0, null);
+      reports.put(node, Map.of(0, ofThree, 1, ofThree, 2, new Replica(leads, true, 2, 0, null)));
+    }
+    ClusterVerdict verdict = ClusterVerdict.of(full, reports);
+    assertEquals("degraded", verdict.verdict());
+    assertEquals(
+        List.of("group 2 has only 2 replicas: the other nodes are at their replica limit"),
+        verdict.problems());
+  }
+
+  @Test
   void aDrainingGroupIsJudgedLikeAnyOther() {
     assertEquals("healthy", verdict(withSecondGroup(State.DRAINING), 0, 1, 2));
     assertEquals("unavailable", verdict(withSecondGroup(State.DRAINING), 0, 1));

@@ -83,9 +83,9 @@ public final class PlacementPlan {
     for (int place = 0; place < nodes.size(); place++) {
       Holder holder = layout.holder(nodes.get(place));
       if (!holder.isAvailable || (isData && !holder.hasRoomFor(0))) {
+        // The limit outranks zones: a node cannot open more replicas than it allows.
         NodeId next = layout.candidate(isData, nodes, holder.id());
-        if (next != null
-            && (!holder.isAvailable || layout.mayMoveReplica(group, holder.id(), next))) {
+        if (next != null) {
           nodes.set(place, next);
         }
       }

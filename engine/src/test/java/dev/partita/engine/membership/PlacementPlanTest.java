@@ -105,6 +105,19 @@ class PlacementPlanTest {
   }
 
   @Test
+  void aJoinerInANewZoneGivesBackWhatExceedsItsLimit() {
+    Membership oneZone =
+        Membership.NONE.with(node("a1", "a")).with(node("a2", "a")).with(node("a3", "a"));
+    Membership joined =
+        PlacementPlan.next(
+            PlacementPlan.next(oneZone, 30, Set.of()).with(node("b1", "b")), 30, Set.of());
+    assertEquals(30, dataReplicas(joined, "b1"));
+    Membership plan = PlacementPlan.next(limited("b1", 18, joined), 30, Set.of());
+    assertEquals(18, dataReplicas(plan, "b1"));
+    assertEquals(plan, PlacementPlan.next(plan, 30, Set.of()));
+  }
+
+  @Test
   void aNodeOverItsLimitKeepsReplicasThatNobodyCanTake() {
     Membership plan = limited("a1", 1, PlacementPlan.next(nodes(3), 3, Set.of()));
     assertEquals(plan, PlacementPlan.next(plan, 3, Set.of()));
