@@ -149,7 +149,8 @@ final class TableJobs implements Backfill.Listener {
       moveListener.accept(table);
     }
     if (MovePlans.delayDeletion(table)) {
-      end.accept(StepOutcome.DONE); // The end of the move continues with the table.
+      // The end of the move continues with the table; only a half-done split cannot wait.
+      splits.settle(turn, table, _ -> end.accept(StepOutcome.DONE), end);
       return;
     }
     switch (table.status()) {

@@ -74,6 +74,10 @@ final class ExportEvaluator {
       return sealAgain(sealed, step, batch);
     }
     EndedMove ended = EndedMove.find(store, tableId, step.child());
+    if (ended != null && !ended.parent().equals(step.parent())) {
+      // A forced recovery of the metadata group can issue an id again.
+      return rejected("an earlier move used the id of the new partition");
+    }
     if (ended != null) {
       return ended.sealed() == null ? rejected("an earlier metadata leader gave it up") : APPLIED;
     }
@@ -226,7 +230,8 @@ final class ExportEvaluator {
     }
     EndedMove ended = EndedMove.find(store, tableId, step.child());
     if (ended != null) {
-      return ended.sealed() == null ? APPLIED : new Outcome.WrongPartition();
+      boolean hasLeft = ended.sealed() != null && ended.parent().equals(step.parent());
+      return hasLeft ? new Outcome.WrongPartition() : APPLIED;
     }
     ExportSession session = moves.sessions.get(step.parent());
     if (session != null && session.child.equals(step.child())) {

@@ -29,13 +29,14 @@ final class ImportEvaluator {
 
   Outcome receive(int tableId, MoveStep.Receive step, Batch batch) {
     IncomingPartition present = moves.incoming.get(step.child());
-    if (present != null) {
+    if (present != null && present.range().equals(step.range())) {
       return new Outcome.OfMove(present.received());
     }
     IncomingPartition incoming =
         new IncomingPartition(
             step.child(), tableId, step.range(), MoveStep.NO_SESSION, 0, PartitionCounters.ZERO);
-    if (EndedMove.find(store, tableId, step.child()) != null
+    if (present != null
+        || EndedMove.find(store, tableId, step.child()) != null
         || EndedMove.hasLeft(store, incoming.descriptor())
         || state.descriptors().stream().anyMatch(other -> overlap(other, step.range()))) {
       return new Outcome.OfMove(new MoveReply.Rejected("the target group cannot take these keys"));
@@ -163,9 +164,9 @@ final class ImportEvaluator {
    * recovery of this group, the map may name a child whose activation is lost: it keeps what was
    * copied.
    */
-  PartitionCounters adopt(PartitionId id, Batch batch) {
-    IncomingPartition incoming = moves.incoming.get(id);
-    if (incoming == null) {
+  PartitionCounters adopt(PartitionDescriptor partition, Batch batch) {
+    IncomingPartition incoming = moves.incoming.get(partition.id());
+    if (incoming == null || !incoming.range().equals(partition.range())) {
       return PartitionCounters.ZERO;
     }
     forget(incoming, batch);

@@ -80,10 +80,7 @@ final class PartitionEvaluator {
       return new Outcome.WrongPartition();
     }
     return install(
-        asked,
-        present,
-        present == null ? imports.adopt(asked.id(), batch) : present.counters,
-        batch);
+        asked, present, present == null ? imports.adopt(asked, batch) : present.counters, batch);
   }
 
   private Outcome install(

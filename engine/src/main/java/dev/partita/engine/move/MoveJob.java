@@ -343,7 +343,7 @@ final class MoveJob {
     TableDescriptor table = parts.catalog().find(tableName);
     String unfit = table == null ? null : MoveRules.unfit(table, mapId);
     String reason = failure != null ? failure : isCancelRequested ? "it was cancelled" : unfit;
-    return isSealed ? null : reason;
+    return isSealed ? null : reason != null ? reason : parts.hindrance();
   }
 
   /** Runs {@code next} unless the move has to be abandoned. */

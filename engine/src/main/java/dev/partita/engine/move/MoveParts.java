@@ -7,8 +7,13 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.metadata.TableCatalog;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** What the jobs of all moves share. */
+/**
+ * What the jobs of all moves share.
+ *
+ * @param hindrance why no partition may be copied; null if they may
+ */
 record MoveParts(
     TableCatalog catalog,
     Groups groups,
@@ -16,5 +21,6 @@ record MoveParts(
     Scheduler scheduler,
     Clock clock,
     Bandwidth bandwidth,
+    @Nullable String hindrance,
     Predicate<MovePhase> isHeld,
     Consumer<MoveEnding> ended) {}

@@ -37,9 +37,10 @@ public final class PartitionMoves implements AutoCloseable {
   public static final long BYTES_PER_SECOND_DEFAULT = 32 << 20;
 
   private static final int ENDINGS_MAX = 100;
+  private static final String NOT_DURABLE =
+      "partitions cannot move with durability async: a power failure could lose them";
 
   private final MoveParts parts;
-  private final boolean isDurable;
   private final Map<PartitionId, MoveJob> jobs = new ConcurrentHashMap<>();
   private final AtomicInteger starting = new AtomicInteger();
   private final Queue<MoveEnding> endings = new ConcurrentLinkedQueue<>();
@@ -55,7 +56,7 @@ public final class PartitionMoves implements AutoCloseable {
    * Resumes the stored moves now, and whenever this node becomes the metadata leader.
    *
    * @param isDurable false if each group can lose its latest writes independently. No move starts
-   *     then: the source's deletion could outlive the target's copy
+   *     or continues its copy then: the source's deletion could outlive the target's copy
    */
   public PartitionMoves(
       TableCatalog catalog,
@@ -64,7 +65,6 @@ public final class PartitionMoves implements AutoCloseable {
       Scheduler scheduler,
       Clock clock,
       boolean isDurable) {
-    this.isDurable = isDurable;
     this.parts =
         new MoveParts(
             catalog,
@@ -73,6 +73,7 @@ public final class PartitionMoves implements AutoCloseable {
             scheduler,
             clock,
             new Bandwidth(clock),
+            isDurable ? null : NOT_DURABLE,
             phase -> held.test(phase),
             this::ended);
     setBytesPerSecond(BYTES_PER_SECOND_DEFAULT);
@@ -100,9 +101,8 @@ public final class PartitionMoves implements AutoCloseable {
     CompletableFuture<MoveProgress> started = new CompletableFuture<>();
     if (!parts.catalog().isLed()) {
       return CompletableFuture.failedFuture(MoveRejectedException.notLeader());
-    } else if (!isDurable) {
-      return rejected(
-          "partitions cannot move with durability async: a power failure could lose them");
+    } else if (parts.hindrance() != null) {
+      return rejected(parts.hindrance());
     } else if (starting.incrementAndGet() + running() > RUNNING_MAX) {
       starting.decrementAndGet();
       return rejected("at most %d partitions can move at once".formatted(RUNNING_MAX));

@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.engine.globalindex.PropagationDelay;
+import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.MemoryLog;
 import dev.partita.engine.group.MemoryStore;
+import dev.partita.engine.group.MoveReply;
+import dev.partita.engine.group.MoveStep;
 import dev.partita.engine.group.Outcome;
+import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -19,6 +23,7 @@ import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WriteSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -75,6 +80,38 @@ class MoveFailureTest {
       assertEquals(move.child(), node.first().partition());
       node.verify();
     }
+  }
+
+  @Test
+  void aRestartWithAsyncDurabilityAbandonsTheCopy() {
+    MoveProgress move = node.startUntil(MovePhase.CATCHING_UP);
+
+    node.restart();
+    node.moves.close();
+    node.moves =
+        new PartitionMoves(
+            node.catalog, node.groups, node.controlPlane, node.scheduler, node.clock, false);
+    MoveEnding ending = node.finish();
+
+    assertTrue(ending.reason().contains("durability async"), ending.toString());
+    assertEquals(move.partition(), node.first().partition());
+    node.verify();
+  }
+
+  /** After a forced recovery of the metadata group, a partition id can be issued again. */
+  @Test
+  void theNoteOfAnotherPartitionsMoveIsNoSeal() {
+    MoveProgress move = node.start();
+    node.finish();
+    PartitionId other = new PartitionId(move.partition().value() + 1);
+    Function<MoveStep, Outcome> source =
+        step -> node.submit(move.source(), done -> new GroupCommand.Move(move.mapId(), step, done));
+
+    Outcome sealed =
+        source.apply(new MoveStep.Seal(other, move.child(), MoveReply.Received.NOTHING));
+
+    assertTrue(sealed instanceof Outcome.OfMove(MoveReply.Rejected _), sealed.toString());
+    assertTrue(source.apply(new MoveStep.Abandon(other, move.child())) instanceof Outcome.Applied);
   }
 
   @Test
