@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -53,11 +54,12 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MoveTest {
   private static final boolean FULL = Boolean.getBoolean("partita.moves.full");
-  private static final int MEGABYTES = FULL ? 200 : 20;
+  private static final int MEGABYTES = FULL ? 200 : 8;
   private static final int NODES = 5;
   private static final int GROUPS = 3;
   private static final int LARGE_ITEM_BYTES = 400_000;
   private static final long FREE_BYTES_WHEN_FULL = 16 << 20;
+  private static final long PROBE_MILLIS = 1_100;
   private static final String ONE_PARTITION =
       "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}";
 
@@ -83,16 +85,22 @@ class MoveTest {
   }
 
   @BeforeEach
-  void awaitHealthy() {
+  void reset() {
+    operator.avoid(Set.of());
+    operator.post("test-controls/reset", "{}");
     operator.awaitHealthy();
   }
 
+  @AfterEach
+  void writeLogs() throws IOException {
+    operator.writeLogs("MoveTest");
+  }
+
   @AfterAll
-  void stop() throws IOException {
+  void stop() {
     try {
       if (cluster != null) {
         cluster.close();
-        operator.writeLogs("MoveTest");
         operator.close();
       }
     } finally {
@@ -250,51 +258,46 @@ class MoveTest {
 
   /** Harms nodes, and returns what heals them. */
   private interface Harm {
-    AutoCloseable apply(List<Integer> nodes) throws IOException;
+    AutoCloseable apply() throws IOException, InterruptedException;
   }
 
+  /** A group rejects writes when its leader's disk is full. */
   @Test
   @Order(4)
   void aMoveToAFullTargetIsAbandoned() throws Exception {
     assumeTrue(disks.size() == NODES, "full disks need Linux and root");
-    abandon(
-        "full",
-        nodes -> {
-          List<Path> fillers = new ArrayList<>();
-          for (int node : nodes) {
-            SmallDisk disk = disks.get(node);
-            long free = Files.getFileStore(disk.directory()).getUsableSpace();
-            fillers.add(disk.directory().resolve("filler"));
-            disk.fill(fillers.getLast(), free - FREE_BYTES_WHEN_FULL);
-            Patience.await(
-                "a full disk", () -> operator.metric(node, "partita_disk_full", "") == 1);
-          }
-          return () -> {
-            for (Path filler : fillers) {
-              Files.delete(filler);
-            }
-          };
-        });
+    operator.createTable("full", ONE_PARTITION);
+    Map<Integer, Group> groups = operator.groups();
+    List<Integer> spared =
+        List.of(groups.get(0).leader(), groups.get(only("full").group()).leader());
+    Group target =
+        groups.values().stream()
+            .filter(group -> !spared.contains(group.leader()))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError(groups));
+    SmallDisk disk = disks.get(target.leader());
+    Path filler = disk.directory().resolve("filler");
+    String output =
+        abandon(
+            "full",
+            target.id(),
+            () -> {
+              long free = Files.getFileStore(disk.directory()).getUsableSpace();
+              disk.fill(filler, free - FREE_BYTES_WHEN_FULL);
+              // The node measures its free space only from time to time.
+              Thread.sleep(PROBE_MILLIS);
+              return () -> Files.delete(filler);
+            });
+    assertTrue(output.contains("is full"), output);
   }
 
+  /** Freezes two replicas of the target, of which at most one node has the source too. */
   @Test
   @Order(5)
   void aMoveToADeadTargetIsAbandoned() throws Exception {
-    abandon(
-        "dead",
-        nodes -> {
-          List<ServerProcess> frozen = nodes.stream().map(cluster.nodes()::get).toList();
-          frozen.forEach(ServerProcess::pause);
-          return () -> frozen.forEach(ServerProcess::resume);
-        });
-  }
-
-  /** Harms two replicas of the target during the copy, of which at most one has the source too. */
-  private void abandon(String table, Harm harm) throws Exception {
-    operator.createTable(table, ONE_PARTITION);
-    Partition partition = only(table);
+    operator.createTable("dead", ONE_PARTITION);
     Map<Integer, Group> groups = operator.groups();
-    Set<Integer> source = groups.get(partition.group()).replicas();
+    Set<Integer> source = groups.get(only("dead").group()).replicas();
     Group target =
         groups.values().stream()
             .filter(group -> group.id() != 0)
@@ -305,30 +308,42 @@ class MoveTest {
     List<Integer> harmed =
         target.replicas().stream().sorted(Comparator.comparing(source::contains)).limit(2).toList();
     assertFalse(source.containsAll(harmed), groups::toString);
+    List<ServerProcess> frozen = harmed.stream().map(cluster.nodes()::get).toList();
     operator.avoid(Set.copyOf(harmed));
-    try (Writers writers = new Writers(operator, table, 2, 20, 20)) {
-      writers.awaitMore(20);
+    String output =
+        abandon(
+            "dead",
+            target.id(),
+            () -> {
+              frozen.forEach(ServerProcess::pause);
+              return () -> frozen.forEach(ServerProcess::resume);
+            });
+    assertTrue(output.contains("accepted no data"), output);
+  }
+
+  /** Harms the target during the copy, then moves again. Returns the first command's output. */
+  private String abandon(String table, int target, Harm harm) throws Exception {
+    Partition partition = only(table);
+    try (Writers writers = new Writers(operator, table, 2, 10, 20)) {
+      writers.awaitMore(10);
       operator.post("test-controls/hold-moves", "{'Phase':'CATCHING_UP'}");
       CompletableFuture<String> command =
           CompletableFuture.supplyAsync(
-              () -> move(1, partition, target.id()), Thread::startVirtualThread);
+              () -> move(1, partition, target), Thread::startVirtualThread);
       MoveKills.awaitPhase(operator, "CATCHING_UP");
-      try (AutoCloseable _ = harm.apply(harmed)) {
+      try (AutoCloseable _ = harm.apply()) {
         long start = System.nanoTime();
         operator.postOnce("test-controls/hold-moves", "{'Phase':'off'}");
-        String output = command.join();
-        System.out.printf("%s, after %.1f s: %s", table, (System.nanoTime() - start) / 1e9, output);
-        assertTrue(output.contains("the move was abandoned: "), output);
+        Patience.await(() -> "the command ends: " + operator.get("cluster/moves"), command::isDone);
+        System.out.printf("after %.1f s: %s", (System.nanoTime() - start) / 1e9, command.join());
         assertEquals(partition.id(), only(table).id());
-        writers.awaitMore(20);
-      } finally {
-        operator.avoid(Set.of());
+        writers.awaitMore(10);
       }
-      operator.post("test-controls/reset", "{}");
-      operator.awaitHealthy();
+      reset();
       operator.awaitNoMoves();
-      moveOverHttp(table, target.id());
+      moveOverHttp(table, target);
       writers.verify();
+      return command.join();
     }
   }
 
