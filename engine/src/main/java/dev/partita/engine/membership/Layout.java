@@ -187,8 +187,12 @@ public final class Layout {
 
   /** Whether a group has as many zones if its replica on {@code from} moves to {@code zone}. */
   boolean keepsZones(int group, NodeId from, String zone) {
+    String own = holder(from).node.zone();
+    if (own.equals(zone)) {
+      return true;
+    }
     List<NodeId> nodes = placement(group).nodes();
-    return !hasZone(nodes, from, zone) || hasZone(nodes, from, holder(from).node.zone());
+    return !hasZone(nodes, from, zone) || hasZone(nodes, from, own);
   }
 
   /** Whether one of {@code nodes}, other than {@code except}, is in a zone. */

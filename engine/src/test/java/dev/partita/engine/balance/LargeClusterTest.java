@@ -4,8 +4,6 @@ import static dev.partita.engine.balance.Dimension.BYTES;
 import static dev.partita.engine.balance.Dimension.LOAD;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -41,20 +39,14 @@ class LargeClusterTest {
     }
     cluster.load();
 
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    long began = System.nanoTime();
-    long cpuBefore = threads.getCurrentThreadCpuTime();
-    cluster.join(NODES - NODES * 4 / 5, 3, REPLICAS_MAX);
+    double seconds = seconds(() -> cluster.join(NODES - NODES * 4 / 5, 3, REPLICAS_MAX));
     String joined = peaks(cluster);
     long joinBytes = cluster.replicaBytesMoved;
-    cluster.settle(200, "the large cluster");
-    double seconds = (System.nanoTime() - began) / 1e9;
-    double cpuSeconds = (threads.getCurrentThreadCpuTime() - cpuBefore) / 1e9;
+    seconds += seconds(() -> cluster.settle(200, "the large cluster"));
 
     System.out.printf(
         Locale.ROOT,
-        "%d nodes, %.2f PB, %d groups, %d partitions: settled in %d rounds and %.1f s"
-            + " (%.1f s of CPU)%n"
+        "%d nodes, %.2f PB, %d groups, %d partitions: settled in %d rounds and %.1f s%n"
             + "  the join moved %d TB of replicas and left %s%n"
             + "  the balancer moved %d TB of replicas and %d TB of partitions and left %s%n  %s%n",
         NODES,
@@ -63,7 +55,6 @@ class LargeClusterTest {
         cluster.partitionCount(),
         cluster.rounds,
         seconds,
-        cpuSeconds,
         joinBytes / (1_000 * GB),
         joined,
         (cluster.replicaBytesMoved - joinBytes) / (1_000 * GB),
@@ -74,6 +65,12 @@ class LargeClusterTest {
     assertTrue(cluster.shares(LOAD)[0] * NODES >= 0.8, "the idlest node");
     assertTrue(cluster.shares(BYTES)[0] * NODES / 3 >= 0.8, "the emptiest node");
     assertTrue(cluster.largestGroupBytes() <= Draft.GROUP_BYTES_MAX);
+  }
+
+  private static double seconds(Runnable work) {
+    long began = System.nanoTime();
+    work.run();
+    return (System.nanoTime() - began) / 1e9;
   }
 
   private static String peaks(ModelCluster cluster) {
