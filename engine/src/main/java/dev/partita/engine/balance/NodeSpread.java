@@ -27,6 +27,7 @@ final class NodeSpread {
   /** What remains of a transfer's score if it makes the other dimension much worse. */
   private static final double SCORE_SHARE_MIN = 0.01;
 
+  private static final int SOURCES_PER_DONOR = 8;
   private static final int TARGETS_PER_RECEIVER = 3;
 
   /** The bytes of a node are left alone while over this share of its groups is changing. */
@@ -201,9 +202,14 @@ final class NodeSpread {
 
   /** From the fullest of the donor's groups that has something to give. */
   private @Nullable Transfer transfer(Host donor, List<Bin> targets) {
-    for (Bin source : donor.bins(dimension).reversed()) {
+    List<Bin> sources =
+        donor.bins(dimension).reversed().stream()
+            .filter(Bin::isFree)
+            .limit(SOURCES_PER_DONOR)
+            .toList();
+    for (Bin source : sources) {
       Transfer best = null;
-      for (Bin target : source.isFree() ? targets : List.<Bin>of()) {
+      for (Bin target : targets) {
         Transfer transfer =
             Transfer.best(
                 draft,
