@@ -280,8 +280,16 @@ final class ConfigurationReader {
     return new BalanceSettings(
         Duration.ofSeconds(positive(value(values, Setting.BALANCE_AFTER), "seconds")),
         Math.max(1, size(value(values, Setting.BALANCE_BANDWIDTH), 1 << 20).orElse(1)),
-        Math.max(1, size(value(values, Setting.BALANCE_MIN_SIZE), 1 << 20).orElse(1)),
+        positiveSize(value(values, Setting.BALANCE_MIN_SIZE)),
         positive(value(values, Setting.BALANCE_MIN_LOAD), "capacity units"));
+  }
+
+  private long positiveSize(Value value) {
+    long bytes = size(value, 0).orElse(1);
+    if (bytes == 0) {
+      wrong(value, "is too small; the minimum is 0.1M");
+    }
+    return Math.max(1, bytes);
   }
 
   private long positive(Value value, String unit) {

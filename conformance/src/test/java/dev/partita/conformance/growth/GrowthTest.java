@@ -12,6 +12,7 @@ import dev.partita.conformance.growth.Operator.Partition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,8 +35,16 @@ class GrowthTest {
   private static final int FOUNDERS = 3;
   private static final int NODES = 6;
   private static final int CLIENTS = 60;
-  private static final int KEYS = 1_200;
-  private static final int WRITES_PER_SECOND = 300;
+
+  /** Few, so that each is written several times while the balancer measures a load. */
+  private static final int KEYS = 240;
+
+  /** Leaves two processors time to start nodes. */
+  private static final int WRITES_PER_SECOND = 80;
+
+  /** One write unit; together enough for the balancer to look at sizes. */
+  private static final int ITEM_BYTES = 950;
+
   private static final double LED_SHARE_MAX = 0.22;
   private static final double TABLE_SHARE_MAX = 0.6;
   private static final double SPEED_UP = 1.7;
@@ -56,16 +65,22 @@ class GrowthTest {
 
   private ServerCluster cluster;
   private Operator operator;
+  private final long began = System.nanoTime();
+  private String lastState = "";
 
   @Test
   void sixNodesDivideTheWorkOfThree(@TempDir Path directory) throws Exception {
-    List<Host> hosts = Collections.nCopies(NODES, new Host("127.0.0.1", QuickBalancer.SETTINGS));
+    Map<String, String> settings = new HashMap<>(QuickBalancer.SETTINGS);
+    settings.put("PARTITA_BALANCE_MIN_SIZE", "0.1M");
+    settings.put("PARTITA_BALANCE_MIN_LOAD", "10");
+    List<Host> hosts = Collections.nCopies(NODES, new Host("127.0.0.1", settings));
     try (ServerCluster nodes = ServerCluster.found(FOUNDERS, hosts, directory, "--test-controls");
         Operator ofNodes = new Operator(nodes)) {
       cluster = nodes;
       operator = ofNodes;
       operator.createTable(TABLE, "'BillingMode':'PAY_PER_REQUEST'");
-      try (Writers writers = new Writers(operator, TABLE, CLIENTS, KEYS, WRITES_PER_SECOND)) {
+      try (Writers writers =
+          new Writers(operator, TABLE, CLIENTS, KEYS, WRITES_PER_SECOND, ITEM_BYTES)) {
         if (CAP == 0) {
           grow(writers);
         } else {
@@ -87,7 +102,7 @@ class GrowthTest {
   }
 
   private void grow(Writers writers) {
-    print("three nodes", measure(writers));
+    writers.awaitMore(KEYS);
     cluster.startOthers();
     awaitDivided(writers);
   }
@@ -133,6 +148,11 @@ class GrowthTest {
 
   private boolean isAtRest() {
     JsonNode status = operator.get("cluster");
+    String state = status.path("Balancer").asText() + " " + status.path("BalancerDetail").asText();
+    if (!state.equals(lastState)) {
+      lastState = state;
+      System.out.println(Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s: " + state);
+    }
     return status.path("Balancer").asText().equals("BALANCED")
         && status.path("Moves").isEmpty()
         && status.required("Verdict").asText().equals("healthy");
@@ -155,8 +175,11 @@ class GrowthTest {
         () -> "the work is divided: " + shares + operator.get("cluster/balance-plan"),
         () -> {
           writers.awaitMore(WRITES_PER_SECOND);
+          if (!isAtRest()) {
+            return false;
+          }
           List<Partition> before = operator.partitions(TABLE);
-          if (leadersOf(before) < NODES - 1 || !isAtRest()) {
+          if (leadersOf(before) < NODES - 1) {
             return false;
           }
           shares.set(measure(writers));
@@ -193,12 +216,12 @@ class GrowthTest {
                 .collect(Collectors.joining("\n  ", ":\n  ", "")));
   }
 
-  /** Measures while each key is written once. */
+  /** Measures while each key is written twice. */
   private List<Share> measure(Writers writers) {
     double[] ledBefore = ledWrites();
     double[] cpuBefore = cpuMillis();
     long first = writers.writes();
-    writers.awaitMore(KEYS);
+    writers.awaitMore(2L * KEYS);
     double[] cpu = cpuMillis();
     double requests = (double) (writers.writes() - first);
     double[] led = ledWrites();

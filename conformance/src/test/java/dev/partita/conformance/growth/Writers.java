@@ -19,10 +19,11 @@ import java.util.stream.IntStream;
  * number {@code n} by one, and is retried until it succeeds.
  */
 public final class Writers implements AutoCloseable {
-  private static final String PADDING = "x".repeat(180);
+  private static final int PADDING_BYTES = 180;
 
   private final Operator operator;
   private final String table;
+  private final String padding;
   private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
   private final AtomicLong writes = new AtomicLong();
   private final AtomicLong failures = new AtomicLong();
@@ -34,6 +35,12 @@ public final class Writers implements AutoCloseable {
 
   /** Starts {@code count} clients, which share {@code keys} keys and a rate. */
   public Writers(Operator operator, String table, int count, int keys, int perSecond) {
+    this(operator, table, count, keys, perSecond, PADDING_BYTES);
+  }
+
+  /** The same with items of about {@code bytes}. */
+  Writers(Operator operator, String table, int count, int keys, int perSecond, int bytes) {
+    this.padding = "x".repeat(bytes);
     this.operator = operator;
     this.table = table;
     this.intervalNanos = 1_000_000_000L * count / perSecond;
@@ -74,7 +81,7 @@ public final class Writers implements AutoCloseable {
   private void put(String key, long number) {
     String body =
         "{'TableName':'%s','Item':{'p':{'S':'%s'},'n':{'N':'%d'},'v':{'S':'%s'}}}"
-            .formatted(table, key, number, PADDING);
+            .formatted(table, key, number, padding);
     long start = System.nanoTime();
     Operator.succeed(() -> {
       Operator.Response response = operator.callOnce(operator.anyNode(), "PutItem", body);
