@@ -25,6 +25,7 @@ class MovedIndexMarksTest {
 
   @BeforeEach
   void createTable() {
+    node.moves.setBytesPerSecond(PartitionMoves.BYTES_PER_SECOND_DEFAULT);
     node.create(null);
     node.addIndex();
     node.runUntil(() -> node.index().status() == IndexStatus.ACTIVE);
