@@ -142,14 +142,14 @@ public final class Comparison {
   private void print(String step, Contestant contestant, Load load, BenchmarkReport report) {
     progress.printf(
         Locale.ROOT,
-        "%s: %s: %s: %.0f/s, p50 %.2f ms, p99 %.2f ms, %d errors%n",
+        "%s: %s: %s: %.0f/s, p50 %.2f ms, p99 %.2f ms%s%n",
         step,
         contestant.subject.label,
         load.label,
         report.throughput(),
         report.latency().p50() / 1e6,
         report.latency().p99() / 1e6,
-        report.failed());
+        report.errors().isEmpty() ? "" : ", errors: " + report.errors());
   }
 
   private static String pageCacheNote(long dataBytes, long fileBytes) {
