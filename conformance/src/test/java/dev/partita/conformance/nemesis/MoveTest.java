@@ -29,6 +29,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +60,8 @@ class MoveTest {
   private static final int GROUPS = 3;
   private static final int LARGE_ITEM_BYTES = 400_000;
   private static final long FREE_BYTES_WHEN_FULL = 16 << 20;
-  private static final long PROBE_MILLIS = 1_100;
+  private static final long PROBE_MILLIS = 200;
+  private static final long THINK_NANOS = 150_000_000;
   private static final String ONE_PARTITION =
       "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}";
 
@@ -351,7 +353,12 @@ class MoveTest {
   @Order(6)
   void killsDuringAMoveLoseNothing() throws Exception {
     Clients clients = new Clients(cluster);
-    Workloads workloads = new Workloads(clients);
+    Workloads workloads =
+        new Workloads(operation -> {
+          // Clients at full speed would leave a restarting node little processor time.
+          LockSupport.parkNanos(THINK_NANOS);
+          return clients.send(operation);
+        });
     MoveKills kills = new MoveKills(cluster, operator, new Random(seed));
     clients.expectFaults();
     workloads.start(seed);

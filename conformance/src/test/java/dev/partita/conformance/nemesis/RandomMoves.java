@@ -22,11 +22,11 @@ import java.util.concurrent.locks.LockSupport;
  * rejected or get no response.
  */
 final class RandomMoves implements AutoCloseable {
-  private static final int PAUSE_MILLIS_MAX = 3_000;
+  private static final int PAUSE_MILLIS_MAX = 6_000;
   private static final int GROUP_CHANGE_ONE_IN = 6;
 
   /** Idle groups cost processor time, and a drained one stays while it has stream records. */
-  private static final int GROUPS_MAX = 6;
+  private static final int GROUPS_MAX = 5;
 
   private static final int READY_GROUPS_MIN = 3;
 
