@@ -60,7 +60,7 @@ class GroupLifeTest {
         operator.post("cluster/pause-balancer", "{}");
         addAndRetire(cluster, operator);
         double before = restingMillis(cluster, 1);
-        add(operator, IDLE - 1);
+        List<Integer> added = add(operator, IDLE - 1);
         double after = restingMillis(cluster, IDLE);
         if (REST_SECONDS > 0) {
           System.out.printf("%.2f ms per second and replica%n", (after - before) / (IDLE - 1));
@@ -70,7 +70,7 @@ class GroupLifeTest {
           System.out.printf("peak memory %d MiB%n", peak >> 20);
           assertTrue(peak <= MEMORY_BYTES, peak + " bytes");
         }
-        retireWhileANodeIsDownAndKillAll(cluster, operator);
+        retireWhileANodeIsDownAndKillAll(cluster, operator, List.of(added.getLast()));
         Random random = new Random(Long.getLong("partita.seed", 1));
         for (int round = 0; round < FAULTS; round++) {
           harmAFounding(cluster, operator, round, random);
@@ -200,8 +200,8 @@ class GroupLifeTest {
         .sum();
   }
 
-  private void retireWhileANodeIsDownAndKillAll(ServerCluster cluster, Operator operator) {
-    List<Integer> empty = add(operator, 1);
+  private void retireWhileANodeIsDownAndKillAll(
+      ServerCluster cluster, Operator operator, List<Integer> empty) {
     cluster.kill(2);
     retire(operator, empty);
     Set<Integer> used = fill(operator);
@@ -235,7 +235,7 @@ class GroupLifeTest {
     }
   }
 
-  /** In turn: kills all nodes, kills one, or empties the disk of one, while a group is added. */
+  /** In turn: empties the disk of a node, kills all nodes, or kills one, while a group is added. */
   private void harmAFounding(ServerCluster cluster, Operator operator, int round, Random random)
       throws InterruptedException {
     Set<Integer> before = stored(cluster.dataDirectory(0));
@@ -246,9 +246,9 @@ class GroupLifeTest {
     Thread.sleep(random.nextInt(500));
     int node = random.nextInt(NODES);
     switch (round % 3) {
-      case 0 -> cluster.killAll();
-      case 1 -> cluster.kill(node);
-      default -> cluster.loseDisk(node);
+      case 0 -> cluster.loseDisk(node);
+      case 1 -> cluster.killAll();
+      default -> cluster.kill(node);
     }
     IntStream.range(0, NODES)
         .filter(each -> !cluster.nodes().get(each).isAlive())
@@ -257,6 +257,7 @@ class GroupLifeTest {
     Patience.await(
         "no group is founding", () -> !operator.get("cluster/groups").toString().contains("FOUND"));
     check(cluster, operator);
+    System.out.printf("fault %d left the groups %s%n", round, live(operator));
     fill(operator);
   }
 }
