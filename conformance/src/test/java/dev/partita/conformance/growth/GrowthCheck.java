@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * second; that needs a quiet machine that can do six times N.
  */
 @Tag("slow")
-class GrowthTest {
+class GrowthCheck {
   private static final int CAP = Integer.getInteger("partita.growth.cap", 0);
   private static final String TABLE = "growing";
   private static final int FOUNDERS = 3;
@@ -89,7 +89,7 @@ class GrowthTest {
         writers.verify();
         System.out.println(writers);
       } finally {
-        operator.writeLogs("GrowthTest");
+        operator.writeLogs("GrowthCheck");
       }
       assertTrue(operator.post("check-index", "{}").required("Consistent").asBoolean());
       assertEquals(
