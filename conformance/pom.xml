@@ -130,12 +130,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Many slow tests wait for timeouts or whole minutes. -->
-    <profile>
-      <id>slow</id>
-      <properties><test.forks>3</test.forks></properties>
-    </profile>
-  </profiles>
 </project>
