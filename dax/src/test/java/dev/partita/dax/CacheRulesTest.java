@@ -49,6 +49,13 @@ class CacheRulesTest extends ServerFixture {
   }
 
   @Test
+  void aTableThatIsBeingDeletedIsNotFound() throws Exception {
+    backend.isDeleting = true;
+    restart();
+    assertEquals("ResourceNotFoundException: Requested resource not found", one.get("k").error());
+  }
+
+  @Test
   void aRejectedWriteLeavesTheCacheAlone() throws Exception {
     put("old");
     one.put("k", "new");

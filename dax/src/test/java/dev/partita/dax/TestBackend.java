@@ -20,6 +20,8 @@ final class TestBackend implements Backend {
   /** The TableId of every table. */
   volatile long identity = 1;
 
+  volatile boolean isDeleting;
+
   /** If not null, answers all calls. */
   volatile BiFunction<String, byte[], Response> automatic;
 
@@ -45,6 +47,9 @@ final class TestBackend implements Backend {
 
   @Override
   public CompletableFuture<Response> call(String operation, byte[] body, Caller caller) {
+    if (operation.equals("DescribeTable") && isDeleting) {
+      return completedFuture(response(200, "{'Table':{'TableId':'1','TableStatus':'DELETING'}}"));
+    }
     if (operation.equals("DescribeTable")) {
       return completedFuture(
           response(

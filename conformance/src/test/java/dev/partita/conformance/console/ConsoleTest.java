@@ -223,6 +223,35 @@ class ConsoleTest {
 
   @Test
   @Order(OTHER_SERVERS)
+  void showsATableThatIsBeingDeleted(@TempDir Path directory) {
+    try (ServerProcess slow = ServerProcess.start(directory, "-delayTransientStatuses")) {
+      page.open(slow.address());
+      page.call(
+          "CreateTable",
+          """
+          {'TableName':'Going','BillingMode':'PAY_PER_REQUEST',
+           'KeySchema':[{'AttributeName':'id','KeyType':'HASH'}],
+           'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}]}
+          """);
+      page.go("/tables/Going").see("No items").call("DeleteTable", "{'TableName':'Going'}");
+      // The table may be gone before a busy machine shows either screen.
+      for (String path : List.of("/tables", "/tables/Going")) {
+        page.go(path);
+        Patience.await(
+            "the screen has loaded",
+            () -> text().matches("(?s).*(Deleting|being deleted|no table|No tables|Retry).*"));
+        assertFalse(text().contains("Retry"), this::text);
+      }
+      page.see("There is no table Going");
+    }
+  }
+
+  private String text() {
+    return page.evaluate("document.body.innerText").asText();
+  }
+
+  @Test
+  @Order(OTHER_SERVERS)
   void explainsWhyItCannotStartUnderAnUnknownName() {
     page.visit(URI.create("http://" + Chromium.REMOTE_HOST + ":" + server.address().getPort()));
     Patience.await(

@@ -115,6 +115,9 @@ final class Tables {
     try {
       byte[] body = new RequestBody(_ -> true).member("TableName", name).finish();
       table = upstream.call("DescribeTable", body, caller, Upstream.ITEM).get("Table");
+      if (!table.get("KeySchema").exists()) {
+        throw DaxException.notFound(); // It is being deleted.
+      }
     } catch (DaxException e) {
       if (e.isNotFound()) {
         known.invalidate(name);

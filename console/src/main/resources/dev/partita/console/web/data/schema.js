@@ -37,6 +37,9 @@ export const sourceOptions = (indexes) => [
   ...indexes.map(({ IndexName }) => /** @type {[string, string]} */ ([IndexName, IndexName])),
 ];
 
+/** The description of such a table has no keys and no indexes. @param {Table} table */
+export const isDeleting = (table) => table.TableStatus === 'DELETING';
+
 /** @param {Table} table */
 export const isOnDemand = (table) => table.BillingModeSummary?.BillingMode === 'PAY_PER_REQUEST';
 

@@ -3,7 +3,7 @@
 import { h } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { isError } from '../api/client.js';
-import { keySchemaText } from '../data/schema.js';
+import { isDeleting, keySchemaText } from '../data/schema.js';
 import { a, nav, span } from '../ui/dom.js';
 import { bytes, counted } from '../ui/format.js';
 import { useApi, useLoad } from '../ui/hooks.js';
@@ -78,37 +78,35 @@ export function TableScreen({ path: [, TableName, selected = 'items'], parameter
     if (!tab) return empty('No such page', 'Choose a tab above.');
     return h(tab, { key: table.CreationDateTime, table, parameters, changed: description.reload });
   }
-  return loaded(description, (table) =>
-    table === null
-      ? empty(
-          `There is no table ${TableName} in ${api.region}`,
-          a({ href: href(['tables']) }, 'Show the tables'),
-        )
-      : [
-          heading(
-            [TableName, badge(table.TableStatus)],
-            span(
-              'note',
-              [
-                keySchemaText(table, table),
-                counted(table.ItemCount ?? 0, 'item'),
-                bytes(table.TableSizeBytes),
-              ].join(' · '),
-            ),
+  return loaded(description, (table) => {
+    const toTables = a({ href: href(['tables']) }, 'Show the tables');
+    if (table === null) return empty(`There is no table ${TableName} in ${api.region}`, toTables);
+    if (isDeleting(table)) return empty(`The table ${TableName} is being deleted`, toTables);
+    return [
+      heading(
+        [TableName, badge(table.TableStatus)],
+        span(
+          'note',
+          [
+            keySchemaText(table, table),
+            counted(table.ItemCount ?? 0, 'item'),
+            bytes(table.TableSizeBytes),
+          ].join(' · '),
+        ),
+      ),
+      nav(
+        { class: 'tabs', 'aria-label': 'Table' },
+        TABS.map(([path, title]) =>
+          a(
+            {
+              href: href(['tables', TableName, path]),
+              'aria-current': path === selected ? 'page' : undefined,
+            },
+            title,
           ),
-          nav(
-            { class: 'tabs', 'aria-label': 'Table' },
-            TABS.map(([path, title]) =>
-              a(
-                {
-                  href: href(['tables', TableName, path]),
-                  'aria-current': path === selected ? 'page' : undefined,
-                },
-                title,
-              ),
-            ),
-          ),
-          content(table),
-        ],
-  );
+        ),
+      ),
+      content(table),
+    ];
+  });
 }

@@ -3,7 +3,7 @@
 import { h } from 'preact';
 import { useState } from 'preact/hooks';
 import { ApiError } from '../api/client.js';
-import { indexesOf, isOnDemand, keySchemaText } from '../data/schema.js';
+import { indexesOf, isDeleting, isOnDemand, keySchemaText } from '../data/schema.js';
 import { action, submitting, textField } from '../ui/controls.js';
 import { a, code, div, form, span } from '../ui/dom.js';
 import { bytes, number } from '../ui/format.js';
@@ -53,7 +53,7 @@ function TablePage({ names }) {
         'Status',
         ({ table }) => (table ? badge(table.TableStatus) : span('note', 'Not accessible')),
       ],
-      ['Key', ({ table }) => table && keySchemaText(table, table)],
+      ['Key', ({ table }) => table && !isDeleting(table) && keySchemaText(table, table)],
       ['Capacity', ({ table }) => table && (isOnDemand(table) ? 'On demand' : 'Provisioned')],
       ['Indexes', ({ table }) => table && indexesOf(table).length, 'number'],
       ['Items', ({ table }) => number(table?.ItemCount), 'number'],
