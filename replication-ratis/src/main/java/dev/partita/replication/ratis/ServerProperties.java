@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.transport.GrpcTransport;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,6 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -29,7 +29,7 @@ final class ServerProperties {
 
   static RaftProperties of(NodeSettings settings) {
     RaftProperties properties = new RaftProperties();
-    RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
+    RaftConfigKeys.Rpc.setType(properties, new GrpcTransport());
     setNetwork(properties, settings.self());
     setElections(properties, settings.electionMillis());
     setLog(properties, settings.budget());

@@ -1,0 +1,29 @@
+package dev.partita.replication.ratis.transport;
+
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+
+/** The gRPC transport with {@link OnDemandAppender}. Public because Ratis instantiates it. */
+public final class GrpcTransport implements RpcType {
+  @Override
+  public String name() {
+    return GrpcTransport.class.getName();
+  }
+
+  @Override
+  public RpcFactory newFactory(Parameters parameters) {
+    return new GrpcFactory(parameters) {
+      @Override
+      public LogAppender newLogAppender(
+          RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+        return new OnDemandAppender(division, leader, follower);
+      }
+    };
+  }
+}
