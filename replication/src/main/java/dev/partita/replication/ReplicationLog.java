@@ -53,8 +53,8 @@ public interface ReplicationLog extends AutoCloseable {
   void append(LogEntry entry, AppendCallback callback);
 
   /**
-   * For how long a writer that has many clients should wait for more commands before the next
-   * entry, in nanoseconds: more where an entry costs much, however little it holds.
+   * The longest time that a writer with concurrent callers may wait to fill its next entry, in
+   * nanoseconds. Positive only if an entry has a high fixed cost.
    */
   default long gatheringNanos() {
     return 0;

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -14,11 +15,17 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class CommandQueue {
   private final ReentrantLock lock = new ReentrantLock();
+  private final Condition filled = lock.newCondition();
   private final TurnQueue<Lane, GroupCommand> turns = new TurnQueue<>();
   private final Map<Integer, Long> bytesByTable = new HashMap<>();
   private final long bytesMax;
   private final QueueBudget budget;
   private long bytes;
+
+  private int commands;
+
+  /** The number of commands that ends {@link #await}; 0 if nobody waits. */
+  private int awaited;
 
   /** The quick or the slow commands of a table. */
   record Lane(int tableId, boolean isSlow) {}
@@ -55,6 +62,35 @@ final class CommandQueue {
   private void add(GroupCommand command, boolean isSlow) {
     turns.add(new Lane(command.tableId(), isSlow), command);
     count(command, command.queuedBytes());
+    if (++commands == awaited) {
+      filled.signal();
+    }
+  }
+
+  /** Blocks until the queue holds {@code count} commands, for at most {@code nanos}. */
+  void await(int count, long nanos) {
+    lock.lock();
+    try {
+      awaited = count;
+      long remaining = nanos;
+      while (commands < count && remaining > 0) {
+        remaining = filled.awaitNanos(remaining);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      awaited = 0;
+      lock.unlock();
+    }
+  }
+
+  int size() {
+    lock.lock();
+    try {
+      return commands;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private void count(GroupCommand command, long more) {
@@ -85,6 +121,7 @@ final class CommandQueue {
         GroupCommand command = turns.poll();
         if (command != null) {
           count(command, -command.queuedBytes());
+          commands--;
           taken.add(new Taken(command, flow));
         }
       }

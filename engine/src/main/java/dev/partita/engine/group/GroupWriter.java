@@ -16,9 +16,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -43,7 +41,9 @@ final class GroupWriter {
   /** What evaluating a batch is expected to take at most; a new command waits that long. */
   private static final long BATCH_NANOS_MAX = 10_000_000;
 
-  private static final int CLIENTS_WAITED_FOR = 8;
+  /** With fewer concurrent callers, a larger batch saves too little to justify a delay. */
+  private static final int GATHERED_CALLERS_MIN = 3;
+
   private static final int WRITE_SET_BYTES_MAX = 4 << 20;
   private static final Outcome DISK_FULL =
       new Outcome.Unavailable(AppendOutcome.Reason.DISK_FULL.text());
@@ -244,10 +244,11 @@ final class GroupWriter {
     log.append(
         entry,
         outcome -> {
+          long roundNanos = systemClock.monotonicNanos() - startedNanos;
+          int callers = batch.answers().size() + queue.size();
           switch (outcome) {
             case AppendOutcome.Applied _ -> {
-              counts.logged(
-                  batch.answers().size(), bytes, systemClock.monotonicNanos() - startedNanos);
+              counts.logged(batch.answers().size(), bytes, roundNanos);
               batch.apply();
               answer(batch);
               reportChanges(batch);
@@ -263,20 +264,23 @@ final class GroupWriter {
               answerAll(batch, new Outcome.Unknown());
             }
           }
-          goOn(batch.answers().size());
+          scheduleNextBatch(callers, roundNanos);
         });
   }
 
   /**
-   * Clients that were answered just now can send their next command before the next entry, if that
-   * waits for a moment. Worth it where an entry costs much and many clients write.
+   * Concurrent callers would otherwise split into two batches that alternate: one in flight, one
+   * queued. Waiting for the callers that were just answered merges them and saves a round.
    */
-  private void goOn(int answered) {
-    long nanos = answered < CLIENTS_WAITED_FOR ? 0 : log.gatheringNanos();
-    if (nanos == 0) {
+  private void scheduleNextBatch(int callers, long roundNanos) {
+    long nanos = Math.min(roundNanos / 2, log.gatheringNanos());
+    if (callers < GATHERED_CALLERS_MIN || nanos <= 0 || !pending.isEmpty()) {
       executor.execute(this::step);
     } else {
-      CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, executor).execute(this::step);
+      executor.execute(() -> {
+        queue.await(Math.min(callers, BATCH_COMMANDS_MAX), nanos);
+        step();
+      });
     }
   }
 

@@ -30,6 +30,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupWriterTest {
   private static final PartitionId PARTITION = new PartitionId(1);
@@ -122,16 +124,44 @@ class GroupWriterTest {
   }
 
   @Test
-  void afterAnEntryForManyClientsTheNextOneWaitsAsLongAsTheLogAsksFor() {
-    log.gather(Duration.ofDays(1));
-    List<Outcome> outcomes = new ArrayList<>();
-    for (int count : List.of(7, 8, 1)) {
-      for (int command = 0; command < count; command++) {
-        submit("a", put("1"), outcomes);
-      }
-      run();
+  void theNextEntryWaitsForTheCallersOfTheLastOne() throws InterruptedException {
+    List<Outcome> outcomes = completeRound(3, Duration.ofDays(1), Duration.ofDays(1));
+    int entries = log.entries();
+    submit("a", put("1"), outcomes);
+    Thread writer = Thread.ofPlatform().daemon().start(this::run);
+    while (writer.isAlive() && writer.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
     }
-    assertEquals(7 + 8, outcomes.size());
+    assertEquals(entries, log.entries());
+    submit("b", put("1"), outcomes);
+    submit("c", put("1"), outcomes);
+    writer.join();
+    assertEquals(3 + 3, outcomes.size());
+    assertEquals(entries + 1, log.entries());
+  }
+
+  /** A missing limit would block for hours. */
+  @ParameterizedTest
+  @CsvSource({"2, P1D, P1D", "3, PT0.002S, P1D", "3, P1D, PT0.001S"})
+  void theWaitIsLimitedByCallersRoundAndLog(int callers, Duration round, Duration limit) {
+    List<Outcome> outcomes = completeRound(callers, round, limit);
+    submit("a", put("1"), outcomes);
+    run();
+    assertEquals(callers + 1, outcomes.size());
+  }
+
+  private List<Outcome> completeRound(int callers, Duration round, Duration gathering) {
+    log.gather(gathering);
+    log.hold();
+    List<Outcome> outcomes = new ArrayList<>();
+    for (int caller = 0; caller < callers; caller++) {
+      submit("a", put("1"), outcomes);
+    }
+    run();
+    clock.advance(round);
+    log.release(null);
+    log.flow();
+    return outcomes;
   }
 
   /** The first write of 3 KB passes although a second gives one unit, and is paid for later. */

@@ -47,7 +47,7 @@ public final class RatisLog implements ReplicationLog {
   private static final long REPLAY_POLL_NANOS = 1_000_000;
 
   /** An entry takes some milliseconds of processor time on the nodes together. */
-  private static final long GATHERING_NANOS = 1_000_000;
+  private static final long GATHERING_NANOS = 5_000_000;
 
   private final NodeParts node;
   private final int groupId;
