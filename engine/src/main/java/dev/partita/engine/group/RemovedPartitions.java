@@ -11,6 +11,7 @@ final class RemovedPartitions {
 
   /** Call after {@code applied} is in the store. Does not block. */
   static void reclaim(KeyValueStore store, WriteSet applied) {
+    MoveRecords move = new MoveRecords(applied);
     applied.forEachDeletedRange((family, range) -> {
       boolean isPermanent =
           switch (family) {
@@ -21,7 +22,7 @@ final class RemovedPartitions {
           };
       byte[] start = range.start().array();
       byte[] end = range.end().array();
-      if ((isPermanent || family == ColumnFamily.EXPIRY) && belongsToMove(applied)) {
+      if ((isPermanent || family == ColumnFamily.EXPIRY) && move.areChanged()) {
         store.compact(family, start, end); // The keys may return at any time.
       } else if (isPermanent) {
         store.reclaim(family, start, end);
@@ -30,14 +31,22 @@ final class RemovedPartitions {
   }
 
   /** Every entry that deletes the records of a move also changes the group's record of it. */
-  private static boolean belongsToMove(WriteSet applied) {
-    MoveRecords found = new MoveRecords();
-    applied.forEach(found);
-    return found.areChanged;
-  }
-
   private static final class MoveRecords implements WriteSetVisitor {
-    boolean areChanged;
+    private final WriteSet applied;
+    private boolean isScanned;
+    private boolean areChanged;
+
+    MoveRecords(WriteSet applied) {
+      this.applied = applied;
+    }
+
+    boolean areChanged() {
+      if (!isScanned) {
+        isScanned = true;
+        applied.forEach(this);
+      }
+      return areChanged;
+    }
 
     @Override
     public void put(ColumnFamily family, byte[] key, byte[] value) {

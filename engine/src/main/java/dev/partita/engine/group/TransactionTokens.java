@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class TransactionTokens {
   static final byte[] NOTHING = {};
 
-  static final long MILLIS_KEPT = TokenClaim.MILLIS_KEPT;
-
   private final KeyValueStore store;
   private final HybridLogicalClock clock;
 
@@ -37,7 +35,7 @@ final class TransactionTokens {
 
   /** When what is noted now is forgotten, milliseconds since 1970. */
   long expiry() {
-    return now() + MILLIS_KEPT;
+    return now() + TokenClaim.MILLIS_KEPT;
   }
 
   private long now() {
@@ -73,7 +71,7 @@ final class TransactionTokens {
       return new Known(new Outcome.TokenMismatch(), null);
     }
     List<CommittedTransaction> unfinished =
-        batch.transactions().unfinished(record.expires() - MILLIS_KEPT);
+        batch.transactions().unfinished(record.expires() - TokenClaim.MILLIS_KEPT);
     return new Known(new Outcome.TokenReplayed(record.readUnits(), unfinished), null);
   }
 
@@ -111,7 +109,7 @@ final class TransactionTokens {
           ColumnFamily.TRANSACTIONS, TransactionKeys.expiry(expired.expires(), key));
     }
     // A repeated request finds the transaction by this time, while groups still have to finish it.
-    long expires = HybridLogicalClock.wallMillis(time) + MILLIS_KEPT;
+    long expires = HybridLogicalClock.wallMillis(time) + TokenClaim.MILLIS_KEPT;
     TokenRecord record = new TokenRecord(expires, claim.digest(), claim.tables(), readUnits);
     batch.writeSet.put(ColumnFamily.TRANSACTIONS, key, record.encode(key));
     batch.writeSet.put(

@@ -212,7 +212,7 @@ class TransactionEvaluatorTest extends TransactionEvaluation {
   @Test
   void aTokenIsForgottenAfterTenMinutes() {
     assertInstanceOf(Outcome.TransactionApplied.class, write(token("t", 1), item("a", COUNT)));
-    clock.advance(Duration.ofMillis(TransactionTokens.MILLIS_KEPT - 1_000));
+    clock.advance(Duration.ofMillis(TokenClaim.MILLIS_KEPT - 1_000));
     assertInstanceOf(Outcome.TokenReplayed.class, write(token("t", 1), item("a", COUNT)));
     clock.advance(Duration.ofSeconds(2));
     assertInstanceOf(Outcome.TransactionApplied.class, write(token("t", 2), item("a", COUNT)));
@@ -225,7 +225,7 @@ class TransactionEvaluatorTest extends TransactionEvaluation {
       assertInstanceOf(
           Outcome.TransactionApplied.class, write(token("old" + i, 1), item("a", COUNT)));
     }
-    clock.advance(Duration.ofMillis(TransactionTokens.MILLIS_KEPT));
+    clock.advance(Duration.ofMillis(TokenClaim.MILLIS_KEPT));
     // Claimed anew: the old mark goes with the old record.
     assertInstanceOf(Outcome.TransactionApplied.class, write(token("old0", 1), item("a", COUNT)));
     assertInstanceOf(Outcome.TransactionApplied.class, write(token("new", 1), item("a", COUNT)));

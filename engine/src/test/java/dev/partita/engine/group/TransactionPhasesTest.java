@@ -219,7 +219,7 @@ class TransactionPhasesTest extends TransactionEvaluation {
     assertFalse(commit(id, 0).committed());
     assertEquals("x", value("a"));
     assertInstanceOf(Outcome.TransactionApplied.class, write(token("t", 2), item("a", COUNT)));
-    clock.advance(Duration.ofMillis(TransactionTokens.MILLIS_KEPT + 1_000));
+    clock.advance(Duration.ofMillis(TokenClaim.MILLIS_KEPT + 1_000));
     sweep(10);
     assertEquals(0, store.size(ColumnFamily.TRANSACTIONS));
   }
