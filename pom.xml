@@ -284,15 +284,20 @@
         <build.java>${java.home}/bin/java</build.java>
       </properties>
     </profile>
-    <!-- Both test tiers. -->
+    <!-- All test tiers. -->
     <profile>
       <id>full</id>
       <properties><test.tags/><test.jit/><test.class-archive>true</test.class-archive></properties>
     </profile>
-    <!-- Only the tests that `mvn verify` leaves out. -->
+    <!-- The tests that CI runs after `mvn verify`. -->
     <profile>
       <id>slow</id>
-      <properties><test.tags>slow</test.tags><test.jit/><test.class-archive>true</test.class-archive></properties>
+      <properties><test.tags>slow &amp; !long</test.tags><test.jit/><test.class-archive>true</test.class-archive></properties>
+    </profile>
+    <!-- Further variants of slow tests, which run every night. -->
+    <profile>
+      <id>long</id>
+      <properties><test.tags>long</test.tags><test.jit/><test.class-archive>true</test.class-archive></properties>
     </profile>
     <!-- -Dtest=NAME runs that test once, whatever its tier. -->
     <profile>

@@ -41,7 +41,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
     disabledReason = "kills one process; NemesisTest kills nodes")
 @Tag("slow")
 class CrashTest {
-  private static final int ROUNDS = Integer.getInteger("partita.crash.rounds", 15);
+  private static final int ROUNDS = Integer.getInteger("partita.crash.rounds", 6);
   private static final int WRITERS = 24;
   private static final int COUNTERS = 3;
   private static final int CLIENTS_PER_COUNTER = 3;

@@ -35,6 +35,9 @@ public final class ProgramClasses {
       List.of(
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
+          // With the defaults, a starting server runs several full collections.
+          "-XX:MetaspaceSize=128m",
+          "-XX:ReservedCodeCacheSize=240m",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 

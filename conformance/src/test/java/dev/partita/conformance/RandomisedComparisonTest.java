@@ -8,7 +8,6 @@ import dev.partita.testing.comparison.RandomisedComparison;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +25,7 @@ class RandomisedComparisonTest {
   /** How long global indexes and streams may be behind, even on a busy machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {1, 4})
   void theServerAnswersAsTheModel(int replicationGroups, @TempDir Path directory) {
@@ -36,10 +36,11 @@ class RandomisedComparisonTest {
     }
   }
 
-  @Test
-  void andWithASeedThatNobodyTried(@TempDir Path directory) {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void andWithASeedThatNobodyTried(int replicationGroups, @TempDir Path directory) {
     long first = Seeds.next("RandomisedComparisonTest");
-    try (Server server = server(directory, 2)) {
+    try (Server server = server(directory, replicationGroups)) {
       for (long seed : Seeds.rounds(first)) {
         compare(server, seed);
       }

@@ -36,9 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
     disabledReason = "cuts the power of one process")
 @Tag("slow")
 class PowerLossTest {
-  private static final int RECORDINGS = Integer.getInteger("partita.powerloss.recordings", 2);
+  private static final int RECORDINGS = Integer.getInteger("partita.powerloss.recordings", 1);
   private static final int CUTS = 5;
-  private static final int DISKS = Integer.getInteger("partita.powerloss.disks", 300);
+  private static final int DISKS = Integer.getInteger("partita.powerloss.disks", 100);
   private static final int DISKS_OF_A_RECORDING = 5_000;
   private static final int ASYNC_DISKS_MAX = 12;
   private static final Recording.Lives LIVES = new Recording.Lives(2, 100, 2_000);

@@ -24,10 +24,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /**
@@ -78,6 +77,17 @@ class KclTest {
   private final List<ChangingItems> writers = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
 
+  @Test
+  void aRestartedApplicationGetsEveryChangeInOrder() throws Exception {
+    everyChangeComesInOrder(1, false);
+  }
+
+  @Tag("long")
+  @Test
+  void aNewApplicationGetsEveryChangeInOrder() throws Exception {
+    everyChangeComesInOrder(4, true);
+  }
+
   /**
    * Tests one run.
    *
@@ -85,9 +95,7 @@ class KclTest {
    * @param firstStart whether the application starts for the first time. Then its workers wait for
    *     each other for up to 30 s; otherwise its tables and leases already exist
    */
-  @ParameterizedTest
-  @CsvSource({"1, false", "4, true"})
-  void everyChangeComesInOrder(int groups, boolean firstStart) throws Exception {
+  private void everyChangeComesInOrder(int groups, boolean firstStart) throws Exception {
     long seed = Long.getLong("partita.seed", 1);
     try (ServerProcess server =
             ServerProcess.start(

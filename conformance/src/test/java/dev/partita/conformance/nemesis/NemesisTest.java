@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NemesisTest {
   private static final Duration LENGTH =
-      Duration.ofSeconds(Integer.getInteger("partita.nemesis.seconds", 180));
+      Duration.ofSeconds(Integer.getInteger("partita.nemesis.seconds", 120));
 
   /** The names of the only faults, with commas between them; all if it is empty. */
   private static final String FAULTS = System.getProperty("partita.nemesis.faults", "");

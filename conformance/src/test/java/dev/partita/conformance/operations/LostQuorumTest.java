@@ -54,6 +54,7 @@ class LostQuorumTest {
     }
   }
 
+  @Tag("long")
   @Test
   void eachGroupOfFiveNodesContinuesFromItsOwnSurvivor() throws Exception {
     try (Deployment cluster = new Deployment(directory, "replication-groups: 4")) {

@@ -7,6 +7,7 @@ import dev.partita.server.DirectorySalvage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,16 @@ class ReleasedDataTest {
     return fixtures().filter(fixture -> fixture.scenario() == Fixture.Scenario.KILLED_THREE_GROUPS);
   }
 
+  static Stream<Fixture> clustersAndStoppedServers() {
+    return fixtures()
+        .filter(fixture ->
+            fixture.scenario() == Fixture.Scenario.KILLED_CLUSTER
+                || fixture.scenario() == Fixture.Scenario.STOPPED_ONE_GROUP);
+  }
+
   static Stream<Fixture> otherFixtures() {
-    return fixtures().filter(fixture -> killedServers().noneMatch(fixture::equals));
+    List<Fixture> covered = Stream.concat(killedServers(), clustersAndStoppedServers()).toList();
+    return fixtures().filter(fixture -> !covered.contains(fixture));
   }
 
   @ParameterizedTest
@@ -37,6 +46,14 @@ class ReleasedDataTest {
   }
 
   @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("clustersAndStoppedServers")
+  void opensAClusterOrAStoppedServer(Fixture fixture) throws IOException {
+    open(fixture);
+  }
+
+  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("otherFixtures")
   void opensEveryOtherFixture(Fixture fixture) throws IOException {
