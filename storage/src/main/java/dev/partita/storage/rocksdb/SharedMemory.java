@@ -13,7 +13,14 @@ public final class SharedMemory implements AutoCloseable {
     RocksDbLibrary.load();
   }
 
-  private static final int SHARD_BITS = 4;
+  private static final int SHARDS_MAX = 16;
+
+  /**
+   * The index and the filter of a data file are single blocks of up to several MB. One that does
+   * not fit in a shard is loaded again for every read.
+   */
+  private static final long SHARD_BYTES_MIN = 64L << 20;
+
   private static final double HIGH_PRIORITY_SHARE = 0.3;
 
   /** Small enough that replaying the log after a kill takes far less than 2 s. */
@@ -34,7 +41,9 @@ public final class SharedMemory implements AutoCloseable {
   public SharedMemory(long blockCacheBytes, long writeBufferBytes) {
     this.writeBufferBytes = writeBufferBytes;
     bytesMax = blockCacheBytes + writeBufferBytes;
-    blockCache = new LRUCache(bytesMax, SHARD_BITS, false, HIGH_PRIORITY_SHARE);
+    int shards = Integer.highestOneBit(Math.clamp(bytesMax / SHARD_BYTES_MIN, 1, SHARDS_MAX));
+    int shardBits = Integer.numberOfTrailingZeros(shards);
+    blockCache = new LRUCache(bytesMax, shardBits, false, HIGH_PRIORITY_SHARE);
     writeBuffers = new WriteBufferManager(writeBufferBytes, blockCache);
   }
 

@@ -1,9 +1,11 @@
 package dev.partita.storage.rocksdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.storage.CachedRead;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Durability;
 import dev.partita.storage.WriteSet;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +39,36 @@ class SharedMemoryTest {
       }
     }
     assertTrue(most <= 10 << 20, "write buffers took " + most);
+  }
+
+  /** Long keys and one item per block make an index of 2 MB, an eighth of the cache. */
+  @Test
+  void aLargeIndexStaysInASmallCache() throws InterruptedException {
+    String prefix = "k".repeat(2_000);
+    try (OpenedStore opened = new OpenedStore(directory, Durability.ASYNC)) {
+      // The fourth file starts a compaction. The indexes of level 0 are pinned; its output's is
+      // not.
+      for (int file = 0; file < 4; file++) {
+        for (int item = file; item < 1_000; item += 4) {
+          opened.put(prefix + item, "v".repeat(8_192));
+        }
+        opened.store.flush();
+      }
+      while (largeDataFiles() > 1) {
+        Thread.sleep(10);
+      }
+      assertEquals("v".repeat(8_192), opened.get(prefix + 500));
+      assertInstanceOf(
+          CachedRead.Found.class,
+          opened.store.getCached(ColumnFamily.ITEMS, OpenedStore.bytes(prefix + 500)));
+    }
+  }
+
+  /** Leaves out the small files of the log position. */
+  private long largeDataFiles() {
+    return Stream.of(directory.toFile().listFiles())
+        .filter(file -> file.getName().endsWith(".sst") && file.length() > 5_000)
+        .count();
   }
 
   @Test
