@@ -51,7 +51,7 @@ final class StepRunner {
   private Set<Long> seenEndings = Set.of();
 
   /** Replicas are copied at their own speed. Nothing else is copied until the budget has paid. */
-  private long paidNanos;
+  private volatile long paidNanos;
 
   StepRunner(
       TableCatalog catalog,
@@ -225,6 +225,9 @@ final class StepRunner {
         outcome -> {
           if (outcome instanceof AppendOutcome.Applied && isCurrent.get()) {
             steps.forEach(this::count);
+          } else if (!(outcome instanceof AppendOutcome.Unknown)
+              && steps.stream().anyMatch(Step.MoveReplica.class::isInstance)) {
+            paidNanos = clock.monotonicNanos(); // Nothing will be copied.
           }
           pending.decrementAndGet();
         });

@@ -185,8 +185,7 @@ class BalancerTest {
     }
   }
 
-  @Test
-  void replicaMovesAreStoredAndPaidForFromTheBudget() {
+  private static ReportingCluster withLargeReplicasOnOneNode() {
     ReportingCluster cluster = new ReportingCluster(6, 40, 40, 6);
     Set<Integer> large = new HashSet<>();
     for (int group = 1; group <= 40; group++) {
@@ -196,6 +195,32 @@ class BalancerTest {
     }
     // A large replica takes the budget of 1,000 s.
     cluster.bytes = one -> large.contains(one.group().value()) ? 32_000L << 20 : 0;
+    return cluster;
+  }
+
+  @Test
+  void aReplicaMoveThatWasNotStoredCostsNoBudget() {
+    ReportingCluster cluster = withLargeReplicasOnOneNode();
+    // Each plan is outdated before it can be stored.
+    cluster.beforeReport =
+        () ->
+            cluster.change(present ->
+                present.with(
+                    present
+                        .members()
+                        .iterator()
+                        .next()
+                        .limitedTo(400 + cluster.reportsAsked % 97)));
+    cluster.pass(DUE + 100);
+    assertEquals(0, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
+    cluster.beforeReport = () -> {};
+    cluster.pass(DUE + 100);
+    assertEquals(1, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
+  }
+
+  @Test
+  void replicaMovesAreStoredAndPaidForFromTheBudget() {
+    ReportingCluster cluster = withLargeReplicasOnOneNode();
     Membership before = cluster.catalog().membership();
     cluster.pass(DUE + 900);
     Membership after = cluster.catalog().membership();

@@ -40,6 +40,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   final Set<NodeId> full = new HashSet<>();
   ToDoubleFunction<PartitionPlacement> load = _ -> 0;
   ToLongFunction<PartitionPlacement> bytes = _ -> 0;
+  Runnable beforeReport = () -> {};
   int reportsAsked;
   Balancer balancer;
 
@@ -113,6 +114,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   public CompletableFuture<Optional<NodeReport>> report(
       NodeId id, List<Integer> wanted, long periodMillis) {
     reportsAsked++;
+    beforeReport.run();
     NodeReport report =
         new NodeReport(
             8, full.contains(id), wanted.stream().map(group -> replica(id, group)).toList());
