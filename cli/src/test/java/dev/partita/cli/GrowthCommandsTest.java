@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.base.Formats;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
+import dev.partita.storage.Durability;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,10 @@ class GrowthCommandsTest {
   private Node node;
 
   private void start(Formats formats) throws IOException {
+    start(formats, Durability.SYNC);
+  }
+
+  private void start(Formats formats, Durability durability) throws IOException {
     node =
         Node.start(
             NodeConfiguration.builder()
@@ -34,6 +40,7 @@ class GrowthCommandsTest {
                 .replicationGroups(1)
                 .testControls(true)
                 .formats(formats)
+                .durability(durability)
                 .build());
   }
 
@@ -76,6 +83,15 @@ class GrowthCommandsTest {
         .toList();
   }
 
+  private int countedPartitions() {
+    return Pattern.compile("\"Partitions\" ?: ?(\\d+)")
+        .matcher(run(0, "admin status"))
+        .results()
+        .map(match -> Integer.parseInt(match.group(1)))
+        .reduce(Integer::sum)
+        .orElseThrow();
+  }
+
   @Test
   void partitionsMoveToANewGroupAndAnEmptyOneIsRetired() throws Exception {
     start(Formats.CURRENT);
@@ -88,6 +104,8 @@ class GrowthCommandsTest {
     }
     await("admin metrics", "partita_moves_total{result=\"completed\"} " + before.size() + "\n");
     List<String[]> after = partitions();
+    int ofSystemTable = countedPartitions() - after.size();
+    assertTrue(ofSystemTable == 0 || ofSystemTable == 1, "retired partitions are counted");
     assertEquals(List.of("2"), after.stream().map(cells -> cells[1]).distinct().toList());
     assertEquals(
         before.stream().map(cells -> cells[2]).toList(),
@@ -105,6 +123,15 @@ class GrowthCommandsTest {
     expect(0, "cluster add-group", "group 3 is ready");
     expect(0, "cluster retire-group 3 --wait", "group 3 is retired");
     expect(1, "cluster retire-group 3", "group 3 is already retired");
+  }
+
+  @Test
+  void withAsyncDurabilityOnlyAnEmptyGroupIsRetired() throws IOException {
+    start(Formats.CURRENT, Durability.ASYNC);
+    run(0, "demo");
+    run(0, "cluster add-group");
+    expect(1, "cluster retire-group 1", "partitions cannot move with durability async");
+    expect(0, "cluster retire-group 2 --wait", "group 2 is retired");
   }
 
   @Test
@@ -132,6 +159,8 @@ class GrowthCommandsTest {
     String move = "cluster move shop " + partitions().getFirst()[0];
     expect(2, move, "either --to GROUP or --cancel");
     expect(2, move + " --to 1 --cancel", "either --to GROUP or --cancel");
+    expect(1, "cluster status", "this is a single server");
+    expect(1, move + " --to 7", "the ready groups are [1]");
     expect(2, "cluster balance --pause --resume", "exclude each other");
     expect(1, move + " --to 1", "group 1");
     expect(1, move + " --to 7", "group 7");

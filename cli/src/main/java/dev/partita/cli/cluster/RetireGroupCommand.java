@@ -37,12 +37,16 @@ final class RetireGroupCommand extends GrowthSubcommand {
     client.post(cancels ? "cluster/keep-group" : "cluster/retire-group", Map.of("Group", group));
     if (cancels) {
       out().println("group " + group + " accepts partitions");
-    } else if (!waits) {
-      out().println("group " + group + " is draining, and is deleted once it is empty");
-    } else if (awaitRetirement(client)) {
+      return;
+    }
+    out().println("group " + group + " is draining, and is deleted once it is empty");
+    out().println("transaction tokens delay that by up to 11 minutes, stream records by 24 hours");
+    out().flush();
+    if (waits) {
+      if (!awaitRetirement(client)) {
+        throw new IOException("the retirement of group " + group + " was cancelled");
+      }
       out().println("group " + group + " is retired");
-    } else {
-      throw new IOException("the retirement of group " + group + " was cancelled");
     }
   }
 

@@ -130,7 +130,7 @@ final class TableJobs implements Backfill.Listener {
             hindrances.remove(name);
           } else if (outcome instanceof StepOutcome.Unavailable(String reason)) {
             if (!reason.equals(hindrances.put(name, reason))) {
-              LOGGER.warn("table {} waits to change its status: {}", name, reason);
+              LOGGER.warn("table {}: background maintenance is delayed: {}", name, reason);
             }
             retry(name);
           } else if (hindrances.remove(name) != null) {

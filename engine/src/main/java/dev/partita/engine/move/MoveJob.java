@@ -120,7 +120,7 @@ final class MoveJob {
         bytesTotal);
   }
 
-  /** Any thread. The request stands even if the result fails because the source is unavailable. */
+  /** Any thread. If the source is unavailable, the request stands only while this job runs. */
   CompletableFuture<Void> cancel() {
     isCancelRequested = true;
     CompletableFuture<Void> result = new CompletableFuture<>();
@@ -134,7 +134,8 @@ final class MoveJob {
         });
     String late =
         "the cancellation is still pending: group %d has not confirmed it"
-            .formatted(move.source().value());
+                .formatted(move.source().value())
+            + "; repeat it if the leader of group 0 changes";
     parts
         .scheduler()
         .schedule(
@@ -342,7 +343,8 @@ final class MoveJob {
   @Nullable String stopReason() {
     TableDescriptor table = parts.catalog().find(tableName);
     String unfit = table == null ? null : MoveRules.unfit(table, mapId);
-    String reason = failure != null ? failure : isCancelRequested ? "it was cancelled" : unfit;
+    String reason =
+        failure != null ? failure : isCancelRequested ? "an operator asked for it" : unfit;
     return isSealed ? null : reason != null ? reason : parts.hindrance();
   }
 

@@ -38,7 +38,10 @@ final class MoveRules {
     } else if (map.partitions().get(place).group().equals(target)) {
       return "partition %d is already in group %d".formatted(partition.value(), target.value());
     } else if (!catalog.readyGroups().contains(target)) {
-      return "group %d does not exist or is not ready".formatted(target.value());
+      return "group %d does not exist or is not ready; the ready groups are %s"
+          .formatted(
+              target.value(),
+              catalog.readyGroups().stream().map(ReplicationGroupId::value).toList());
     } else if (map.moveOf(partition) != null) {
       return "partition %d is already moving".formatted(partition.value());
     } else if (split != null && split.parent().equals(partition)) {

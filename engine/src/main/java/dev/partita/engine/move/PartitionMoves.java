@@ -81,6 +81,11 @@ public final class PartitionMoves implements AutoCloseable {
     resumeAll();
   }
 
+  /** Why no partition can move on this server; null if they can. */
+  public @Nullable String hindrance() {
+    return parts.hindrance();
+  }
+
   /** Makes sure that every stored move has a job, without waiting for the turn of its table. */
   private void resumeAll() {
     CatalogWriter last = resumed;

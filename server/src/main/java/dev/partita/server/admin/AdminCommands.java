@@ -184,6 +184,9 @@ public final class AdminCommands implements AutoCloseable {
 
   /** The error for an unknown command. */
   String notFound(String name) {
+    if (name.equals("cluster")) {
+      return "this is a single server, not a cluster; 'partita admin status' shows its groups";
+    }
     boolean isControl = name.equals(TEST_CONTROLS) || name.startsWith(TEST_CONTROLS + "/");
     return isControl && !byName.containsKey(TEST_CONTROLS)
         ? CONTROLS_ARE_OFF

@@ -9,6 +9,7 @@ import dev.partita.engine.balance.Step;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.membership.Membership;
+import dev.partita.engine.metadata.GroupUse;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.move.MoveEnding;
@@ -81,8 +82,8 @@ public final class GrowthRoutes {
         "cluster/groups",
         AdminCommand.get((_, reply) -> reply.done(Map.of("Groups", groupStates(catalog)))));
     led.put("cluster/add-group", AdminCommand.post(this::addGroup, "Leader"));
-    led.put("cluster/retire-group", groupChange(groups::drain));
-    led.put("cluster/keep-group", groupChange(groups::keep));
+    led.put("cluster/retire-group", AdminCommand.post(this::retire, GROUP));
+    led.put("cluster/keep-group", AdminCommand.post(this::keep, GROUP));
     led.put(
         "cluster/pause-balancer",
         AdminCommand.post((_, reply) -> answer(balancer().pause(), reply, _ -> activity())));
@@ -167,14 +168,18 @@ public final class GrowthRoutes {
     answer(groups.add(leader), reply, added -> Map.of(GROUP, added.value()));
   }
 
-  private static AdminCommand groupChange(
-      Function<ReplicationGroupId, CompletableFuture<@Nullable Void>> change) {
-    return AdminCommand.post(
-        (parameters, reply) -> {
-          ReplicationGroupId group = group(parameters);
-          answer(change.apply(group), reply, _ -> Map.of(GROUP, group.value()));
-        },
-        GROUP);
+  private void retire(AdminParameters parameters, AdminReply reply) throws AdminException {
+    ReplicationGroupId group = group(parameters);
+    String hindrance = moves.hindrance();
+    if (hindrance != null && GroupUse.all(catalog).contains(group)) {
+      throw new AdminException(CONFLICT, hindrance);
+    }
+    answer(groups.drain(group), reply, _ -> Map.of(GROUP, group.value()));
+  }
+
+  private void keep(AdminParameters parameters, AdminReply reply) throws AdminException {
+    ReplicationGroupId group = group(parameters);
+    answer(groups.keep(group), reply, _ -> Map.of(GROUP, group.value()));
   }
 
   private Balancer balancer() throws AdminException {

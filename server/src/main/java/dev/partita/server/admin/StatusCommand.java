@@ -111,7 +111,10 @@ final class StatusCommand implements AdminCommand.Action {
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("Group", group.id().value());
     try {
-      answer.put("Partitions", group.partitions().size());
+      // A partition that was split or moved stays for a while, without keys.
+      answer.put(
+          "Partitions",
+          (int) group.partitions().stream().filter(one -> !one.range().isEmpty()).count());
     } catch (DamagedFileException damage) {
       answer.put("Fault", String.valueOf(damage.getMessage()));
     }
