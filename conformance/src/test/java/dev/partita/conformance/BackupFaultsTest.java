@@ -106,6 +106,7 @@ class BackupFaultsTest {
     }
   }
 
+  @Tag("long")
   @Test
   void aDelayedScanIsExactThroughSplitsMovesAndKills() throws IOException {
     Random random = new Random(1);

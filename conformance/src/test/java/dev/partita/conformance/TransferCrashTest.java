@@ -107,6 +107,7 @@ class TransferCrashTest {
     return leader[0];
   }
 
+  @Tag("long")
   @Test
   void jobsContinueOnTheNextLeader() throws Exception {
     try (ServerCluster cluster =

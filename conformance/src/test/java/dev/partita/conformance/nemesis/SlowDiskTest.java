@@ -79,6 +79,7 @@ class SlowDiskTest {
     assertRequestsSucceed(Duration.ofMillis(300));
   }
 
+  @Tag("long")
   @Test
   void requestsSucceedWithoutRetriesWhenAllProcessorsAreStarved() {
     List<Throttle> throttles = cluster.nodes().stream().map(Throttle::new).toList();

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,11 +39,16 @@ class TakeoverTest {
     WRITE_LOST
   }
 
+  @Test
+  void aReplacedLeaderDoesNoHarm(@TempDir Path directory) throws Exception {
+    onlyADefectDoesHarm(PlantedDefect.LEADS_FOR_LONG, null, directory);
+  }
+
+  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "LEADS_FOR_LONG                |",
         "READS_WITHOUT_LEASE           | OLD_VALUE_RETURNED",
         // Lease renewal commits no entry, so this defect does not affect the read.
         "ACKNOWLEDGES_WITHOUT_MAJORITY | WRITE_LOST"

@@ -84,6 +84,7 @@ class ManyGroupsTest {
     }
   }
 
+  @Tag("long")
   @Test
   void groupsThatComeAndGoLeaveNothing() throws Exception {
     Member self = Ports.members(1).getFirst();
