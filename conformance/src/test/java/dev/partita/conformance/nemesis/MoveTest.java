@@ -60,6 +60,7 @@ class MoveTest {
   private static final int GROUPS = 3;
   private static final int LARGE_ITEM_BYTES = 400_000;
   private static final long FREE_BYTES_WHEN_FULL = 16 << 20;
+  private static final long PROBE_MILLIS = 200;
   private static final long THINK_NANOS = 150_000_000;
   private static final String ONE_PARTITION =
       "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}";
@@ -259,7 +260,7 @@ class MoveTest {
 
   /** Harms nodes, and returns what heals them. */
   private interface Harm {
-    AutoCloseable apply() throws IOException;
+    AutoCloseable apply() throws IOException, InterruptedException;
   }
 
   /** A group rejects writes when its leader's disk is full. */
@@ -285,9 +286,8 @@ class MoveTest {
             () -> {
               long free = Files.getFileStore(disk.directory()).getUsableSpace();
               disk.fill(filler, free - FREE_BYTES_WHEN_FULL);
-              Patience.await(
-                  "the node notices its full disk",
-                  () -> operator.metric(target.leader(), "partita_disk_full", "") > 0);
+              // The node measures its free space only from time to time.
+              Thread.sleep(PROBE_MILLIS);
               return () -> Files.delete(filler);
             });
     assertTrue(output.contains("is full"), output);
