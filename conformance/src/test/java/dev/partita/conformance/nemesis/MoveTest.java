@@ -29,8 +29,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -269,14 +271,15 @@ class MoveTest {
   void aMoveToAFullTargetIsAbandoned() throws Exception {
     assumeTrue(disks.size() == NODES, "full disks need Linux and root");
     operator.createTable("full", ONE_PARTITION);
-    Map<Integer, Group> groups = operator.groups();
-    List<Integer> spared =
-        List.of(groups.get(0).leader(), groups.get(only("full").group()).leader());
-    Group target =
-        groups.values().stream()
-            .filter(group -> !spared.contains(group.leader()))
-            .findFirst()
-            .orElseThrow(() -> new AssertionError(groups));
+    // After a restart, one node may lead several groups for a while.
+    AtomicReference<Group> found = new AtomicReference<>();
+    Patience.await(
+        () -> "a third node leads a group: " + operator.groups(),
+        () -> {
+          found.set(ledByAThirdNode(only("full").group()));
+          return found.get() != null;
+        });
+    Group target = found.get();
     SmallDisk disk = disks.get(target.leader());
     Path filler = disk.directory().resolve("filler");
     String output =
@@ -291,6 +294,16 @@ class MoveTest {
               return () -> Files.delete(filler);
             });
     assertTrue(output.contains("is full"), output);
+  }
+
+  /** A group whose leader leads neither the metadata nor {@code source}; null if there is none. */
+  private @Nullable Group ledByAThirdNode(int source) {
+    Map<Integer, Group> groups = operator.groups();
+    List<Integer> spared = List.of(groups.get(0).leader(), groups.get(source).leader());
+    return groups.values().stream()
+        .filter(group -> !spared.contains(group.leader()))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Freezes two replicas of the target, of which at most one node has the source too. */
