@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -52,11 +53,11 @@ final class Nemesis {
     this.random = random;
   }
 
-  /** Harms the cluster for this long, and heals it. */
-  void run(Duration length) throws InterruptedException, IOException {
+  /** Harms the cluster for this long, or until {@code hasFailed}, and heals it. */
+  void run(Duration length, BooleanSupplier hasFailed) throws InterruptedException, IOException {
     liveness.awaitHealthy();
     long end = System.nanoTime() + length.toNanos();
-    while (System.nanoTime() < end) {
+    while (System.nanoTime() < end && !hasFailed.getAsBoolean()) {
       round();
     }
   }

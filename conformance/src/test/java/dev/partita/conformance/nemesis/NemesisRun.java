@@ -1,5 +1,6 @@
 package dev.partita.conformance.nemesis;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -80,21 +81,17 @@ final class NemesisRun {
           RandomMoves moves = new RandomMoves(cluster, seed)) {
         clients.expectFaults();
         workloads.start(seed);
-        nemesis.run(length);
+        nemesis.run(length, () -> backups.hasFailed() || !errors(cluster, storage).isEmpty());
         Patience.await(
             "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
         workloads.stop();
-        System.out.println(moves.settle());
-        System.out.println(large.judge());
-        System.out.println(backups.judge());
-        System.out.println(workloads.judge("seed " + seed));
-        new Aftermath(cluster, "seed " + seed).check();
-        assertEquals(
-            List.of(),
-            processes(cluster)
-                .filter(process -> !storage.wasDamaged(process))
-                .flatMap(this::errors)
-                .toList());
+        assertAll(
+            () -> System.out.println(moves.settle()),
+            () -> System.out.println(large.judge()),
+            () -> System.out.println(backups.judge()),
+            () -> System.out.println(workloads.judge("seed " + seed)),
+            () -> new Aftermath(cluster, "seed " + seed).check(),
+            () -> assertEquals(List.of(), errors(cluster, storage)));
       } finally {
         System.out.println("faults: " + nemesis.counts());
         System.out.println("damaged files: " + storage.damageCounts());
@@ -123,6 +120,13 @@ final class NemesisRun {
 
   private static Stream<ServerProcess> processes(ServerCluster cluster) {
     return Stream.concat(cluster.former().stream(), cluster.nodes().stream());
+  }
+
+  private List<String> errors(ServerCluster cluster, StorageFaults storage) {
+    return processes(cluster)
+        .filter(process -> !storage.wasDamaged(process))
+        .flatMap(this::errors)
+        .toList();
   }
 
   /** What an operator would be alarmed about. */

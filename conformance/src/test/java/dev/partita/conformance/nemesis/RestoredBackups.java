@@ -178,6 +178,10 @@ final class RestoredBackups implements AutoCloseable {
     throw new AssertionError("no node completed the request", last);
   }
 
+  boolean hasFailed() {
+    return rounds.state() == Future.State.FAILED;
+  }
+
   /** Ends the last round, rethrows a failure, and returns a summary. */
   String judge() throws Exception {
     stopped = true;
