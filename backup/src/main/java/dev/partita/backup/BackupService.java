@@ -6,6 +6,7 @@ import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Job;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
+import dev.partita.backup.job.Leadership;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.store.ObjectStores;
@@ -84,10 +85,10 @@ public final class BackupService {
 
   /** Ends the work of a past leadership and starts that of the present one, if there is one. */
   private synchronized @Nullable LeaderWork current() throws IOException {
-    long leadership = engine.catalog().leaderships();
-    boolean leads = engine.catalog().isLed() && !supervisor.isClosed();
+    Leadership leadership = new Leadership(engine.catalog());
+    boolean leads = leadership.isCurrent() && !supervisor.isClosed();
     LeaderWork present = work;
-    if (present != null && (!leads || present.leadership != leadership)) {
+    if (present != null && (!leads || !present.leadership.isCurrent())) {
       work = null;
       present.close();
       present = null;
@@ -122,12 +123,16 @@ public final class BackupService {
 
   /**
    * Runs checks and the start of a job atomically. A table created for a load must get its job
-   * within the same call; otherwise it is deleted as an orphan.
+   * within the same call; otherwise it is deleted as an orphan. Fails if the metadata leader
+   * changes during the call, because the new one may have done that.
    */
   public <T> T exclusive(Call<T> call) throws IOException {
     admission.lock();
     try {
-      return call.call();
+      Leadership leadership = leader().leadership;
+      T result = call.call();
+      leadership.confirm();
+      return result;
     } finally {
       admission.unlock();
     }

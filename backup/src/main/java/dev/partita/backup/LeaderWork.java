@@ -3,6 +3,7 @@ package dev.partita.backup;
 import dev.partita.backup.archiver.Archiver;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
+import dev.partita.backup.job.Leadership;
 import dev.partita.backup.job.Workers;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
@@ -15,7 +16,7 @@ final class LeaderWork {
   /** The heap that justifies one more thread in each pool. */
   private static final long HEAP_BYTES_PER_THREAD = 96L << 20;
 
-  final long leadership;
+  final Leadership leadership;
   final Jobs jobs;
   final Archiver archiver;
   private final BackupService service;
@@ -24,7 +25,7 @@ final class LeaderWork {
   private boolean resumed;
   private long reviewedMillis;
 
-  LeaderWork(BackupService service, BackupHost.Extensions extensions, long leadership) {
+  LeaderWork(BackupService service, BackupHost.Extensions extensions, Leadership leadership) {
     int threads =
         Math.clamp(
             Math.round((double) Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_THREAD), 1, 8);
@@ -34,7 +35,12 @@ final class LeaderWork {
     this.jobs = new Jobs(service.engine().systemTable(), threads, service.failedJobs()::increment);
     this.archiver =
         new Archiver(
-            service.engine(), service.archives(), jobs, threads, service.gaps()::increment);
+            service.engine(),
+            leadership,
+            service.archives(),
+            jobs,
+            threads,
+            service.gaps()::increment);
     this.subscribers = new Workers("subscriber", threads);
   }
 
@@ -77,6 +83,7 @@ final class LeaderWork {
 
   private boolean isOrphan(TableLoad load) throws IOException {
     resumeJobs();
+    leadership.confirm();
     return !jobs.isRunning(load.jobId());
   }
 

@@ -10,6 +10,7 @@ import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.Jobs;
+import dev.partita.backup.job.Leadership;
 import dev.partita.backup.job.Workers;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.feed.ChangeReader;
@@ -40,6 +41,7 @@ public final class Archiver implements AutoCloseable {
   private static final long UNCLAIMED = -1;
 
   private final EngineAccess engine;
+  private final Leadership leadership;
   private final Archives archives;
   private final Jobs jobs;
   private final Runnable onGap;
@@ -53,8 +55,15 @@ public final class Archiver implements AutoCloseable {
   /** Backups that a request has subscribed for and not yet recorded. */
   private final Set<String> starting = ConcurrentHashMap.newKeySet();
 
-  public Archiver(EngineAccess engine, Archives archives, Jobs jobs, int threads, Runnable onGap) {
+  public Archiver(
+      EngineAccess engine,
+      Leadership leadership,
+      Archives archives,
+      Jobs jobs,
+      int threads,
+      Runnable onGap) {
     this.engine = engine;
+    this.leadership = leadership;
     this.archives = archives;
     this.jobs = jobs;
     this.onGap = onGap;
@@ -69,7 +78,9 @@ public final class Archiver implements AutoCloseable {
     starting.add(id);
     try {
       feed.subscribe(new Subscription(id, BACKUP_KIND, /* oldImages= */ true, Map.of()));
-      return begin(feed, id, Manifest.Kind.USER, name);
+      Manifest backup = begin(feed, id, Manifest.Kind.USER, name);
+      leadership.confirm();
+      return backup;
     } finally {
       starting.remove(id);
       follow(feed.table());
@@ -100,10 +111,14 @@ public final class Archiver implements AutoCloseable {
   /** The archive of a subscription; null for a backup that is deleted or whose request failed. */
   @Nullable Manifest adopt(TableFeed feed, Subscription subscription) throws IOException {
     Manifest manifest = archives.own(subscription.id());
-    return manifest == null && subscription.kind().equals(Recovery.KIND)
+    if (manifest != null) {
+      return manifest;
+    }
+    leadership.confirm();
+    return subscription.kind().equals(Recovery.KIND)
         ? begin(
             feed, subscription.id(), Manifest.Kind.RECOVERY, Recovery.of(subscription).windowId())
-        : manifest;
+        : null;
   }
 
   /** Follows the subscriptions of a table that are not followed yet. Does not block. */
@@ -135,10 +150,9 @@ public final class Archiver implements AutoCloseable {
           }
         });
     // A deposed leader does not know the newest subscriptions.
-    if (catalog().isUpToDate()) {
-      for (String id : orphans) {
-        seal(id);
-      }
+    for (String id : orphans) {
+      leadership.confirm();
+      seal(id);
     }
   }
 
@@ -272,9 +286,7 @@ public final class Archiver implements AutoCloseable {
   private synchronized ArchiveWriter claim(String id) throws IOException {
     ArchiveWriter writer = writers.get(id);
     if (writer == null || writer.isDeposed()) {
-      if (!catalog().isUpToDate()) {
-        throw new IOException("this node does not lead the metadata group");
-      }
+      leadership.confirm();
       writer = new ArchiveWriter(archives, id);
       writers.put(id, writer);
     }

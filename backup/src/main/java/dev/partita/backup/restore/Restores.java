@@ -140,7 +140,10 @@ public final class Restores implements JobType<RestoreJob> {
   public void run(RestoreJob job) throws IOException {
     TableDescriptor table = engine.catalog().find(job.tableId());
     if (table == null || table.status() == TableStatus.DELETING) {
-      throw new PermanentFailure("table " + job.tableName() + " was deleted");
+      // After a failover: its request failed and was rolled back, or only its last step was left.
+      fail(job, new PermanentFailure("table " + job.tableName() + " was deleted"));
+      LOGGER.info("Ended the restore of table {}, which was deleted", job.tableName());
+      return;
     }
     long items = job.loadedItems();
     if (table.derived().load() != null) {
