@@ -27,6 +27,8 @@ import dev.partita.engine.group.TransactionCommand.ResolveTransaction;
 import dev.partita.engine.group.TransactionCommand.TransactWrite;
 import dev.partita.engine.group.TransactionId;
 import dev.partita.engine.group.TransactionItem;
+import dev.partita.storage.format.FieldReader;
+import dev.partita.storage.format.FieldWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,8 @@ final class CommandFormat {
   private static final int AFTER = 2;
   private static final int REFUSING = 4;
 
+  private static final int EXPECTED_FIELD = 100;
+
   private final MessageReader in;
   private final OutcomeCallback callback;
 
@@ -92,8 +96,7 @@ final class CommandFormat {
             .list(refresh.keys(), out::bytes)
             .number(refresh.queuedBytes());
       }
-      case InstallPartition install ->
-          out.tag(INSTALL_PARTITION).bytes(install.descriptor().encode());
+      case InstallPartition install -> out.tag(INSTALL_PARTITION).bytes(record(install));
       case RemovePartition remove ->
           partition(out.tag(REMOVE_PARTITION), remove.partition(), remove.tableId());
       case GroupCommand.EmptyPartition empty ->
@@ -236,6 +239,23 @@ final class CommandFormat {
     out.bytes(token.name()).bytes(token.digest()).random(token.tables());
   }
 
+  /** The condition is a field of the descriptor's record, which older versions skip. */
+  private static byte[] record(InstallPartition install) {
+    FieldWriter fields = install.descriptor().fields();
+    PartitionDescriptor expected = install.expected();
+    return (expected == null ? fields : fields.bytes(EXPECTED_FIELD, expected.encode())).toRecord();
+  }
+
+  private InstallPartition install(byte[] record) {
+    FieldReader fields = FieldReader.ofRecord(record);
+    return new InstallPartition(
+        PartitionDescriptor.decode(record),
+        fields.has(EXPECTED_FIELD)
+            ? PartitionDescriptor.decode(fields.bytes(EXPECTED_FIELD))
+            : null,
+        callback);
+  }
+
   /** Reads a command whose outcome {@code callback} takes. */
   static GroupCommand read(MessageReader in, OutcomeCallback callback) {
     return new CommandFormat(in, callback).command();
@@ -267,8 +287,7 @@ final class CommandFormat {
       case REFRESH_ITEMS ->
           new RefreshItems(
               partition(), in.count(), in.number(), in.list(in::bytes), in.count(), callback);
-      case INSTALL_PARTITION ->
-          new InstallPartition(PartitionDescriptor.decode(in.bytes()), callback);
+      case INSTALL_PARTITION -> install(in.bytes());
       case REMOVE_PARTITION -> new RemovePartition(partition(), in.count(), callback);
       case EMPTY_PARTITION -> new GroupCommand.EmptyPartition(partition(), in.count(), callback);
       case ADVANCE_CHANGE_LOG ->

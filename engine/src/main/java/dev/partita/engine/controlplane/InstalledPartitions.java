@@ -2,6 +2,7 @@ package dev.partita.engine.controlplane;
 
 import dev.partita.engine.change.ChangeLogState;
 import dev.partita.engine.controlplane.PartitionInstaller.Placed;
+import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionFigures;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.metadata.PartitionPlacement;
@@ -20,6 +21,12 @@ record InstalledPartitions(Map<PartitionId, PartitionFigures> byId) {
   boolean knows(Placed partition) {
     PartitionFigures present = byId.get(partition.descriptor().id());
     return present != null && present.descriptor().says(partition.descriptor());
+  }
+
+  /** The condition for installing a partition: the descriptor that was there, else its own. */
+  PartitionDescriptor expected(Placed partition) {
+    PartitionFigures present = byId.get(partition.descriptor().id());
+    return present == null ? partition.descriptor() : present.descriptor();
   }
 
   /** A descriptor of an earlier version is not a lost write and must not cause index rebuilds. */

@@ -28,7 +28,7 @@ import java.util.function.Function;
 
 /**
  * Installs and removes partitions in the groups until they match the descriptor of their table.
- * Never blocks; repeating anything is harmless.
+ * Never waits for a group; repeating anything is harmless.
  */
 final class PartitionInstaller {
   private final Groups groups;
@@ -139,13 +139,16 @@ final class PartitionInstaller {
    * Installs what is missing or different, removes what is to be deleted: partitions of new indexes
    * first, so that rows find their place, then the table's own, which start or stop to record
    * changes, then those of indexes that are deleted.
+   *
+   * <p>A deposed leader must not undo the next leader's changes. So {@code installed} must have
+   * been read during the leadership, and each partition is replaced only if it has not changed
+   * since. May wait for the lease.
    */
-  void bring(TableDescriptor table, Consumer<StepOutcome> end) {
-    look(all(table), installed -> bring(table, installed, end), end);
-  }
-
-  private void bring(
-      TableDescriptor table, InstalledPartitions installed, Consumer<StepOutcome> end) {
+  void bring(
+      CatalogWriter writer,
+      TableDescriptor table,
+      InstalledPartitions installed,
+      Consumer<StepOutcome> end) {
     List<Sending> newIndexes = new ArrayList<>();
     List<Sending> oldIndexes = new ArrayList<>();
     for (PropagatedIndex index : table.derived().propagatedIndexes()) {
@@ -160,6 +163,10 @@ final class PartitionInstaller {
     List<Placed> retired =
         ofRetired(table, table.partitionMap().retired()).stream().filter(installed::has).toList();
     own.addAll(installing(retired, installed));
+    if (!(newIndexes.isEmpty() && own.isEmpty()) && !writer.isUpToDate()) {
+      end.accept(new StepOutcome.Unavailable("the metadata leader has no lease"));
+      return;
+    }
     send(
         newIndexes,
         StepOutcome.then(() -> send(own, StepOutcome.then(() -> send(oldIndexes, end), end)), end));
@@ -277,7 +284,9 @@ final class PartitionInstaller {
         .map(partition ->
             new Sending(
                 partition.group,
-                callback -> new GroupCommand.InstallPartition(partition.descriptor, callback)))
+                callback ->
+                    new GroupCommand.InstallPartition(
+                        partition.descriptor, installed.expected(partition), callback)))
         .toList();
   }
 

@@ -198,7 +198,8 @@ final class TableJobs implements Backfill.Listener {
   }
 
   private void bring(Turn turn, TableDescriptor table, Consumer<StepOutcome> end) {
-    installer.bring(table, outcome -> turn.then(() -> end.accept(outcome)));
+    Consumer<StepOutcome> brought = outcome -> turn.then(() -> end.accept(outcome));
+    look(turn, table, installed -> installer.bring(turn.writer(), table, installed, brought), end);
   }
 
   private void finishDeletion(Turn turn, TableDescriptor table, Consumer<StepOutcome> end) {

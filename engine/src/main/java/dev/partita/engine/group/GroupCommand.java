@@ -147,9 +147,30 @@ public sealed interface GroupCommand {
   /**
    * Brings a partition into the group or replaces its descriptor. Opens and closes the shards of
    * streams that the descriptor begins or ends. Repeating it is harmless.
+   *
+   * @param expected the descriptor that the caller saw, or {@code descriptor} if it saw none. The
+   *     command is rejected if the partition has changed since. Null for no condition
    */
-  record InstallPartition(PartitionDescriptor descriptor, Consumer<Outcome> callback)
+  record InstallPartition(
+      PartitionDescriptor descriptor,
+      @Nullable PartitionDescriptor expected,
+      Consumer<Outcome> callback)
       implements ControlCommand {
+    /** An unconditional command. */
+    public InstallPartition(PartitionDescriptor descriptor, Consumer<Outcome> callback) {
+      this(descriptor, null, callback);
+    }
+
+    /** Whether the condition holds for the group's descriptor, which is null if it has none. */
+    boolean appliesTo(@Nullable PartitionDescriptor present) {
+      if (expected == null) {
+        return true;
+      }
+      return present == null
+          ? expected.equals(descriptor)
+          : present.says(expected) || present.says(descriptor);
+    }
+
     @Override
     public int tableId() {
       return descriptor.tableId();

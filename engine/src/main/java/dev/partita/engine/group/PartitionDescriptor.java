@@ -66,6 +66,11 @@ public record PartitionDescriptor(
 
   /** The record that is stored. */
   public byte[] encode() {
+    return fields().toRecord();
+  }
+
+  /** The fields of that record, to which a message may add its own. */
+  public FieldWriter fields() {
     return new FieldWriter()
         .integer(ID, id.value())
         .integer(TABLE_ID, tableId)
@@ -74,8 +79,7 @@ public record PartitionDescriptor(
         .bytes(START, range.start().array())
         .bytes(END, range.end().array())
         .nested(SCHEMA, schema.encode())
-        .integer(EXPIRY_MARKS, expiryMarks.value())
-        .toRecord();
+        .integer(EXPIRY_MARKS, expiryMarks.value());
   }
 
   /** Reads what {@link #encode} made. */

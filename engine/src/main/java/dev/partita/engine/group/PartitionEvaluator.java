@@ -42,7 +42,7 @@ final class PartitionEvaluator {
 
   Outcome evaluate(ControlCommand command, Batch batch) {
     return switch (command) {
-      case InstallPartition install -> install(install.descriptor(), batch);
+      case InstallPartition install -> install(install, batch);
       case RemovePartition remove -> remove(remove.partition(), batch);
       case GroupCommand.EmptyPartition empty -> empty(empty.partition(), batch);
       case AdvanceChangeLog advance -> advance(advance, batch);
@@ -72,10 +72,13 @@ final class PartitionEvaluator {
     };
   }
 
-  private Outcome install(PartitionDescriptor asked, Batch batch) {
+  private Outcome install(InstallPartition command, Batch batch) {
+    PartitionDescriptor asked = command.descriptor();
     PartitionState present = state.find(asked.id());
-    if (!asked.range().isEmpty()
-        && (state.isRetired(asked) || (present == null && EndedMove.hasLeft(store, asked)))) {
+    boolean hasLeft =
+        !asked.range().isEmpty()
+            && (state.isRetired(asked) || (present == null && EndedMove.hasLeft(store, asked)));
+    if (hasLeft || !command.appliesTo(present == null ? null : present.descriptor)) {
       // A delayed command, or one from a deposed leader of the catalog.
       return new Outcome.WrongPartition();
     }

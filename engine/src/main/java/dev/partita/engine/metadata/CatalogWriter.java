@@ -30,6 +30,11 @@ public final class CatalogWriter {
     return leader.isOver();
   }
 
+  /** Whether the leadership has certainly lasted until this call. May wait for the lease. */
+  public boolean isUpToDate() {
+    return catalog.isUpToDate() && !isOver();
+  }
+
   /**
    * Stores a new or changed table. Two changes of one table must not be under way at once. The
    * change is refused if it makes the table name a new group that is not ready by then.

@@ -267,7 +267,8 @@ final class Generated {
               _ -> {});
       case 2 ->
           new RefreshItems(partition(), count(), number(), several(this::bytes), count(), _ -> {});
-      case 3 -> new InstallPartition(descriptor(), _ -> {});
+      case 3 ->
+          new InstallPartition(descriptor(), random.nextBoolean() ? descriptor() : null, _ -> {});
       case 4 -> new RemovePartition(partition(), count(), _ -> {});
       case 5 -> new AdvanceChangeLog(partition(), count(), number(), number(), number(), _ -> {});
       case 6 -> new RollShard(partition(), count(), _ -> {});

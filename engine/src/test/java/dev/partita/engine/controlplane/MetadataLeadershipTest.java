@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.partita.engine.group.GroupCommand;
+import dev.partita.engine.group.PartitionDescriptor;
+import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.DerivedData;
+import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.EmptyResponse;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TableStatus;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +117,58 @@ class MetadataLeadershipTest {
     assertEquals(
         ITEMS, node.rows(node.table("abc").derived().propagatedIndexes().getFirst(), "x").size());
     assertEquals(DerivedData.NONE.backfills(), node.table("abc").derived().backfills());
+  }
+
+  @Test
+  void aDeposedLeaderThatSeesTheNextLeadersDescriptorLeavesIt() {
+    node.create("abc");
+    node.metadataLog.hold();
+    submitSubscription("old");
+    node.metadataLog.release(null);
+    node.metadataLog.loseLease();
+    PartitionDescriptor next = installAsNextLeader();
+
+    node.runSideFlows();
+
+    assertEquals(next, firstGroup().descriptor(next.id()));
+  }
+
+  @Test
+  void aDelayedCommandOfADeposedLeaderLeavesTheNextLeadersDescriptor() {
+    node.create("abc");
+    var log = node.dataLogs.get(firstGroup().id().value() - 1);
+    log.hold();
+    PartitionDescriptor next = installAsNextLeader();
+    submitSubscription("old");
+    node.metadataLog.follow("elsewhere");
+
+    log.flow();
+    log.release(null);
+    node.runSideFlows();
+
+    assertEquals(next, firstGroup().descriptor(next.id()));
+  }
+
+  private TableDescriptor subscribed(String id) {
+    TableDescriptor table = node.table("abc");
+    return table.withDerived(
+        table.derived().withSubscriptions(List.of(new Subscription(id, "test", false, Map.of()))));
+  }
+
+  private void submitSubscription(String id) {
+    node.controlPlane.submit(
+        "abc", _ -> new TableChange(subscribed(id), new EmptyResponse()), new Answer());
+    node.runSideFlows(0);
+  }
+
+  private PartitionDescriptor installAsNextLeader() {
+    PartitionDescriptor next = subscribed("next").partitionDescriptor(0);
+    firstGroup().submit(new GroupCommand.InstallPartition(next, _ -> {}));
+    return next;
+  }
+
+  private ReplicationGroup firstGroup() {
+    return node.groups.here(node.table("abc").partitions().getFirst().group());
   }
 
   private IndexStatus indexStatus() {
