@@ -9,6 +9,7 @@ import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
 import java.io.IOException;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,14 @@ import org.slf4j.LoggerFactory;
 /** An operation that blocks. By default, a cluster forwards it to the metadata leader. */
 public abstract class BackupOperation<R> implements Operation<R> {
   private static final Logger LOGGER = LoggerFactory.getLogger(BackupOperation.class);
+  private static final Set<ErrorType> CATALOG_ERRORS =
+      Set.of(
+          ErrorType.TABLE_NOT_FOUND,
+          ErrorType.TABLE_ALREADY_EXISTS,
+          ErrorType.TABLE_IN_USE,
+          ErrorType.RESOURCE_IN_USE,
+          ErrorType.BACKUP_IN_USE,
+          ErrorType.POINT_IN_TIME_RECOVERY_UNAVAILABLE);
 
   private final BackupHost host;
   private final String name;
@@ -61,6 +70,9 @@ public abstract class BackupOperation<R> implements Operation<R> {
 
   private ApiError translate(Exception failure) {
     return switch (failure) {
+      case ApiException rejected when mayBeStale(rejected.error()) ->
+          new ApiError(
+              ErrorType.SERVICE_UNAVAILABLE, name + " failed: the metadata group has no leader");
       case ApiException rejected -> rejected.error();
       case PermanentFailure _, ObjectStoreException _ ->
           ApiError.validation(name + " failed: " + failure.getMessage());
@@ -71,6 +83,13 @@ public abstract class BackupOperation<R> implements Operation<R> {
         yield new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error");
       }
     };
+  }
+
+  /** Without a known leader, a node handles the request itself, with a catalog that may lag. */
+  private boolean mayBeStale(ApiError error) {
+    return changesTables()
+        && CATALOG_ERRORS.contains(error.type())
+        && !host.engine().catalog().isUpToDate();
   }
 
   /** An error for the client. */

@@ -129,7 +129,7 @@ public final class BackupService {
   public <T> T exclusive(Call<T> call) throws IOException {
     admission.lock();
     try {
-      Leadership leadership = leader().leadership;
+      Leadership leadership = leadership();
       T result = call.call();
       leadership.confirm();
       return result;
@@ -153,6 +153,11 @@ public final class BackupService {
   /** The records of a job type, keyed by job id. */
   public <J extends Job> Records<J> records(JobType<J> type) {
     return Jobs.records(engine.systemTable(), type);
+  }
+
+  /** The present leadership; only on the metadata leader. */
+  public Leadership leadership() throws IOException {
+    return leader().leadership;
   }
 
   /** The running jobs; only on the metadata leader. */

@@ -32,7 +32,9 @@ final class LeaderWork {
     this.service = service;
     this.extensions = extensions;
     this.leadership = leadership;
-    this.jobs = new Jobs(service.engine().systemTable(), threads, service.failedJobs()::increment);
+    this.jobs =
+        new Jobs(
+            service.engine().systemTable(), leadership, threads, service.failedJobs()::increment);
     this.archiver =
         new Archiver(
             service.engine(),
@@ -66,10 +68,8 @@ final class LeaderWork {
         extensions.follow(service, table, subscribers);
       }
       TableLoad load = table.derived().load();
-      if (load != null
-          && !jobs.isRunning(load.jobId())
-          && service.exclusive(() -> isOrphan(load))) {
-        service.engine().loads().abort(table);
+      if (load != null && !jobs.isRunning(load.jobId())) {
+        service.exclusive(() -> abortIfOrphaned(table, load));
       }
     }
     long now = service.engine().serviceClock().wallMillis();
@@ -81,10 +81,14 @@ final class LeaderWork {
     }
   }
 
-  private boolean isOrphan(TableLoad load) throws IOException {
+  private boolean abortIfOrphaned(TableDescriptor table, TableLoad load) throws IOException {
     resumeJobs();
     leadership.confirm();
-    return !jobs.isRunning(load.jobId());
+    boolean isOrphan = !jobs.isRunning(load.jobId());
+    if (isOrphan) {
+      service.engine().loads().abort(table);
+    }
+    return isOrphan;
   }
 
   void close() {

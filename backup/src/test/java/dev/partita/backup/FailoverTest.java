@@ -1,200 +1,202 @@
 package dev.partita.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archiver.Archiver;
-import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobType;
-import dev.partita.backup.job.Workers;
+import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.restore.RestoreJob;
 import dev.partita.backup.restore.Restores;
-import dev.partita.backup.store.FolderStores;
-import dev.partita.base.Formats;
-import dev.partita.engine.Engine;
-import dev.partita.engine.MemoryEngine;
-import dev.partita.engine.capacity.Capacities;
-import dev.partita.engine.metadata.DerivedData;
-import dev.partita.engine.metadata.MemoryNode;
-import dev.partita.engine.metadata.Subscription;
-import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.engine.router.ServerIdentity;
-import dev.partita.engine.system.SystemTable;
-import dev.partita.model.api.ApiResponse;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The metadata leader changes between the steps of a request. */
+/** The metadata leader changes between the steps of a request or job. */
 class FailoverTest {
-  private final MemoryEngine memory = new MemoryEngine();
-  private final MemoryNode node = memory.node;
-  private final ScheduledExecutorService steps = Executors.newSingleThreadScheduledExecutor();
+  private static final RestoreJob JOB =
+      new RestoreJob("job", "archive", 1, "copy", 99, RestoreJob.Extras.NONE, 1, 0, 0, 0, null);
 
-  /** Runs once, before the next write of an archive's record. */
-  private final AtomicReference<Executable> beforeRecord = new AtomicReference<>();
-
+  @AutoClose private MemoryBackups backups;
   private BackupService service;
-  private TableDescriptor table;
 
   @BeforeEach
   void start(@TempDir Path store) throws Exception {
-    node.catalog().useFormat(Formats.CURRENT.newest());
-    table = node.create("orders", 1, DerivedData.NONE);
-    Engine engine = memory.engine();
-    ServerIdentity identity = new ServerIdentity("us-east-1", "000000000000");
-    EngineAccess access =
-        new EngineAccess(
-            node.catalog(),
-            node.groups(),
-            memory.controlPlane,
-            node.router(),
-            engine.descriptions(),
-            new InterceptedTable(engine),
-            new Capacities(node.serviceClock, Capacities.Settings.OBSERVED),
-            identity,
-            node.clock,
-            node.serviceClock);
-    service =
-        new BackupService(
-            access,
-            new FolderStores(store, true, "archive", identity.accountId(), _ -> 0, node.clock),
-            new NoExtensions());
-    var _ =
-        steps.scheduleWithFixedDelay(
-            () -> node.scheduler.advance(Duration.ofMillis(1)), 0, 1, TimeUnit.MILLISECONDS);
-    service.prepare();
-  }
-
-  @AfterEach
-  void stop() {
-    service.close();
-    steps.close();
-    memory.close();
+    backups = new MemoryBackups(store);
+    service = backups.service;
   }
 
   @Test
   void aBackupThatTheNextLeaderHasCancelledIsNotAcknowledged() throws IOException {
-    beforeRecord.set(() -> {
-      failOver();
-      service.archiver().follow(node.catalog().find("orders"));
-      await(() -> subscriptions().isEmpty());
-    });
+    backups.hooks.put(
+        "write archive",
+        () -> {
+          backups.failOver();
+          backups.drain();
+        });
     Archiver deposed = service.archiver();
 
-    assertThrows(IOException.class, () -> deposed.backUp(table, "lost"));
+    assertThrows(IOException.class, () -> deposed.backUp(backups.table(), "lost"));
 
-    assertNull(beforeRecord.get());
+    assertEquals(Map.of(), backups.hooks);
     service.archiver().review();
     assertEquals(List.of(), service.archives().list(Manifest::isBackup));
   }
 
   @Test
-  void theNextLeaderCompletesAnAcknowledgedBackup() throws IOException {
-    String id = service.archiver().backUp(table, "kept").id();
-    failOver();
+  void theNextLeaderCompletesAnAcknowledgedBackup() throws Exception {
+    String id = service.archiver().backUp(backups.table(), "kept").id();
+    backups.failOver();
 
-    service.archiver().follow(node.catalog().find("orders"));
-    await(() -> subscriptions().isEmpty());
+    backups.drain();
     service.archiver().review();
 
     assertEquals(Manifest.State.SEALED, service.archives().own(id).state());
   }
 
   @Test
-  void aJobIsNotAcknowledgedAcrossAFailover() throws IOException {
+  void aJobIsNotAcknowledgedAcrossAFailoverOrWithoutTheLease() throws IOException {
     assertEquals("started", service.exclusive(() -> "started"));
-    assertThrows(
-        IOException.class,
-        () ->
-            service.exclusive(() -> {
-              failOver();
-              return "started";
-            }));
+    for (Runnable fault :
+        List.<Runnable>of(backups::failOver, backups.node.metadataLog::loseLease)) {
+      assertThrows(
+          IOException.class,
+          () ->
+              service.exclusive(() -> {
+                fault.run();
+                return "started";
+              }));
+    }
   }
 
   @Test
-  void aRestoreWhoseTableWasRolledBackEndsWithoutAnAlarm() throws IOException {
+  void aRestoreWhoseTableWasRolledBackEndsWithoutAnAlarm() throws Exception {
     Restores restores = new Restores(service);
-    RestoreJob job =
-        new RestoreJob("job", "archive", 1, "copy", 99, RestoreJob.Extras.NONE, 1, 0, 0, 0, null);
 
-    service.jobs().start(restores, job);
-    await(() -> !isRunning("job"));
+    service.jobs().start(restores, JOB);
+    MemoryBackups.await(() -> !service.jobs().isRunning(JOB.id()));
 
-    assertNotNull(service.records(restores).find("job").failure());
+    assertNotNull(service.records(restores).find(JOB.id()).failure());
     assertEquals(0, service.failedJobs().sum());
   }
 
-  private boolean isRunning(String id) {
-    try {
-      return service.jobs().isRunning(id);
-    } catch (IOException failure) {
-      throw new AssertionError(failure);
-    }
+  @Test
+  void aDeposedLeaderReportsNoFailedJob() throws Exception {
+    FailingJobs type = new FailingJobs();
+    backups.node.metadataLog.loseLease();
+
+    service.jobs().start(type, JOB);
+    type.attempts.await();
+
+    assertEquals(0, service.failedJobs().sum());
+    assertFalse(type.wasFailed);
   }
 
-  private void failOver() {
-    node.metadataLog.follow(null);
-    node.metadataLog.lead();
+  @Test
+  void aFailedJobCountsOnceEvenIfItsFailureCannotBeStored() throws Exception {
+    FailingJobs type = new FailingJobs();
+
+    service.jobs().start(type, JOB);
+    type.attempts.await();
+
+    assertEquals(1, service.failedJobs().sum());
   }
 
-  private List<Subscription> subscriptions() {
-    return node.catalog().find("orders").derived().subscriptions();
+  @Test
+  void theRetryOfAnImportThatWasRolledBackStartsAnother() throws IOException {
+    String request =
+        """
+        {'ClientToken':'token','InputFormat':'CSV','S3BucketSource':{'S3Bucket':'bucket'},
+         'TableCreationParameters':{'TableName':'copy','BillingMode':'PAY_PER_REQUEST',
+          'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
+          'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}]}}\
+        """;
+    backups.hooks.put(
+        "write import",
+        () -> {
+          backups.failOver();
+          service.engine().loads().abort(backups.node.catalog().find("copy"));
+          MemoryBackups.await(() -> backups.node.catalog().find("copy") == null);
+        });
+
+    assertEquals(503, backups.send("ImportTable", request).status());
+    assertEquals(200, backups.send("ImportTable", request).status());
+
+    assertEquals(2, service.engine().systemTable().read("import", " ", "~").join().size());
   }
 
-  private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, "timed out");
-      LockSupport.parkNanos(1_000_000);
-    }
+  @Test
+  void onlyTheLeaderDeniesThatATableExists() {
+    String request = "{'TableName':'missing','BackupName':'backup'}";
+    assertEquals(400, backups.send("CreateBackup", request).status());
+
+    backups.node.metadataLog.follow(null);
+
+    assertEquals(503, backups.send("CreateBackup", request).status());
   }
 
-  private final class InterceptedTable extends SystemTable {
-    InterceptedTable(Engine engine) {
-      super(engine, node.catalog(), memory.controlPlane, /* consistent= */ true);
+  @Test
+  void aDelayedRequestToDisableRecoveryLeavesANewerWindow() throws IOException {
+    AtomicReference<Recovery> newer = new AtomicReference<>();
+    setRecovery(true);
+    backups.hooks.put(
+        "list archive",
+        () -> {
+          setRecovery(true);
+          newer.set(Recovery.of(backups.table()));
+        });
+
+    setRecovery(false);
+
+    assertEquals(
+        List.of(newer.get().archiveId()),
+        service.archives().list(each -> each.state() != Manifest.State.DELETED).stream()
+            .map(Manifest::id)
+            .toList());
+  }
+
+  private void setRecovery(boolean enabled) {
+    String request =
+        "{'TableName':'orders',"
+            + "'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':%s}}";
+    assertEquals(200, backups.send("UpdateContinuousBackups", request.formatted(enabled)).status());
+  }
+
+  private static final class FailingJobs implements JobType<RestoreJob> {
+    final CountDownLatch attempts = new CountDownLatch(3);
+    volatile boolean wasFailed;
+
+    @Override
+    public String kind() {
+      return "failing";
     }
 
     @Override
-    public CompletableFuture<ApiResponse> replace(
-        String kind, Kept kept, long expires, byte[] expected) {
-      Executable hook = kind.equals("archive") ? beforeRecord.getAndSet(null) : null;
-      if (hook != null) {
-        try {
-          hook.execute();
-        } catch (Throwable failure) {
-          throw new AssertionError(failure);
-        }
-      }
-      return super.replace(kind, kept, expires, expected);
-    }
-  }
-
-  private static final class NoExtensions implements BackupHost.Extensions {
-    @Override
-    public List<JobType<?>> jobTypes(BackupService service) {
-      return List.of();
+    public Class<RestoreJob> recordType() {
+      return RestoreJob.class;
     }
 
     @Override
-    public void follow(BackupService service, TableDescriptor table, Workers workers) {}
+    public void run(RestoreJob job) throws IOException {
+      attempts.countDown();
+      throw new PermanentFailure("injected");
+    }
+
+    @Override
+    public void fail(RestoreJob job, Exception cause) throws IOException {
+      wasFailed = true;
+      throw new IOException("the disk is full");
+    }
   }
 }

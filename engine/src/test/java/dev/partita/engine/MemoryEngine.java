@@ -13,11 +13,11 @@ import dev.partita.engine.transaction.TransactionFaults;
 import dev.partita.engine.transaction.TransactionGroups;
 import dev.partita.engine.transaction.TransactionLimits;
 
-/** An engine over a {@link MemoryNode} with one group. */
+/** An engine over a {@link MemoryNode}, by default with one group. */
 public final class MemoryEngine implements AutoCloseable {
   private static final ServerIdentity IDENTITY = new ServerIdentity("us-east-1", "000000000000");
 
-  public final MemoryNode node = new MemoryNode(1);
+  public final MemoryNode node;
   public final ControlPlane controlPlane;
 
   public MemoryEngine() {
@@ -26,6 +26,11 @@ public final class MemoryEngine implements AutoCloseable {
 
   /** An engine whose tables keep their transient statuses for a while. */
   public MemoryEngine(TransitionDelay transitions) {
+    this(new MemoryNode(1), transitions);
+  }
+
+  public MemoryEngine(MemoryNode node, TransitionDelay transitions) {
+    this.node = node;
     controlPlane =
         new ControlPlane(
             node.catalog(),

@@ -89,7 +89,8 @@ public final class Archiver implements AutoCloseable {
 
   private Manifest begin(TableFeed feed, String id, Manifest.Kind kind, String name)
       throws IOException {
-    // Opening the reader proves that every partition records changes before the cut.
+    // Opening the reader proves that every partition records changes before the cut. Its time
+    // may come from the group of a retired partition, whose clock may be ahead.
     ChangeReader reader = feed.changes(id);
     TableDescriptor table = feed.table();
     Recovery recovery = Recovery.of(table);
@@ -101,7 +102,7 @@ public final class Archiver implements AutoCloseable {
             Manifest.State.OPEN,
             describe(table, reader),
             recovery == null ? 0 : recovery.days(),
-            Timeline.from(feed.cut()));
+            Timeline.from(feed.cut(reader.since())));
     if (!archives.records().insert(id, new ArchiveRecord(manifest, UNCLAIMED, 0, null))) {
       throw new IOException("another leader has started archive " + id);
     }

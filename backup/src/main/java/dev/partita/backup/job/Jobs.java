@@ -24,12 +24,14 @@ public final class Jobs implements AutoCloseable {
   private static final long WAIT_MILLIS = 1_000;
 
   private final SystemTable table;
+  private final Leadership leadership;
   private final Workers workers;
   private final Map<String, Job> executing = new ConcurrentHashMap<>();
   private final Runnable onFailure;
   private final Map<String, Job> running = new ConcurrentHashMap<>();
 
-  public Jobs(SystemTable table, int threads, Runnable onFailure) {
+  public Jobs(SystemTable table, Leadership leadership, int threads, Runnable onFailure) {
+    this.leadership = leadership;
     this.table = table;
     this.workers = new Workers("job", threads);
     this.onFailure = onFailure;
@@ -87,6 +89,7 @@ public final class Jobs implements AutoCloseable {
     private final String id;
     private @Nullable J previous;
     private int attempts;
+    private boolean reported;
 
     Runner(JobType<J> type, String id) {
       this.type = type;
@@ -130,7 +133,13 @@ public final class Jobs implements AutoCloseable {
 
     private void fail(Exception failure) throws IOException {
       J job = unfinished();
-      if (job != null) {
+      if (job == null) {
+        return;
+      }
+      // On a deposed leader, the next leader's progress looks like a failure.
+      leadership.confirm();
+      if (!reported) {
+        reported = true;
         boolean expected = failure instanceof IOException || failure instanceof ApiException;
         LOGGER
             .atError()
@@ -140,9 +149,9 @@ public final class Jobs implements AutoCloseable {
                 type.kind(),
                 id,
                 String.valueOf(failure.getMessage()).replaceAll("\\p{Cc}", "?"));
-        type.fail(job, failure);
         onFailure.run();
       }
+      type.fail(job, failure);
     }
   }
 

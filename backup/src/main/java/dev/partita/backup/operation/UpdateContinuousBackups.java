@@ -5,6 +5,7 @@ import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.Recovery;
+import dev.partita.backup.job.Leadership;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.ApiException;
@@ -13,6 +14,7 @@ import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,7 @@ public final class UpdateContinuousBackups
     TableDescriptor table = service.engine().table(request.table);
     TableFeed feed = service.engine().feed(table);
     if (!request.specification.enabled) {
-      disable(table, feed, service);
+      disable(feed, service);
       return DescribeRecovery.response(null);
     }
     service.prepare();
@@ -72,20 +74,28 @@ public final class UpdateContinuousBackups
     return DescribeRecovery.response(service.archives().window(feed.table()));
   }
 
-  private static void disable(TableDescriptor table, TableFeed feed, BackupService service)
-      throws IOException {
+  private static void disable(TableFeed feed, BackupService service) throws IOException {
+    Leadership leadership = service.leadership();
+    TableDescriptor table = feed.table();
     if (Recovery.of(table) != null) {
       feed.edit(all -> all.removeIf(each -> each.kind().equals(Recovery.KIND)));
     }
     // A retry also finds the archives that an interrupted request has left.
-    for (Manifest archive :
+    List<Manifest> archives =
         service
             .archives()
             .list(each ->
                 each.kind() == Manifest.Kind.RECOVERY
                     && each.state() != Manifest.State.DELETED
-                    && each.table().uuid().equals(table.uuid()))) {
-      service.archiver().delete(archive.id());
+                    && each.table().uuid().equals(table.uuid()));
+    // A concurrent request may have enabled recovery again.
+    TableDescriptor latest = service.engine().catalog().find(table.tableId());
+    Recovery enabled = latest == null ? null : Recovery.of(latest);
+    leadership.confirm();
+    for (Manifest archive : archives) {
+      if (enabled == null || !archive.name().equals(enabled.windowId())) {
+        service.archiver().delete(archive.id());
+      }
     }
   }
 }

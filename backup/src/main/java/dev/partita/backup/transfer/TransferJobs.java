@@ -107,9 +107,15 @@ public abstract class TransferJobs<J extends TransferJob> implements JobType<J> 
   /** The job that a client token started within its lifetime; null if there is none. */
   protected final @Nullable J findByToken(@Nullable String clientToken) throws IOException {
     Token token = clientToken == null ? null : tokens().find(key(clientToken));
-    return token == null || token.expiresMillis <= now()
-        ? null
-        : service.records(this).find(token.jobId);
+    J job =
+        token == null || token.expiresMillis <= now()
+            ? null
+            : service.records(this).find(token.jobId);
+    if (job != null && job.endedMillis() == 0 && !service.jobs().isRunning(job.id())) {
+      // A deposed leader stored it, or its request timed out.
+      service.jobs().resume(this);
+    }
+    return job;
   }
 
   /** Checks that a job for this request can be stored and run. */

@@ -203,7 +203,12 @@ public final class TableFeed {
 
   /** A time that separates the writes that ended before this call from those that start after. */
   public long cut() throws IOException {
-    long time = close(0).now();
+    return cut(0);
+  }
+
+  /** The same, and later than a group time such as {@link ChangeReader#since}. */
+  public long cut(long after) throws IOException {
+    long time = close(after).now();
     close(time);
     return time;
   }

@@ -62,7 +62,7 @@ public final class Imports extends TransferJobs<ImportJob> {
   private AnswerMembers start(ImportRequest request) throws IOException {
     request.check();
     ImportJob earlier = findByToken(request.clientToken());
-    if (earlier != null) {
+    if (earlier != null && !wasRolledBack(earlier)) {
       if (!earlier.request().equals(request)) {
         throw BackupOperation.error(
             ErrorType.IMPORT_CONFLICT,
@@ -77,6 +77,15 @@ public final class Imports extends TransferJobs<ImportJob> {
     TableDescriptor table = engine.loads().create(request.table(), new TableLoad(id), 0);
     ImportJob job = new ImportJob(JobState.started(id, table, now), request, LoadProgress.NONE, 0);
     return response(launch(job, request.clientToken()));
+  }
+
+  /** Whether a new leader deleted the table of a failed request before its job was stored. */
+  private boolean wasRolledBack(ImportJob job) {
+    TableDescriptor table = engine.catalog().find(job.state().tableId());
+    Failure noTable = Failure.of(OperationErrors.tableNotFound(job.state().tableName()));
+    return job.progress().equals(LoadProgress.NONE)
+        && (table == null || table.status() == TableStatus.DELETING)
+        && (job.endedMillis() == 0 || noTable.equals(job.state().failure()));
   }
 
   private AnswerMembers describe(String text) throws IOException {

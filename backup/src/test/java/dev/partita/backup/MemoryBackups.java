@@ -1,0 +1,171 @@
+package dev.partita.backup;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.backup.features.Features;
+import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.job.JobType;
+import dev.partita.backup.job.Workers;
+import dev.partita.backup.store.FolderStores;
+import dev.partita.base.Formats;
+import dev.partita.engine.Engine;
+import dev.partita.engine.MemoryEngine;
+import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.controlplane.TransitionDelay;
+import dev.partita.engine.metadata.DerivedData;
+import dev.partita.engine.metadata.MemoryNode;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.router.ServerIdentity;
+import dev.partita.engine.system.SystemTable;
+import dev.partita.model.api.ApiResponse;
+import dev.partita.protocol.JsonProtocol;
+import dev.partita.protocol.WireRequest;
+import dev.partita.protocol.WireResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
+
+/**
+ * The backup service over an engine in memory, with the table "orders" in the first of two groups.
+ */
+final class MemoryBackups implements AutoCloseable {
+  final MemoryNode node = new MemoryNode(2);
+  final BackupService service;
+
+  /** Each runs once, before the next "write KIND" or "list KIND" of the system table's records. */
+  final Map<String, Executable> hooks = new ConcurrentHashMap<>();
+
+  private final BackupHost host;
+  private final JsonProtocol protocol;
+  private final MemoryEngine memory = new MemoryEngine(node, TransitionDelay.NONE);
+  private final ScheduledExecutorService steps = Executors.newSingleThreadScheduledExecutor();
+
+  MemoryBackups(Path store) throws Exception {
+    node.catalog().useFormat(Formats.CURRENT.newest());
+    node.create("orders", 1, DerivedData.NONE);
+    Engine engine = memory.engine();
+    ServerIdentity identity = new ServerIdentity("us-east-1", "000000000000");
+    EngineAccess access =
+        new EngineAccess(
+            node.catalog(),
+            node.groups(),
+            memory.controlPlane,
+            node.router(),
+            engine.descriptions(),
+            new InterceptedTable(engine),
+            new Capacities(node.serviceClock, Capacities.Settings.OBSERVED),
+            identity,
+            node.clock,
+            node.serviceClock);
+    host =
+        new BackupHost(
+            access,
+            () ->
+                new FolderStores(store, true, "archive", identity.accountId(), _ -> 0, node.clock),
+            node.scheduler,
+            new NoExtensions());
+    protocol = new JsonProtocol(engine, Features.operations(host));
+    // The first review must not trigger a test's hook.
+    hooks.put("list archive", () -> {});
+    service = host.service();
+    await(hooks::isEmpty);
+    var _ =
+        steps.scheduleWithFixedDelay(
+            () -> node.scheduler.advance(Duration.ofMillis(1)), 0, 1, TimeUnit.MILLISECONDS);
+    service.prepare();
+  }
+
+  /** Sends a request whose JSON has single quotes. */
+  WireResponse send(String operation, String json) {
+    CompletableFuture<WireResponse> response = new CompletableFuture<>();
+    byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    protocol.handle(
+        new WireRequest("DynamoDB_20120810." + operation, "application/x-amz-json-1.0", null, body),
+        source -> response.complete(source.encode()));
+    return response.join();
+  }
+
+  TableDescriptor table() {
+    return node.catalog().find("orders");
+  }
+
+  /** Ends the leadership of the metadata group and starts the next, between two steps. */
+  void failOver() {
+    CompletableFuture.runAsync(
+            () -> {
+              node.metadataLog.follow(null);
+              node.metadataLog.lead();
+            },
+            steps)
+        .join();
+  }
+
+  /** Follows the table until no backup subscribes to it. */
+  void drain() throws Exception {
+    service.archiver().follow(table());
+    await(() -> table().derived().subscriptions().isEmpty());
+  }
+
+  static void await(Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    while (!condition.call()) {
+      assertTrue(System.nanoTime() < deadline, "timed out");
+      LockSupport.parkNanos(1_000_000);
+    }
+  }
+
+  @Override
+  public void close() {
+    host.close();
+    steps.close();
+    memory.close();
+  }
+
+  private final class InterceptedTable extends SystemTable {
+    InterceptedTable(Engine engine) {
+      super(engine, node.catalog(), memory.controlPlane, /* consistent= */ true);
+    }
+
+    @Override
+    public CompletableFuture<ApiResponse> replace(
+        String kind, Kept kept, long expires, byte[] expected) {
+      runHook("write " + kind);
+      return super.replace(kind, kept, expires, expected);
+    }
+
+    @Override
+    public Stream<Kept> stream(String kind, String first, String last) {
+      runHook("list " + kind);
+      return super.stream(kind, first, last);
+    }
+
+    private void runHook(String access) {
+      Executable hook = hooks.remove(access);
+      if (hook != null) {
+        assertDoesNotThrow(hook);
+      }
+    }
+  }
+
+  private static final class NoExtensions implements BackupHost.Extensions {
+    @Override
+    public List<JobType<?>> jobTypes(BackupService service) {
+      return List.of();
+    }
+
+    @Override
+    public void follow(BackupService service, TableDescriptor table, Workers workers) {}
+  }
+}
