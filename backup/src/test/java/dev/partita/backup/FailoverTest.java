@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,7 +97,7 @@ class FailoverTest {
     backups.node.metadataLog.loseLease();
 
     service.jobs().start(type, JOB);
-    type.attempts.await();
+    MemoryBackups.await(() -> type.attempts.get() >= 3);
 
     assertEquals(0, service.failedJobs().sum());
     assertFalse(type.wasFailed);
@@ -108,7 +108,7 @@ class FailoverTest {
     FailingJobs type = new FailingJobs();
 
     service.jobs().start(type, JOB);
-    type.attempts.await();
+    MemoryBackups.await(() -> type.attempts.get() >= 3);
 
     assertEquals(1, service.failedJobs().sum());
   }
@@ -174,7 +174,7 @@ class FailoverTest {
   }
 
   private static final class FailingJobs implements JobType<RestoreJob> {
-    final CountDownLatch attempts = new CountDownLatch(3);
+    final AtomicInteger attempts = new AtomicInteger();
     volatile boolean wasFailed;
 
     @Override
@@ -189,7 +189,7 @@ class FailoverTest {
 
     @Override
     public void run(RestoreJob job) throws IOException {
-      attempts.countDown();
+      attempts.incrementAndGet();
       throw new PermanentFailure("injected");
     }
 

@@ -31,6 +31,9 @@ import java.util.function.Function;
  * Never waits for a group; repeating anything is harmless.
  */
 final class PartitionInstaller {
+  static final StepOutcome NO_LEASE =
+      new StepOutcome.Unavailable("the metadata leader has no lease");
+
   private final Groups groups;
   private final Scheduler scheduler;
 
@@ -141,8 +144,8 @@ final class PartitionInstaller {
    * changes, then those of indexes that are deleted.
    *
    * <p>A deposed leader must not undo the next leader's changes. So {@code installed} must have
-   * been read during the leadership, and each partition is replaced only if it has not changed
-   * since. May wait for the lease.
+   * been read during the leadership, and each partition is replaced only if its descriptor is the
+   * one that was read. May wait for the lease.
    */
   void bring(
       CatalogWriter writer,
@@ -164,7 +167,7 @@ final class PartitionInstaller {
         ofRetired(table, table.partitionMap().retired()).stream().filter(installed::has).toList();
     own.addAll(installing(retired, installed));
     if (!(newIndexes.isEmpty() && own.isEmpty()) && !writer.isUpToDate()) {
-      end.accept(new StepOutcome.Unavailable("the metadata leader has no lease"));
+      end.accept(NO_LEASE);
       return;
     }
     send(

@@ -473,6 +473,10 @@ final class TableJobs implements Backfill.Listener {
     table.derived().propagatedIndexes().stream()
         .filter(index -> index.status() == IndexStatus.CREATING && !index.backfilling())
         .forEach(index -> partitions.addAll(PartitionInstaller.ofIndex(table, index)));
+    if (!partitions.isEmpty() && !turn.writer().isUpToDate()) {
+      end.accept(PartitionInstaller.NO_LEASE);
+      return;
+    }
     installer.remove(partitions, outcome -> turn.then(() -> end.accept(outcome)));
   }
 }

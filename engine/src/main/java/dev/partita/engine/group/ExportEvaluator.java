@@ -2,7 +2,6 @@ package dev.partita.engine.group;
 
 import dev.partita.base.Bytes;
 import dev.partita.base.HybridLogicalClock;
-import dev.partita.engine.change.ChangeCapture;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.format.KeyRange;
@@ -106,7 +105,7 @@ final class ExportEvaluator {
     long floor = Tombstones.floor(store, descriptor.tableId());
     long time = clock.next();
     long tokensUntil = TransactionTokens.lastExpiry(store, HybridLogicalClock.wallMillis(time));
-    Succession succession = Succession.retire(state, parent, retired(descriptor), time, batch);
+    Succession succession = Succession.retire(state, parent, time, batch);
     new EndedMove(descriptor.id(), descriptor.range())
         .put(batch.writeSet, descriptor.tableId(), step.child());
     PartitionCounters counters = parent.counters;
@@ -126,27 +125,6 @@ final class ExportEvaluator {
             tokensUntil,
             step.received()),
         batch);
-  }
-
-  private static PartitionDescriptor retired(PartitionDescriptor live) {
-    PartitionSchema schema = live.schema();
-    ChangeCapture changes = schema.changes();
-    ChangeCapture withoutStream =
-        new ChangeCapture(
-            changes.globalIndexes(),
-            0,
-            changes.oldImages(),
-            changes.newImages(),
-            changes.indexNumbers(),
-            changes.subscriptions());
-    return new PartitionDescriptor(
-        live.id(),
-        live.tableId(),
-        live.schemaVersion(),
-        live.epoch(),
-        new KeyRange(live.range().start(), live.range().start()),
-        new PartitionSchema(
-            schema.key(), schema.localIndexes(), withoutStream, null, schema.member()));
   }
 
   private Outcome sealAgain(Handover sealed, MoveStep.Seal step, Batch batch) {

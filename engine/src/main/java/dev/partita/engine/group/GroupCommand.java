@@ -207,7 +207,7 @@ public sealed interface GroupCommand {
 
   /**
    * Replaces a partition by two that hold its keys. The outcome may be {@link Outcome.NotReady}
-   * many times before. Repeating it is harmless.
+   * many times before. Repeating it is harmless. All three keep the schema that the partition has.
    *
    * @param retired the partition that is replaced, as it is afterwards: without keys
    * @param isCountedOnly whether the group only gets ready for it

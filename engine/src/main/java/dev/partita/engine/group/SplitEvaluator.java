@@ -69,15 +69,23 @@ final class SplitEvaluator {
 
   private void replace(PartitionState parent, UpperPart upper, SplitPartition split, Batch batch) {
     long now = clock.next();
-    Succession succession = Succession.retire(state, parent, split.retired(), now, batch);
+    Succession succession = Succession.retire(state, parent, now, batch);
     long last = succession.lastSequence();
-    PartitionId marks = parent.descriptor.expiryMarks();
+    PartitionDescriptor source = parent.descriptor;
     succession.add(
-        state,
-        split.lower().withExpiryMarks(marks),
-        upper.lower(parent.counters, last),
-        now,
-        batch);
-    succession.add(state, split.upper().withExpiryMarks(marks), upper.upper(last), now, batch);
+        state, child(split.lower(), source), upper.lower(parent.counters, last), now, batch);
+    succession.add(state, child(split.upper(), source), upper.upper(last), now, batch);
+  }
+
+  /** The schema is the parent's: the command may come from a deposed leader of the catalog. */
+  private static PartitionDescriptor child(PartitionDescriptor asked, PartitionDescriptor parent) {
+    return new PartitionDescriptor(
+        asked.id(),
+        asked.tableId(),
+        parent.schemaVersion(),
+        asked.epoch(),
+        asked.range(),
+        parent.schema(),
+        parent.expiryMarks());
   }
 }

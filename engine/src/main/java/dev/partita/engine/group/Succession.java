@@ -1,6 +1,7 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.HybridLogicalClock;
+import dev.partita.engine.change.ChangeCapture;
 import dev.partita.engine.change.ChangeLogState;
 import dev.partita.engine.change.StreamShard;
 import dev.partita.storage.ColumnFamily;
@@ -21,29 +22,42 @@ record Succession(
   /**
    * Retires a partition whose global indexes have all its changes. It keeps its change log.
    *
-   * @param retired its descriptor afterwards
    * @param time group time
    */
-  static Succession retire(
-      GroupState state,
-      PartitionState parent,
-      PartitionDescriptor retired,
-      long time,
-      Batch batch) {
+  static Succession retire(GroupState state, PartitionState parent, long time, Batch batch) {
+    PartitionDescriptor retired = retired(parent.descriptor);
     long stream = parent.descriptor.schema().changes().streamId();
     CountersDraft counted = new CountersDraft(parent);
     ChangeLogState closed =
         PartitionEvaluator.closeShard(
             parent.changeLog, stream, counted, HybridLogicalClock.wallMillis(time));
     long last = counted.lastSequence();
-    ChangeLogState changeLog =
-        closed
-            .advance(0, last, 0)
-            .withSubscribers(retired.schema().changes().subscriptions(), last, time);
+    ChangeLogState changeLog = closed.advance(0, last, 0);
     put(state, retired, new PartitionCounters(0, 0, last), changeLog, batch);
     byte[] marks = GroupKeys.indexMarks(retired.id());
     batch.writeSet.deleteRange(ColumnFamily.META, marks, KeyRange.prefixEnd(marks));
     return new Succession(retired.id(), last, changeLog, parent.indexMarks);
+  }
+
+  private static PartitionDescriptor retired(PartitionDescriptor live) {
+    PartitionSchema schema = live.schema();
+    ChangeCapture changes = schema.changes();
+    ChangeCapture withoutStream =
+        new ChangeCapture(
+            changes.globalIndexes(),
+            0,
+            changes.oldImages(),
+            changes.newImages(),
+            changes.indexNumbers(),
+            changes.subscriptions());
+    return new PartitionDescriptor(
+        live.id(),
+        live.tableId(),
+        live.schemaVersion(),
+        live.epoch(),
+        new KeyRange(live.range().start(), live.range().start()),
+        new PartitionSchema(
+            schema.key(), schema.localIndexes(), withoutStream, null, schema.member()));
   }
 
   /** Installs a successor at a group time. */

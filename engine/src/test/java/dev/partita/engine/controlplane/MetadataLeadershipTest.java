@@ -2,6 +2,7 @@ package dev.partita.engine.controlplane;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.partita.engine.group.GroupCommand;
@@ -147,6 +148,22 @@ class MetadataLeadershipTest {
     node.runSideFlows();
 
     assertEquals(next, firstGroup().descriptor(next.id()));
+  }
+
+  /** A partition that the next leader has moved away has an empty range too. */
+  @Test
+  void aDeposedLeaderDoesNotRemoveAPartitionThatLooksEmptied() {
+    node.create("abc");
+    PartitionDescriptor partition = node.table("abc").partitionDescriptor(0);
+    firstGroup()
+        .submit(new GroupCommand.EmptyPartition(partition.id(), partition.tableId(), _ -> {}));
+    node.metadataLog.follow("elsewhere");
+    node.metadataLog.lead();
+    node.metadataLog.loseLease();
+
+    node.runSideFlows();
+
+    assertNotNull(firstGroup().descriptor(partition.id()));
   }
 
   private TableDescriptor subscribed(String id) {

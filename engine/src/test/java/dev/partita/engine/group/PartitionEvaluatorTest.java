@@ -1,6 +1,7 @@
 package dev.partita.engine.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.partita.base.Bytes;
 import dev.partita.engine.TestParts;
@@ -9,12 +10,14 @@ import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionSplit;
+import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.storage.format.HashSpace;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +47,19 @@ class PartitionEvaluatorTest {
             _ -> {}));
     assertEquals(3, group.partitions().size());
     return divided;
+  }
+
+  @Test
+  void aDelayedSplitKeepsASubscriptionThatItsSenderDidNotKnow() {
+    Subscription newer = new Subscription("newer", "test", false, Map.of());
+    node.change(table, DerivedData.NONE.withSubscriptions(List.of(newer)));
+
+    split();
+
+    for (PartitionDescriptor partition : group.partitions()) {
+      assertEquals(List.of("newer"), partition.schema().changes().subscriptions());
+      assertNotNull(group.changeLog(partition.id()).cursor("newer"));
+    }
   }
 
   @ParameterizedTest

@@ -160,7 +160,7 @@ class PlantedDefectsTest {
   @Test
   void aLeaderWhoseStateOutlivesItsTerm() {
     mustBeFound(
-        5,
+        7,
         new Parts() {
           @Override
           SimulatedLog log(
