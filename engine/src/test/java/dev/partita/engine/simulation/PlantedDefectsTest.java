@@ -160,7 +160,7 @@ class PlantedDefectsTest {
   @Test
   void aLeaderWhoseStateOutlivesItsTerm() {
     mustBeFound(
-        7,
+        5,
         new Parts() {
           @Override
           SimulatedLog log(
@@ -170,6 +170,7 @@ class PlantedDefectsTest {
         },
         "stream of",
         "not linearizable",
+        " serves {",
         "indexes of",
         "the scrubber",
         "the bank",
