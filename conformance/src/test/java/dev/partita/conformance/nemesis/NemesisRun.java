@@ -30,7 +30,9 @@ final class NemesisRun {
   /** The memory setting of each node, such as 512M or 4G; empty for that of other tests. */
   private static final String MEMORY = System.getProperty("partita.nemesis.memory", "");
 
-  private static final String DISK_FULL = "the disk of the Raft log is full";
+  /** The log or the store of a replica reports a full disk, whichever meets it. */
+  private static final List<String> DISK_FULL =
+      List.of("the disk of the Raft log is full", "the disk is full, entries wait");
 
   /** The processes whose disk a fault has filled. Only they may report {@link #DISK_FULL}. */
   private final Set<ServerProcess> filled = new HashSet<>();
@@ -133,7 +135,7 @@ final class NemesisRun {
   private Stream<String> errors(ServerProcess node) {
     return node.output().stream()
         .filter(line -> line.contains(" ERROR "))
-        .filter(line -> !(filled.contains(node) && line.contains(DISK_FULL)));
+        .filter(line -> !(filled.contains(node) && DISK_FULL.stream().anyMatch(line::contains)));
   }
 
   private void writeLogs(ServerCluster cluster) throws IOException {
