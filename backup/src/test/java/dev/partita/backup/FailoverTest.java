@@ -169,8 +169,10 @@ class FailoverTest {
   private void setRecovery(boolean enabled) {
     String request =
         "{'TableName':'orders',"
-            + "'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':%s}}";
-    assertEquals(200, backups.send("UpdateContinuousBackups", request.formatted(enabled)).status());
+            + "'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':"
+            + enabled
+            + "}}";
+    assertEquals(200, backups.send("UpdateContinuousBackups", request).status());
   }
 
   private static final class FailingJobs implements JobType<RestoreJob> {
