@@ -6,11 +6,11 @@ import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Job;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
-import dev.partita.backup.job.Leadership;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.metadata.MetadataLeadership;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -85,10 +85,10 @@ public final class BackupService {
 
   /** Ends the work of a past leadership and starts that of the present one, if there is one. */
   private synchronized @Nullable LeaderWork current() throws IOException {
-    Leadership leadership = new Leadership(engine.catalog());
-    boolean leads = leadership.isCurrent() && !supervisor.isClosed();
+    MetadataLeadership leadership = new MetadataLeadership(engine.catalog());
+    boolean leads = !leadership.isOver() && !supervisor.isClosed();
     LeaderWork present = work;
-    if (present != null && (!leads || !present.leadership.isCurrent())) {
+    if (present != null && (!leads || present.leadership.isOver())) {
       work = null;
       present.close();
       present = null;
@@ -129,7 +129,7 @@ public final class BackupService {
   public <T> T exclusive(Call<T> call) throws IOException {
     admission.lock();
     try {
-      Leadership leadership = leadership();
+      MetadataLeadership leadership = leadership();
       T result = call.call();
       leadership.confirm();
       return result;
@@ -156,7 +156,7 @@ public final class BackupService {
   }
 
   /** The present leadership; only on the metadata leader. */
-  public Leadership leadership() throws IOException {
+  public MetadataLeadership leadership() throws IOException {
     return leader().leadership;
   }
 

@@ -3,8 +3,8 @@ package dev.partita.backup;
 import dev.partita.backup.archiver.Archiver;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
-import dev.partita.backup.job.Leadership;
 import dev.partita.backup.job.Workers;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
 import java.io.IOException;
@@ -16,7 +16,7 @@ final class LeaderWork {
   /** The heap that justifies one more thread in each pool. */
   private static final long HEAP_BYTES_PER_THREAD = 96L << 20;
 
-  final Leadership leadership;
+  final MetadataLeadership leadership;
   final Jobs jobs;
   final Archiver archiver;
   private final BackupService service;
@@ -25,7 +25,8 @@ final class LeaderWork {
   private boolean resumed;
   private long reviewedMillis;
 
-  LeaderWork(BackupService service, BackupHost.Extensions extensions, Leadership leadership) {
+  LeaderWork(
+      BackupService service, BackupHost.Extensions extensions, MetadataLeadership leadership) {
     int threads =
         Math.clamp(
             Math.round((double) Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_THREAD), 1, 8);

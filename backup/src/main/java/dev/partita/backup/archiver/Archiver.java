@@ -10,11 +10,11 @@ import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.Jobs;
-import dev.partita.backup.job.Leadership;
 import dev.partita.backup.job.Workers;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.feed.ChangeReader;
 import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -41,7 +41,7 @@ public final class Archiver implements AutoCloseable {
   private static final long UNCLAIMED = -1;
 
   private final EngineAccess engine;
-  private final Leadership leadership;
+  private final MetadataLeadership leadership;
   private final Archives archives;
   private final Jobs jobs;
   private final Runnable onGap;
@@ -57,7 +57,7 @@ public final class Archiver implements AutoCloseable {
 
   public Archiver(
       EngineAccess engine,
-      Leadership leadership,
+      MetadataLeadership leadership,
       Archives archives,
       Jobs jobs,
       int threads,

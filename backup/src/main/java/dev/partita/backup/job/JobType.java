@@ -16,6 +16,9 @@ public interface JobType<J extends Job> {
    */
   void run(J job) throws IOException;
 
-  /** Cleans up after a permanent failure and stores the end of the job. Retried if it throws. */
+  /**
+   * Cleans up after a permanent failure and stores the end of the job. Retried if it throws. The
+   * caller has confirmed its leadership.
+   */
   void fail(J job, Exception cause) throws IOException;
 }

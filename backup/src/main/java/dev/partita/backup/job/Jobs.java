@@ -1,6 +1,7 @@
 package dev.partita.backup.job;
 
 import dev.partita.backup.store.ObjectStoreException;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.system.SystemTable;
 import dev.partita.model.api.ApiException;
 import java.io.IOException;
@@ -24,13 +25,13 @@ public final class Jobs implements AutoCloseable {
   private static final long WAIT_MILLIS = 1_000;
 
   private final SystemTable table;
-  private final Leadership leadership;
+  private final MetadataLeadership leadership;
   private final Workers workers;
   private final Map<String, Job> executing = new ConcurrentHashMap<>();
   private final Runnable onFailure;
   private final Map<String, Job> running = new ConcurrentHashMap<>();
 
-  public Jobs(SystemTable table, Leadership leadership, int threads, Runnable onFailure) {
+  public Jobs(SystemTable table, MetadataLeadership leadership, int threads, Runnable onFailure) {
     this.leadership = leadership;
     this.table = table;
     this.workers = new Workers("job", threads);

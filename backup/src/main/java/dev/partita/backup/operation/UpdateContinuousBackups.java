@@ -5,8 +5,8 @@ import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.Recovery;
-import dev.partita.backup.job.Leadership;
 import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiResponse;
@@ -75,7 +75,7 @@ public final class UpdateContinuousBackups
   }
 
   private static void disable(TableFeed feed, BackupService service) throws IOException {
-    Leadership leadership = service.leadership();
+    MetadataLeadership leadership = service.leadership();
     TableDescriptor table = feed.table();
     if (Recovery.of(table) != null) {
       feed.edit(all -> all.removeIf(each -> each.kind().equals(Recovery.KIND)));

@@ -18,6 +18,7 @@ import dev.partita.engine.group.Images;
 import dev.partita.engine.group.ItemWrite;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.metadata.DerivedData;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
 import dev.partita.engine.metadata.TimeToLive;
@@ -138,9 +139,11 @@ public final class Restores implements JobType<RestoreJob> {
 
   @Override
   public void run(RestoreJob job) throws IOException {
+    MetadataLeadership leadership = new MetadataLeadership(engine.catalog());
     TableDescriptor table = engine.catalog().find(job.tableId());
     if (table == null || table.status() == TableStatus.DELETING) {
       // After a failover: its request failed and was rolled back, or only its last step was left.
+      leadership.confirm();
       fail(job, new PermanentFailure("table " + job.tableName() + " was deleted"));
       LOGGER.info("Ended the restore of table {}, which was deleted", job.tableName());
       return;
@@ -218,9 +221,6 @@ public final class Restores implements JobType<RestoreJob> {
 
   @Override
   public void fail(RestoreJob job, Exception cause) throws IOException {
-    if (!engine.catalog().isUpToDate()) {
-      throw new IOException("this node does not lead the metadata group");
-    }
     // The target goes first: on a full disk, the record cannot be written before.
     TableDescriptor table = engine.catalog().find(job.tableId());
     if (table != null) {

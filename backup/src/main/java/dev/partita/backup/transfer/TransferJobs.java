@@ -85,13 +85,6 @@ public abstract class TransferJobs<J extends TransferJob> implements JobType<J> 
     return service.records(this).update(job.id(), change);
   }
 
-  /** Throws on a deposed leader, which must neither write items nor fail a job. */
-  public final void checkLeading() throws IOException {
-    if (!engine.catalog().isUpToDate()) {
-      throw new IOException("this node does not lead the metadata group");
-    }
-  }
-
   private Records<Token> tokens() {
     return new Records<>(
         engine.systemTable(),

@@ -149,7 +149,7 @@ public sealed interface GroupCommand {
    * streams that the descriptor begins or ends. Repeating it is harmless.
    *
    * @param expected the descriptor that the caller saw, or {@code descriptor} if it saw none. The
-   *     command is rejected if the partition has changed since. Null for no condition
+   *     command is rejected if the partition's descriptor differs from it. Null for no condition
    */
   record InstallPartition(
       PartitionDescriptor descriptor,

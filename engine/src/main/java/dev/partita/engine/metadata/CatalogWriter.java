@@ -12,12 +12,12 @@ import java.util.List;
  */
 public final class CatalogWriter {
   private final TableCatalog catalog;
-  private final CatalogLeader leader;
+  private final MetadataLeadership leadership;
 
   /** For the present leadership of the metadata group. */
   public CatalogWriter(TableCatalog catalog) {
     this.catalog = catalog;
-    this.leader = catalog.leader();
+    this.leadership = new MetadataLeadership(catalog);
   }
 
   /** Milliseconds since 1970, for what is stored. */
@@ -27,12 +27,12 @@ public final class CatalogWriter {
 
   /** Whether the leadership is over; it does not begin again. */
   public boolean isOver() {
-    return leader.isOver();
+    return leadership.isOver();
   }
 
   /** Whether the leadership has certainly lasted until this call. May wait for the lease. */
   public boolean isUpToDate() {
-    return catalog.isUpToDate() && !isOver();
+    return leadership.isUpToDate();
   }
 
   /**
@@ -42,12 +42,12 @@ public final class CatalogWriter {
    * @param callback may run before this returns
    */
   public void put(TableDescriptor table, AppendCallback callback) {
-    catalog.put(leader, table, callback);
+    catalog.put(leadership.leader(), table, callback);
   }
 
   /** Removes a table, under the same conditions as {@link #put}. */
   public void remove(TableDescriptor table, AppendCallback callback) {
-    catalog.remove(leader, table, callback);
+    catalog.remove(leadership.leader(), table, callback);
   }
 
   /** See {@link TableCatalog#deletedTables}. */

@@ -210,7 +210,6 @@ public final class BulkOperations extends TransferJobs<BulkJob> {
 
   @Override
   public void fail(BulkJob job, Exception cause) throws IOException {
-    checkLeading();
     Failure failure = Failure.of(cause);
     try {
       if (job.progress().listing() != null) {

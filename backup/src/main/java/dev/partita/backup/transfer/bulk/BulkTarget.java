@@ -15,6 +15,7 @@ import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.index.RowChange;
 import dev.partita.engine.metadata.Index;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.itemfile.RecordReader;
 import dev.partita.model.CapacityUnits;
@@ -39,6 +40,7 @@ final class BulkTarget implements LoadTarget {
   private record Pending(Origin origin, byte[] key, Item item) {}
 
   private final BulkOperations operations;
+  private final MetadataLeadership leadership;
   private final TableDescriptor table;
   private final Clock clock;
   private final ItemLoader<Pending> loader;
@@ -59,6 +61,7 @@ final class BulkTarget implements LoadTarget {
     this.job = job;
     this.table = table;
     EngineAccess engine = service.engine();
+    leadership = new MetadataLeadership(engine.catalog());
     BulkRequest.Output output = job.request().output();
     BulkJob.Written written = job.written();
     ObjectStore store = output.target().open(service);
@@ -94,7 +97,7 @@ final class BulkTarget implements LoadTarget {
   @Override
   public void write(Origin origin, byte[] key, ItemWrite.Put put, int heapBytes)
       throws IOException {
-    operations.checkLeading();
+    leadership.confirm();
     loader.add(
         key, put, Math.min(heapBytes, PIPELINED_BYTES_MAX), new Pending(origin, key, put.item()));
     if (heapBytes > PIPELINED_BYTES_MAX) {
@@ -173,7 +176,7 @@ final class BulkTarget implements LoadTarget {
 
   @Override
   public boolean checkpoint(LoadProgress progress) throws IOException {
-    operations.checkLeading();
+    leadership.confirm();
     loader.flush();
     BulkJob.Written written =
         new BulkJob.Written(

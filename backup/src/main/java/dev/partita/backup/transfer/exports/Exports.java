@@ -226,7 +226,6 @@ public final class Exports extends TransferJobs<ExportJob> {
 
   @Override
   public void fail(ExportJob job, Exception cause) throws IOException {
-    checkLeading();
     end(job, now(), Failure.of(cause));
   }
 

@@ -178,7 +178,6 @@ public final class Imports extends TransferJobs<ImportJob> {
 
   @Override
   public void fail(ImportJob job, Exception cause) throws IOException {
-    checkLeading();
     TableDescriptor table = engine.catalog().find(job.state().tableId());
     if (table != null) {
       // The table goes first: on a full disk, the record cannot be written before.

@@ -1,0 +1,42 @@
+package dev.partita.engine.metadata;
+
+import java.io.IOException;
+
+/**
+ * One uninterrupted leadership of the metadata group on this node. It grants no right to change the
+ * catalog; see {@link CatalogWriter}.
+ *
+ * <p>A deposed leader can still write to data groups. Code that acts there on what it read from the
+ * catalog must {@link #confirm} its leadership after that read.
+ */
+public final class MetadataLeadership {
+  private final TableCatalog catalog;
+  private final CatalogLeader leader;
+
+  /** The latest leadership, which may have ended. */
+  public MetadataLeadership(TableCatalog catalog) {
+    this.catalog = catalog;
+    this.leader = catalog.leader();
+  }
+
+  /** Whether it has ended, as far as this node knows. It never resumes. Does not block. */
+  public boolean isOver() {
+    return leader.isOver();
+  }
+
+  /** Whether it has certainly lasted until this call. May wait for the lease. */
+  public boolean isUpToDate() {
+    return catalog.isUpToDate() && !isOver();
+  }
+
+  /** Throws unless {@link #isUpToDate}. */
+  public void confirm() throws IOException {
+    if (!isUpToDate()) {
+      throw new IOException("the leader of the metadata group has changed");
+    }
+  }
+
+  CatalogLeader leader() {
+    return leader;
+  }
+}
