@@ -46,7 +46,8 @@ enum {
   if (!real) real = (type (*)(__VA_ARGS__)) dlsym(RTLD_NEXT, name)
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static uint64_t inode_of[FILES_MAX]; /* by descriptor; 0: not watched */
+struct file { dev_t device; uint64_t inode; int is_notes; };
+static struct file file_of[FILES_MAX]; /* by descriptor; inode 0: not watched */
 static int journal = -1;
 static char directory[PATH_MAX];
 static char notes[PATH_MAX];
@@ -111,8 +112,14 @@ static void event(int type, uint64_t inode, uint64_t a, uint64_t b, const char *
   free(record);
 }
 
+/* closedir and fclose bypass close, so the descriptor may by now belong to a socket or a pipe. */
 static uint64_t watched_inode(int fd) {
-  return journal >= 0 && fd >= 0 && fd < FILES_MAX ? inode_of[fd] : 0;
+  if (journal < 0 || fd < 0 || fd >= FILES_MAX) return 0;
+  struct file file = file_of[fd];
+  struct stat status;
+  if (!file.inode || fstat(fd, &status) != 0) return 0;
+  if (status.st_dev != file.device || status.st_ino != file.inode) return 0;
+  return file.is_notes ? NOTES_MARK : file.inode;
 }
 
 /* The absolute path without symbolic links in its parent; false if it is not watched. */
@@ -154,11 +161,8 @@ static int watched_path(int at, const char *path, char *result) {
 static void opened(int fd, int existed, int flags, const char *path) {
   struct stat status;
   if (fd < 0 || fd >= FILES_MAX || fstat(fd, &status) != 0) return;
-  if (strcmp(path, notes) == 0) {
-    inode_of[fd] = NOTES_MARK;
-    return;
-  }
-  inode_of[fd] = status.st_ino;
+  file_of[fd] = (struct file) {status.st_dev, status.st_ino, strcmp(path, notes) == 0};
+  if (file_of[fd].is_notes) return;
   if (!existed) {
     event(CREATE, status.st_ino, 0, 0, path, NULL, NULL, 0, 0);
   } else if (flags & O_TRUNC) {
@@ -172,7 +176,7 @@ static int open_any(const char *name, int with_directory, int at, const char *pa
   char resolved[PATH_MAX];
   if (!watched_path(at, path, resolved)) {
     int fd = with_directory ? real(at, path, flags, mode) : real(path, flags, mode);
-    if (fd >= 0 && fd < FILES_MAX) inode_of[fd] = 0;
+    if (fd >= 0 && fd < FILES_MAX) file_of[fd].inode = 0;
     return fd;
   }
   pthread_mutex_lock(&lock);
@@ -246,12 +250,12 @@ FILE *fopen64(const char *path, const char *mode) { return fopen_any("fopen64", 
 
 int close(int fd) {
   REAL(int, "close", int);
-  if (fd >= 0 && fd < FILES_MAX) inode_of[fd] = 0;
+  if (fd >= 0 && fd < FILES_MAX) file_of[fd].inode = 0;
   return real(fd);
 }
 
 static void duplicated(int from, int to) {
-  if (from >= 0 && from < FILES_MAX && to >= 0 && to < FILES_MAX) inode_of[to] = inode_of[from];
+  if (from >= 0 && from < FILES_MAX && to >= 0 && to < FILES_MAX) file_of[to] = file_of[from];
 }
 
 int dup(int fd) {
