@@ -3,6 +3,8 @@ package dev.partita.conformance;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -39,6 +41,22 @@ public final class Patience {
       long waitedMillis = Duration.ofNanos(System.nanoTime() - start).toMillis();
       sleep(Math.clamp(waitedMillis / 20, PAUSE_MILLIS, PAUSE_MILLIS_MAX));
     }
+  }
+
+  /**
+   * Waits until {@code attempt} returns a value, and returns it.
+   *
+   * @param what the failure message if that never happens
+   */
+  public static <T> T awaitValue(Supplier<String> what, Supplier<Optional<T>> attempt) {
+    AtomicReference<Optional<T>> last = new AtomicReference<>();
+    await(
+        what,
+        () -> {
+          last.set(attempt.get());
+          return last.get().isPresent();
+        });
+    return last.get().orElseThrow();
   }
 
   /**

@@ -203,6 +203,7 @@ class GrowthCheck {
   private long leadersOf(List<Partition> partitions) {
     return operator.groups().values().stream()
         .filter(group -> partitions.stream().anyMatch(each -> each.group() == group.id()))
+        .filter(Group::isLed)
         .map(Group::leader)
         .distinct()
         .count();

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,7 +62,11 @@ public final class Operator implements AutoCloseable {
   public record Partition(String table, String index, long id, int group, long bytes) {}
 
   /** A group; {@code leader} is -1 if it has none. */
-  public record Group(int id, String state, int leader, Set<Integer> replicas) {}
+  public record Group(int id, String state, int leader, Set<Integer> replicas) {
+    public boolean isLed() {
+      return leader >= 0;
+    }
+  }
 
   public Operator(ServerCluster cluster) {
     this.cluster = cluster;
@@ -263,6 +268,14 @@ public final class Operator implements AutoCloseable {
       groups.put(id, new Group(id, state, leader, replicas));
     });
     return groups;
+  }
+
+  /** The node that leads a group; waits during an election. */
+  public int leader(int group) {
+    return Patience.awaitValue(
+            () -> "group " + group + " has a leader",
+            () -> Optional.of(groups().get(group)).filter(Group::isLed))
+        .leader();
   }
 
   /** The sum of a node's samples that begin with {@code prefix} and contain {@code label}. */

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.growth.Operator;
-import dev.partita.conformance.growth.Operator.Group;
 import dev.partita.conformance.growth.Operator.Partition;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -86,7 +85,7 @@ record MoveKills(ServerCluster cluster, Operator operator, Random random) {
             .asLong();
     awaitPhase(operator, kill.phase());
     int node =
-        leader(
+        operator.leader(
             switch (kill.victim()) {
               case SOURCE -> partition.group();
               case TARGET -> target;
@@ -113,16 +112,5 @@ record MoveKills(ServerCluster cluster, Operator operator, Random random) {
         hasMoved ? "moved" : "abandoned",
         (ended - start) / 1e9,
         (System.nanoTime() - start) / 1e9);
-  }
-
-  private int leader(int id) {
-    Group[] group = new Group[1];
-    Patience.await(
-        "group " + id + " has a leader",
-        () -> {
-          group[0] = operator.groups().get(id);
-          return group[0].leader() >= 0;
-        });
-    return group[0].leader();
   }
 }

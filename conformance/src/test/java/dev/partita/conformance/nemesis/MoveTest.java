@@ -25,14 +25,13 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -196,8 +195,47 @@ class MoveTest {
     }
   }
 
+  /**
+   * A group rejects writes when its leader's disk is full. This runs before any restart, after
+   * which leaderships return to the restarted node at an unknown time.
+   */
   @Test
   @Order(3)
+  void aMoveToAFullTargetIsAbandoned() throws Exception {
+    assumeTrue(disks.size() == NODES, "full disks need Linux and root");
+    operator.createTable("full", ONE_PARTITION);
+    Group target =
+        Patience.awaitValue(
+            () -> "a third node leads a group: " + operator.groups(),
+            () -> ledByAThirdNode(only("full").group()));
+    SmallDisk disk = disks.get(target.leader());
+    Path filler = disk.directory().resolve("filler");
+    String output =
+        abandon(
+            "full",
+            target.id(),
+            () -> {
+              long free = Files.getFileStore(disk.directory()).getUsableSpace();
+              disk.fill(filler, free - FREE_BYTES_WHEN_FULL);
+              // The node measures its free space only from time to time.
+              Thread.sleep(PROBE_MILLIS);
+              return () -> Files.delete(filler);
+            });
+    assertTrue(output.contains("is full"), output);
+  }
+
+  /** A group whose leader leads neither the metadata nor {@code source}, if all have one. */
+  private Optional<Group> ledByAThirdNode(int source) {
+    Map<Integer, Group> groups = operator.groups();
+    if (!groups.values().stream().allMatch(Group::isLed)) {
+      return Optional.empty();
+    }
+    List<Integer> spared = List.of(groups.get(0).leader(), groups.get(source).leader());
+    return groups.values().stream().filter(group -> !spared.contains(group.leader())).findFirst();
+  }
+
+  @Test
+  @Order(4)
   void aLargePartitionMovesAwayAndStraightBack() {
     operator.createTable("large", ONE_PARTITION);
     int items = MEGABYTES * 1_000_000 / LARGE_ITEM_BYTES;
@@ -223,7 +261,7 @@ class MoveTest {
               dataFileBytes(away).stream().allMatch(bytes -> bytes < MEGABYTES * 100_000L)
                   && dataFileBytes(home).stream()
                       .allMatch(bytes -> bytes < MEGABYTES * 1_500_000L));
-      restart(FULL ? Set.of(0, 1, 2, 3, 4) : Set.of(operator.groups().get(home).leader()));
+      restart(FULL ? Set.of(0, 1, 2, 3, 4) : Set.of(operator.leader(home)));
       writers.verify();
     }
     for (int item = 0; item < items; item++) {
@@ -263,47 +301,6 @@ class MoveTest {
   /** Harms nodes, and returns what heals them. */
   private interface Harm {
     AutoCloseable apply() throws IOException, InterruptedException;
-  }
-
-  /** A group rejects writes when its leader's disk is full. */
-  @Test
-  @Order(4)
-  void aMoveToAFullTargetIsAbandoned() throws Exception {
-    assumeTrue(disks.size() == NODES, "full disks need Linux and root");
-    operator.createTable("full", ONE_PARTITION);
-    // After a restart, one node may lead several groups for a while.
-    AtomicReference<Group> found = new AtomicReference<>();
-    Patience.await(
-        () -> "a third node leads a group: " + operator.groups(),
-        () -> {
-          found.set(ledByAThirdNode(only("full").group()));
-          return found.get() != null;
-        });
-    Group target = found.get();
-    SmallDisk disk = disks.get(target.leader());
-    Path filler = disk.directory().resolve("filler");
-    String output =
-        abandon(
-            "full",
-            target.id(),
-            () -> {
-              long free = Files.getFileStore(disk.directory()).getUsableSpace();
-              disk.fill(filler, free - FREE_BYTES_WHEN_FULL);
-              // The node measures its free space only from time to time.
-              Thread.sleep(PROBE_MILLIS);
-              return () -> Files.delete(filler);
-            });
-    assertTrue(output.contains("is full"), output);
-  }
-
-  /** A group whose leader leads neither the metadata nor {@code source}; null if there is none. */
-  private @Nullable Group ledByAThirdNode(int source) {
-    Map<Integer, Group> groups = operator.groups();
-    List<Integer> spared = List.of(groups.get(0).leader(), groups.get(source).leader());
-    return groups.values().stream()
-        .filter(group -> !spared.contains(group.leader()))
-        .findFirst()
-        .orElse(null);
   }
 
   /** Freezes two replicas of the target, of which at most one node has the source too. */

@@ -22,6 +22,7 @@ import dev.partita.testing.history.bank.BankOperation;
 import dev.partita.testing.history.bank.BankWorkload;
 import dev.partita.testing.reference.IndexDefinition;
 import dev.partita.testing.reference.Operation.CreateTable;
+import dev.partita.testing.reference.Reply;
 import dev.partita.testing.reference.StreamView;
 import dev.partita.testing.reference.TableDefinition;
 import dev.partita.testing.reference.TableDefinition.KeyAttribute;
@@ -58,9 +59,12 @@ final class Workloads {
   private Future<List<RecordedOperation>> operations = new CompletableFuture<>();
   private Future<List<BankOperation>> transfers = new CompletableFuture<>();
   private Future<List<ListTransaction>> appends = new CompletableFuture<>();
+  private volatile boolean isStarted;
 
   /** Creates the tables. */
-  Workloads(Endpoint endpoint) {
+  Workloads(Endpoint cluster) {
+    Endpoint endpoint =
+        operation -> isStarted ? cluster.send(operation) : setUp(cluster, operation);
     registers = new ConcurrentWorkload(List.of(endpoint), REGISTERS, ITEMS);
     bank = new BankWorkload(endpoint, "bank", TABLES, ACCOUNTS);
     lists = new ListAppendWorkload(endpoint, "lists", TABLES, LISTS);
@@ -69,6 +73,13 @@ final class Workloads {
     bank.createTables().forEach(reply -> assertTrue(reply.succeeded(), reply::toString));
     lists.createTables().forEach(reply -> assertTrue(reply.succeeded(), reply::toString));
     bank.open();
+  }
+
+  /** Retries a 503 as an SDK does: leaders may still change in a cluster that has just started. */
+  private static Reply setUp(Endpoint cluster, GeneratedOperation operation) {
+    return Patience.awaitValue(
+        () -> "a response other than 503 to " + operation,
+        () -> Optional.of(cluster.send(operation)).filter(reply -> reply.status() != 503));
   }
 
   /** As {@link ConcurrentWorkload} expects it, but with an index on the numbers, and a stream. */
@@ -90,6 +101,7 @@ final class Workloads {
 
   /** Starts the clients, which go on until {@link #stop}. */
   void start(long seed) {
+    isStarted = true;
     operations = run(() -> registers.run(2 * CLIENTS, Integer.MAX_VALUE, seed, RUN_MAX));
     transfers = run(() -> bank.run(CLIENTS, Integer.MAX_VALUE, seed, RUN_MAX));
     appends = run(() -> lists.run(CLIENTS, Integer.MAX_VALUE, seed, RUN_MAX));
