@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,6 +186,16 @@ class PowerLossTest {
   }
 
   @Test
+  void aPipeThatReusesTheDescriptorOfADirectoryIsNotJournaled() throws Exception {
+    Path data = Files.createDirectory(temporary.resolve("listed"));
+    PowerLoss listed =
+        PowerLoss.of(data, Files.createDirectory(temporary.resolve("listed-scratch")));
+    run(listed, Lister.class, data);
+    assertEquals(List.of("done"), listed.notes(listed.eventCount()));
+    assertEquals(1, listed.eventCount());
+  }
+
+  @Test
   void aSeriesGivesTheSameDisksAsOneByOne() throws IOException {
     DiskSeries series = powerLoss.disks();
     Path one = temporary.resolve("of-series");
@@ -239,6 +251,24 @@ class PowerLossTest {
 
     public static void main(String[] arguments) throws IOException {
       Writer.note(Path.of(arguments[1]), "still here");
+    }
+  }
+
+  /** Lists a directory, which closedir(3) closes without close(2), and then writes to a pipe. */
+  static final class Lister {
+    private Lister() {}
+
+    public static void main(String[] arguments) throws IOException {
+      // The first pipe opens every jar on the class path.
+      Pipe.open();
+      // Takes the lowest free descriptor, which the pipe's source gets later.
+      try (FileChannel _ = FileChannel.open(Path.of("/dev/null"));
+          Stream<Path> files = Files.list(Path.of(arguments[0]))) {
+        files.forEach(System.out::println);
+      }
+      Pipe pipe = Pipe.open();
+      pipe.sink().write(ByteBuffer.allocate(1));
+      Writer.note(Path.of(arguments[1]), "done");
     }
   }
 
