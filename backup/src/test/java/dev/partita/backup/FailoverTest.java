@@ -2,9 +2,11 @@ package dev.partita.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.partita.backup.archive.ArchiveRecord;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archiver.Archiver;
@@ -42,7 +44,7 @@ class FailoverTest {
     backups.hooks.put(
         "write archive",
         () -> {
-          backups.failOver();
+          backups.failOverAndAwaitReview();
           backups.drain();
         });
     Archiver deposed = service.archiver();
@@ -63,6 +65,21 @@ class FailoverTest {
     service.archiver().review();
 
     assertEquals(Manifest.State.SEALED, service.archives().own(id).state());
+  }
+
+  @Test
+  void aLeaderWithoutTheLeaseSealsNoArchiveThatLooksOrphaned() throws Exception {
+    Manifest other = service.archiver().backUp(backups.table(), "other");
+    backups.drain();
+    Manifest open =
+        new Manifest(
+            "open", other.kind(), "open", Manifest.State.OPEN, other.table(), 0, other.timeline());
+    backups.node.metadataLog.loseLease();
+    service.archives().records().insert("open", new ArchiveRecord(open, 0, 0, null));
+
+    assertThrows(IOException.class, service.archiver()::review);
+
+    assertEquals(Manifest.State.OPEN, service.archives().own("open").state());
   }
 
   @Test
@@ -166,13 +183,29 @@ class FailoverTest {
             .toList());
   }
 
+  @Test
+  void aRequestToDisableRecoveryDeletesNothingAcrossAFailover() throws Exception {
+    setRecovery(true);
+    String id = Recovery.of(backups.table()).archiveId();
+    MemoryBackups.await(() -> service.archives().own(id).timeline().isRestorable());
+    backups.hooks.put("list archive", backups::failOver);
+
+    assertEquals(503, sendRecovery(false));
+
+    assertNotEquals(Manifest.State.DELETED, service.archives().own(id).state());
+  }
+
   private void setRecovery(boolean enabled) {
+    assertEquals(200, sendRecovery(enabled));
+  }
+
+  private int sendRecovery(boolean enabled) {
     String request =
         "{'TableName':'orders',"
             + "'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':"
             + enabled
             + "}}";
-    assertEquals(200, backups.send("UpdateContinuousBackups", request).status());
+    return backups.send("UpdateContinuousBackups", request).status();
   }
 
   private static final class FailingJobs implements JobType<RestoreJob> {

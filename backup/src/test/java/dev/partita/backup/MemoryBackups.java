@@ -112,6 +112,13 @@ final class MemoryBackups implements AutoCloseable {
         .join();
   }
 
+  /** Also waits until the next leader's first review has begun, which would race with a test's. */
+  void failOverAndAwaitReview() throws Exception {
+    hooks.put("list archive", () -> {});
+    failOver();
+    await(hooks::isEmpty);
+  }
+
   /** Follows the table until no backup subscribes to it. */
   void drain() throws Exception {
     service.archiver().follow(table());
