@@ -149,6 +149,7 @@ class GrowthCommandsTest {
     expect(0, "cluster move shop " + partition + " --cancel", "is cancelled");
     assertTrue(waiting.join().contains("the move was cancelled"), waiting.join());
     assertEquals(partition, partitions().getFirst()[0]);
+    await("admin metrics", "partita_moves_active 0\n");
     assertFalse(run(0, "cluster balance").contains("shop"));
   }
 

@@ -25,12 +25,12 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -129,7 +129,14 @@ class MoveTest {
 
   /** Saves the start of a JVM. */
   private void moveOverHttp(String table, int target) {
-    operator.post("cluster/move", Operator.move(only(table), target));
+    String request = Operator.move(only(table), target);
+    // After a failover, a request that failed may have started the move.
+    Patience.await(
+        "the move starts: " + request,
+        () ->
+            operator.postOnce("cluster/move", request).status() == 200
+                || !operator.get("cluster/moves").required("Moves").isEmpty()
+                || only(table).group() == target);
     operator.awaitNoMoves();
     assertEquals(target, only(table).group(), () -> operator.get("cluster/moves").toString());
   }
@@ -204,17 +211,17 @@ class MoveTest {
   void aMoveToAFullTargetIsAbandoned() throws Exception {
     assumeTrue(disks.size() == NODES, "full disks need Linux and root");
     operator.createTable("full", ONE_PARTITION);
-    Group target =
-        Patience.awaitValue(
-            () -> "a third node leads a group: " + operator.groups(),
-            () -> ledByAThirdNode(only("full").group()));
-    SmallDisk disk = disks.get(target.leader());
-    Path filler = disk.directory().resolve("filler");
+    int source = only("full").group();
+    int target = awaitLedByAThirdNode(source, _ -> true).id();
     String output =
         abandon(
             "full",
-            target.id(),
+            target,
             () -> {
+              // The leader may have changed since.
+              SmallDisk disk =
+                  disks.get(awaitLedByAThirdNode(source, group -> group.id() == target).leader());
+              Path filler = disk.directory().resolve("filler");
               long free = Files.getFileStore(disk.directory()).getUsableSpace();
               disk.fill(filler, free - FREE_BYTES_WHEN_FULL);
               // The node measures its free space only from time to time.
@@ -224,14 +231,18 @@ class MoveTest {
     assertTrue(output.contains("is full"), output);
   }
 
-  /** A group whose leader leads neither the metadata nor {@code source}, if all have one. */
-  private Optional<Group> ledByAThirdNode(int source) {
-    Map<Integer, Group> groups = operator.groups();
-    if (!groups.values().stream().allMatch(Group::isLed)) {
-      return Optional.empty();
-    }
-    List<Integer> spared = List.of(groups.get(0).leader(), groups.get(source).leader());
-    return groups.values().stream().filter(group -> !spared.contains(group.leader())).findFirst();
+  /** A wanted group whose leader leads neither the metadata nor {@code source}. */
+  private Group awaitLedByAThirdNode(int source, Predicate<Group> isWanted) {
+    return Patience.awaitValue(
+        () -> "a third node leads a group: " + operator.groups(),
+        () -> {
+          List<Integer> spared = List.of(operator.leader(0), operator.leader(source));
+          return operator.groups().values().stream()
+              .filter(group -> group.id() != 0 && group.id() != source)
+              .filter(group -> group.isLed() && !spared.contains(group.leader()))
+              .filter(isWanted)
+              .findFirst();
+        });
   }
 
   @Test
