@@ -8,6 +8,10 @@ import java.io.IOException;
  *
  * <p>A deposed leader can still write to data groups. Code that acts there on what it read from the
  * catalog must {@link #confirm} its leadership after that read.
+ *
+ * <p>A backup request first changes the catalog and then stores a record, and a new leader rolls
+ * back a change that has no record. So both the request and the rollback must confirm after they
+ * access the record.
  */
 public final class MetadataLeadership {
   private final TableCatalog catalog;
