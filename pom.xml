@@ -16,35 +16,36 @@
     </license>
   </licenses>
 
+  <!-- In layers: a module uses only those in its own folder and in folders listed before it. -->
   <modules>
-    <module>base</module>
-    <module>model</module>
-    <module>protocol-model</module>
-    <module>protocol</module>
-    <module>storage</module>
-    <module>replication</module>
-    <module>replication-ratis</module>
-    <module>engine</module>
-    <module>http</module>
-    <module>peer</module>
-    <module>monitoring</module>
-    <module>itemfile</module>
-    <module>backup</module>
-    <module>dax</module>
-    <module>iam</module>
-    <module>access</module>
-    <module>global</module>
-    <module>console</module>
-    <module>cluster</module>
+    <module>lib/base</module>
+    <module>lib/http</module>
+    <module>lib/peer</module>
+    <module>lib/iam</module>
+    <module>lib/client</module>
+    <module>api/model</module>
+    <module>api/protocol-model</module>
+    <module>api/protocol</module>
+    <module>api/itemfile</module>
+    <module>database/storage</module>
+    <module>database/replication</module>
+    <module>database/replication-ratis</module>
+    <module>database/engine</module>
+    <module>database/cluster</module>
+    <module>services/access</module>
+    <module>services/backup</module>
+    <module>services/global</module>
+    <module>services/monitoring</module>
+    <module>services/dax</module>
+    <module>services/console</module>
     <module>server</module>
-    <module>client</module>
-    <module>bench</module>
-    <module>triggers</module>
+    <module>tools/bench</module>
+    <module>tools/triggers</module>
     <module>cli</module>
     <module>junit</module>
-    <module>testing</module>
-    <module>conformance</module>
-    <module>tidy</module>
+    <module>tests/testing</module>
+    <module>tests/conformance</module>
+    <module>tests/tidy</module>
   </modules>
 
   <properties>

@@ -8,9 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -159,6 +163,35 @@ class BuildScriptTest {
     letBuildsEnd();
     assertEquals("runs --port 1", lastLine(end(start(withFlock))));
     assertEquals(List.of("build", "build"), Files.readAllLines(builds));
+  }
+
+  @Test
+  void aChangeInAnyModuleStartsABuild() throws Exception {
+    List<String> modules =
+        Pattern.compile("<module>(.+)</module>")
+            .matcher(Files.readString(Path.of("../pom.xml")))
+            .results()
+            .map(module -> module.group(1))
+            .toList();
+    assertTrue(modules.contains("database/engine"), modules.toString());
+    // Without Maven, an attempt to build fails at once.
+    Files.delete(tools.resolve("mvn"));
+    Path program = Files.createDirectories(root.resolve("cli/target/program/partita-1/bin"));
+    makeTool("built", "#!/bin/sh\necho \"runs $*\"\n");
+    Files.move(tools.resolve("built"), program.resolve("partita"));
+    Instant built = Instant.now().plus(Duration.ofHours(1));
+    Files.setLastModifiedTime(
+        Files.createFile(root.resolve("cli/target/program/built")), FileTime.from(built));
+    for (String module : modules) {
+      for (String name : List.of("pom.xml", "src/main/java/Changed.java")) {
+        Path file = root.resolve(module).resolve(name);
+        Files.createDirectories(root.resolve(module).resolve("src/main/java"));
+        Files.setLastModifiedTime(Files.createFile(file), FileTime.from(built.plusSeconds(60)));
+        assertTrue(end(start(false)).contains("building needs Maven"), file.toString());
+        Files.setLastModifiedTime(file, FileTime.from(built.minusSeconds(60)));
+      }
+    }
+    assertEquals("runs --port 1", end(start(false)));
   }
 
   @Test

@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+  xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.partita</groupId>
+    <artifactId>partita-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>partita-access</artifactId>
+  <description>Authentication, authorization, STS and the audit log.</description>
+
+  <dependencies>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-iam</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <id>checks</id>
+      <activation><property><name>!program.only</name></property></activation>
+      <dependencies>
+        <dependency><groupId>dev.partita</groupId><artifactId>partita-testing</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
