@@ -1,5 +1,6 @@
 package dev.partita.cli.transfer;
 
+import dev.partita.base.retry.Backoff;
 import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 
 /** Creates tables from their schemas and waits until they can be used. */
 final class TableMaker {
-  private static final long POLL_MILLIS_MAX = 200;
+  private static final Backoff POLL = new Backoff(5, 200);
 
   /** AWS may not know a new table at first. This is about five minutes. */
   private static final int UNKNOWN_POLLS_MAX = 1_500;
@@ -106,14 +107,14 @@ final class TableMaker {
   /** Returns the description of the active table. */
   private JsonTree awaitActive(String table) throws IOException, InterruptedException {
     int unknown = 0;
-    long pauseMillis = 5;
+    long pauseMillis = POLL.initialMillis();
     JsonTree found = find(table);
     for (; !found.get("TableStatus").is("ACTIVE"); found = find(table)) {
       if (!found.isThere() && ++unknown > UNKNOWN_POLLS_MAX) {
         throw new IOException("table " + table + " was created, but does not appear");
       }
       TimeUnit.MILLISECONDS.sleep(pauseMillis);
-      pauseMillis = Math.min(POLL_MILLIS_MAX, 2 * pauseMillis);
+      pauseMillis = POLL.nextMillis(pauseMillis);
     }
     return found;
   }

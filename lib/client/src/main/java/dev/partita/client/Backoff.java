@@ -1,5 +1,8 @@
 package dev.partita.client;
 
+import static dev.partita.base.retry.Backoff.delay;
+import static dev.partita.base.retry.Backoff.withJitter;
+
 import dev.partita.base.RandomSource;
 import java.time.Duration;
 
@@ -23,13 +26,8 @@ public final class Backoff {
 
   /** Returns the next pause. */
   public Duration next() {
-    long whole = max.toNanos();
-    if (attempts < Long.numberOfLeadingZeros(first.toNanos()) - 1) {
-      whole = Math.min(whole, first.toNanos() << attempts);
-    }
-    attempts++;
-    long half = whole / 2;
-    return Duration.ofNanos(half + Math.floorMod(random.nextLong(), whole - half + 1));
+    long nanos = delay(first.toNanos(), max.toNanos(), attempts++);
+    return Duration.ofNanos(withJitter(nanos, random));
   }
 
   /** The number of pauses since the last success. */

@@ -2,6 +2,7 @@ package dev.partita.peer;
 
 import dev.partita.base.Transport.Reason;
 import dev.partita.base.Transport.Reply;
+import dev.partita.base.retry.Backoff;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -236,8 +237,8 @@ final class Lane {
   /** From half of it to all, so that nodes do not come all at once. */
   private long pauseMillis() {
     long longest = here.configuration().limits().reconnectPauseMax().toMillis();
-    long pause = Math.min(longest, FIRST_PAUSE_MILLIS << (attempts - 1));
-    return pause / 2 + Math.floorMod(here.random().nextLong(), pause / 2 + 1);
+    long pause = new Backoff(FIRST_PAUSE_MILLIS, longest).delayMillis(attempts - 1);
+    return Backoff.withJitter(pause, here.random());
   }
 
   private void failWaiting(Reason reason) {

@@ -1,6 +1,7 @@
 package dev.partita.engine.balance;
 
 import dev.partita.base.Clock;
+import dev.partita.base.retry.Backoff;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,7 @@ final class Backoffs {
   private static final long MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
 
   private final Clock clock;
-  private final long firstMillis;
+  private final Backoff backoff;
   private final Map<Key, Pause> pauses = new HashMap<>();
 
   enum Subject {
@@ -30,7 +31,7 @@ final class Backoffs {
 
   Backoffs(Clock clock, long firstMillis) {
     this.clock = clock;
-    this.firstMillis = Math.min(firstMillis, MILLIS_MAX);
+    this.backoff = new Backoff(firstMillis, MILLIS_MAX);
   }
 
   private long now() {
@@ -43,7 +44,7 @@ final class Backoffs {
     pauses.values().removeIf(pause -> now - pause.untilMillis > MILLIS_MAX);
     Pause last = pauses.get(new Key(subject, id));
     if (last == null || now >= last.untilMillis) {
-      long millis = last == null ? firstMillis : Math.min(2 * last.millis, MILLIS_MAX);
+      long millis = backoff.nextMillis(last == null ? 0 : last.millis);
       pauses.put(new Key(subject, id), new Pause(now + millis, millis));
     }
   }

@@ -1,6 +1,7 @@
 package dev.partita.engine.controlplane;
 
 import dev.partita.base.Bytes;
+import dev.partita.base.retry.Backoff;
 import dev.partita.engine.group.Group;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.KeysPart;
@@ -31,8 +32,7 @@ final class BackfillWalker {
   private static final int UNINDEXED_ITEMS_MAX = 4_096;
   private static final long UNINDEXED_BYTES_MAX = 16 << 20;
   private static final int KEY_OVERHEAD_BYTES = 32;
-  private static final long INDEX_POLL_MILLIS_MIN = 5;
-  private static final long INDEX_POLL_MILLIS_MAX = 160;
+  private static final Backoff INDEX_POLL = new Backoff(5, 160);
   private static final long RETRY_MILLIS = 50;
   private static final long UNKNOWN = Long.MAX_VALUE;
 
@@ -56,7 +56,7 @@ final class BackfillWalker {
   private byte[] nextKey;
   private boolean allRead;
   private boolean toldWalked;
-  private long pollMillis = INDEX_POLL_MILLIS_MIN;
+  private long pollMillis = INDEX_POLL.initialMillis();
   private final ArrayDeque<Chunk> sent = new ArrayDeque<>();
   private final ArrayDeque<Chunk> unindexed = new ArrayDeque<>();
   private int itemsOnTheirWay;
@@ -185,7 +185,7 @@ final class BackfillWalker {
     }
     if (!unindexed.isEmpty()) {
       backfill.schedule(this::step, pollMillis);
-      pollMillis = Math.min(2 * pollMillis, INDEX_POLL_MILLIS_MAX);
+      pollMillis = INDEX_POLL.nextMillis(pollMillis);
     } else {
       position =
           new BackfillPosition(
@@ -231,7 +231,7 @@ final class BackfillWalker {
         first != null && first.throughSequence <= indexed;
         first = unindexed.peek()) {
       unindexed.remove();
-      pollMillis = INDEX_POLL_MILLIS_MIN;
+      pollMillis = INDEX_POLL.initialMillis();
       itemsOnTheirWay -= first.keys.size();
       bytesOnTheirWay -= first.itemBytes;
     }

@@ -1,5 +1,6 @@
 package dev.partita.engine.move;
 
+import dev.partita.base.retry.Backoff;
 import dev.partita.engine.controlplane.MovePlans;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.MoveReply;
@@ -31,11 +32,10 @@ import org.slf4j.LoggerFactory;
 final class MoveJob {
   private static final Logger LOGGER = LoggerFactory.getLogger(MoveJob.class);
 
-  private static final long RETRY_MILLIS_MIN = 10;
-  private static final long RETRY_MILLIS_MAX = 1_000;
+  private static final Backoff RETRY = new Backoff(20, 1_000);
 
   /** Nobody serves the range of a sealed partition, so its job retries sooner. */
-  private static final long SEALED_RETRY_MILLIS_MAX = 100;
+  private static final Backoff SEALED_RETRY = new Backoff(20, 100);
 
   private static final long HOLD_POLL_MILLIS = 20;
   private static final long CANCEL_MILLIS_MAX = 10_000;
@@ -65,7 +65,7 @@ final class MoveJob {
   private MovePlans.@Nullable Edit turn;
 
   private @Nullable Long targetFailingSinceNanos;
-  private long retryMillis = RETRY_MILLIS_MIN;
+  private long retryMillis;
 
   private boolean isReported;
 
@@ -179,7 +179,7 @@ final class MoveJob {
   /** The target has lost its copy after the seal; the source still has the records. */
   void copyAgain() {
     endTurn();
-    after(RETRY_MILLIS_MAX, copy::resume);
+    after(RETRY.maxMillis(), copy::resume);
   }
 
   /** The target has nearly all changes. */
@@ -207,7 +207,7 @@ final class MoveJob {
 
   private void stored() {
     endTurn();
-    retryMillis = RETRY_MILLIS_MIN;
+    retryMillis = 0;
     resume();
   }
 
@@ -296,7 +296,7 @@ final class MoveJob {
     bytesCopied = chunk.bytesCopied();
     bytesTotal = chunk.bytesTotal();
     targetFailingSinceNanos = null;
-    retryMillis = RETRY_MILLIS_MIN;
+    retryMillis = 0;
   }
 
   /** Handles a response of the source that is not the expected one. */
@@ -330,7 +330,7 @@ final class MoveJob {
   private void retry(String reason) {
     LOGGER.debug("{} will be retried: {}", this, reason);
     boolean isUrgent = isSealed && phase != MovePhase.CLEARING;
-    retryMillis = Math.min(2 * retryMillis, isUrgent ? SEALED_RETRY_MILLIS_MAX : RETRY_MILLIS_MAX);
+    retryMillis = (isUrgent ? SEALED_RETRY : RETRY).nextMillis(retryMillis);
     resumeAfter(retryMillis);
   }
 
@@ -439,7 +439,7 @@ final class MoveJob {
               isFinished |= stored(edit.table()) == null;
               run(step);
             },
-            () -> after(RETRY_MILLIS_MAX, this::resume));
+            () -> after(RETRY.maxMillis(), this::resume));
   }
 
   private void endTurn() {
@@ -478,7 +478,7 @@ final class MoveJob {
       step.run();
     } catch (RuntimeException defect) {
       LOGGER.error("{} failed and will be resumed", this, defect);
-      resumeAfter(RETRY_MILLIS_MAX);
+      resumeAfter(RETRY.maxMillis());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.partita.storage.rocksdb;
 
+import dev.partita.base.retry.Backoff;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.StoreClosedException;
 import java.util.ArrayList;
@@ -39,9 +40,7 @@ final class DeletedRanges implements AutoCloseable {
   private static final long RETRY_MILLIS = 10_000;
 
   /** The interval doubles: sweeps matter most while the log is replayed after a start. */
-  private static final long SWEEP_SECONDS_MIN = 2;
-
-  private static final long SWEEP_SECONDS_MAX = 3_600;
+  private static final Backoff SWEEP = new Backoff(2_000, 3_600_000);
 
   private final RocksDB database;
   private final ColumnFamilyHandle[] families;
@@ -64,20 +63,20 @@ final class DeletedRanges implements AutoCloseable {
     this.database = database;
     this.leases = leases;
     this.deadSpace = new DeadSpace(database, families);
-    scheduleSweep(SWEEP_SECONDS_MIN);
+    scheduleSweep(SWEEP.initialMillis());
   }
 
-  private void scheduleSweep(long seconds) {
+  private void scheduleSweep(long delayMillis) {
     var _ =
         thread.schedule(
             () -> {
               for (ColumnFamily family : ColumnFamily.values()) {
                 sweep(family);
               }
-              scheduleSweep(Math.min(2 * seconds, SWEEP_SECONDS_MAX));
+              scheduleSweep(SWEEP.nextMillis(delayMillis));
             },
-            seconds,
-            TimeUnit.SECONDS);
+            delayMillis,
+            TimeUnit.MILLISECONDS);
   }
 
   private void sweep(ColumnFamily family) {

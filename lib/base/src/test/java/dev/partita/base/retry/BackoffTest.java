@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.math.BigInteger;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class BackoffTest {
@@ -22,6 +23,29 @@ class BackoffTest {
   @Test
   void limitsTheInitialDelay() {
     assertEquals(30, new Backoff(100, 30).delayMillis(0));
+  }
+
+  @Test
+  void continuesFromThePreviousDelay() {
+    Backoff backoff = new Backoff(5, 30);
+
+    assertArrayEquals(
+        new long[] {0, 5, 10, 20, 30, 30},
+        LongStream.iterate(0, backoff::nextMillis).limit(6).toArray());
+    assertEquals(30, backoff.nextMillis(Long.MAX_VALUE));
+  }
+
+  @Test
+  void jitterGivesEveryDelayFromHalfToAll() {
+    SplittableRandom random = new SplittableRandom(1);
+
+    assertArrayEquals(
+        new long[] {3, 4, 5, 6, 7},
+        LongStream.generate(() -> Backoff.withJitter(7, random::nextLong))
+            .limit(200)
+            .distinct()
+            .sorted()
+            .toArray());
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.partita.dax.operation;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.partita.base.retry.Backoff;
 import dev.partita.dax.cache.CacheKey;
 import dev.partita.dax.cache.ReplyCache;
 import dev.partita.dax.cache.Table;
@@ -18,7 +19,6 @@ import dev.partita.dax.codec.Json;
 import dev.partita.dax.codec.Options;
 import dev.partita.dax.codec.Replies;
 import dev.partita.dax.codec.RequestBody;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchWriteItem {
   private static final int RETRIES_MAX = 5;
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(25);
+  private static final Backoff BACKOFF = new Backoff(25, 400);
 
   private final Context context;
   private final Request request;
@@ -63,7 +63,7 @@ final class BatchWriteItem {
             "Some items of the batch were throttled; the others have been written");
       }
       try {
-        Thread.sleep(FIRST_PAUSE.multipliedBy(1L << retry));
+        Thread.sleep(BACKOFF.delayMillis(retry));
       } catch (InterruptedException _) {
         throw Upstream.stopping();
       }

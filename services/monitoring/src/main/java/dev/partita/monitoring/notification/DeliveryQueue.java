@@ -1,5 +1,6 @@
 package dev.partita.monitoring.notification;
 
+import dev.partita.base.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -85,7 +86,7 @@ final class DeliveryQueue implements AutoCloseable {
       if (failure == null || attempt == limits.attempts) {
         return failure;
       }
-      Thread.sleep(limits.backoff.multipliedBy(1L << (attempt - 1)));
+      Thread.sleep(new Backoff(limits.backoff.toMillis(), Long.MAX_VALUE).delayMillis(attempt - 1));
     }
   }
 
