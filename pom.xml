@@ -19,6 +19,7 @@
   <!-- In layers: a module uses only those in its own folder and in folders listed before it. -->
   <modules>
     <module>lib/base</module>
+    <module>lib/json</module>
     <module>lib/http</module>
     <module>lib/peer</module>
     <module>lib/iam</module>
@@ -102,6 +103,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-base</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol-model</artifactId><version>${project.version}</version></dependency>

@@ -23,6 +23,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-monitoring</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-peer</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-replication-ratis</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId></dependency>

@@ -12,7 +12,8 @@
   <description>DynamoDB's API model, reduced at build time to what validating requests needs.</description>
 
   <dependencies>
-    <!-- Both are for the reducer alone, which runs in this build and is not in the jar. -->
+    <!-- These are for the reducer alone, which runs in this build and is not in the jar. -->
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>software.amazon.api.models</groupId><artifactId>dynamodb</artifactId><scope>provided</scope>
       <!-- Smithy's own tools; only the JSON is read. -->

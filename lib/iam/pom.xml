@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-base</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
   </dependencies>
 

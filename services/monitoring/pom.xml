@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
     <dependency><groupId>org.apache.datasketches</groupId><artifactId>datasketches-java</artifactId></dependency>
