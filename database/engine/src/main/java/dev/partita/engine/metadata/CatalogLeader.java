@@ -35,6 +35,7 @@ final class CatalogLeader {
   private final ReplicationLog log;
   private final HybridLogicalClock clock;
   private final RandomSource random;
+  private final Runnable whenOver;
   private final ReentrantLock lock = new ReentrantLock();
   private final ArrayDeque<Change> waiting = new ArrayDeque<>();
 
@@ -54,12 +55,22 @@ final class CatalogLeader {
 
   /** A leader of {@code term} over what is stored. */
   CatalogLeader(
-      long term, CatalogContents contents, ReplicationLog log, Clock clock, RandomSource random) {
+      long term,
+      CatalogContents contents,
+      ReplicationLog log,
+      Clock clock,
+      RandomSource random,
+      Runnable whenOver) {
     this.term = term;
     this.contents = contents;
     this.log = log;
     this.clock = new HybridLogicalClock(clock, log.position().hybridTime());
     this.random = random;
+    this.whenOver = whenOver;
+  }
+
+  long term() {
+    return term;
   }
 
   /** Whether the leadership is over; it never resumes. */
@@ -81,6 +92,7 @@ final class CatalogLeader {
     } finally {
       lock.unlock();
     }
+    whenOver.run();
     AppendOutcome refusal = refusal();
     turnedAway.forEach(change -> change.callback.appended(refusal));
   }

@@ -1,5 +1,6 @@
 package dev.partita.engine.metadata;
 
+import dev.partita.engine.task.Ownership;
 import java.io.IOException;
 
 /**
@@ -13,7 +14,7 @@ import java.io.IOException;
  * back a change that has no record. So both the request and the rollback must confirm after they
  * access the record.
  */
-public final class MetadataLeadership {
+public final class MetadataLeadership implements Ownership {
   private final TableCatalog catalog;
   private final CatalogLeader leader;
 
@@ -23,7 +24,13 @@ public final class MetadataLeadership {
     this.leader = catalog.leader();
   }
 
-  /** Whether it has ended, as far as this node knows. It never resumes. Does not block. */
+  /** The term of the metadata group's log. A single server may reuse it after a restart. */
+  @Override
+  public long epoch() {
+    return leader.term();
+  }
+
+  @Override
   public boolean isOver() {
     return leader.isOver();
   }
@@ -34,6 +41,7 @@ public final class MetadataLeadership {
   }
 
   /** Throws unless {@link #isUpToDate}. */
+  @Override
   public void confirm() throws IOException {
     if (!isUpToDate()) {
       throw new IOException("the leader of the metadata group has changed");

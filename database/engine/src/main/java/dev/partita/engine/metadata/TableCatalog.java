@@ -7,6 +7,7 @@ import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.MembershipRecords;
 import dev.partita.engine.metadata.CatalogLeader.Change;
+import dev.partita.engine.task.Owner;
 import dev.partita.replication.AppendCallback;
 import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.LeadershipListener;
@@ -53,6 +54,7 @@ public final class TableCatalog {
   private final RandomSource random;
   private final CatalogIds ids = new CatalogIds();
   private final LongAdder leaderships = new LongAdder();
+  private final MetadataOwner taskOwner = new MetadataOwner(this);
 
   /** The present leader, or the last one: its leadership may be over. */
   private volatile CatalogLeader leader;
@@ -85,7 +87,7 @@ public final class TableCatalog {
     this.clock = clock;
     this.random = random;
     CatalogLeader nobody =
-        new CatalogLeader(0, new CatalogContents(this::changed), log, clock, random);
+        new CatalogLeader(0, new CatalogContents(this::changed), log, clock, random, () -> {});
     nobody.end();
     this.leader = nobody;
     beginning.lock();
@@ -160,7 +162,8 @@ public final class TableCatalog {
   /** Others lead: what is known of the tables is what is stored now. */
   private void follow(KeyValueStore stored) {
     CatalogLeader nobody =
-        new CatalogLeader(0, CatalogContents.load(stored, ids, this::changed), log, clock, random);
+        new CatalogLeader(
+            0, CatalogContents.load(stored, ids, this::changed), log, clock, random, () -> {});
     nobody.end();
     followed = log.position().batchNumber();
     leader = nobody;
@@ -174,11 +177,17 @@ public final class TableCatalog {
     CatalogContents contents = CatalogContents.load(store, ids, this::changed);
     beginning.lock();
     try {
-      leader = new CatalogLeader(term, contents, log, clock, random);
+      leader = new CatalogLeader(term, contents, log, clock, random, taskOwner::changed);
       whenLoaded.run();
     } finally {
       beginning.unlock();
     }
+    taskOwner.changed();
+  }
+
+  /** The owner of the tasks that run while this replica leads the metadata group. */
+  public Owner<MetadataLeadership> taskOwner() {
+    return taskOwner;
   }
 
   /**

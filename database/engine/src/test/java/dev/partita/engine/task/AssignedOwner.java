@@ -1,0 +1,55 @@
+package dev.partita.engine.task;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** A node that owns a task because a test assigns it, with an epoch. */
+final class AssignedOwner implements Owner<Ownership> {
+  final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private volatile @Nullable Ownership current;
+
+  void assign(long epoch) {
+    current =
+        new Ownership() {
+          @Override
+          public long epoch() {
+            return epoch;
+          }
+
+          @Override
+          public boolean isOver() {
+            return !equals(current);
+          }
+
+          @Override
+          public void confirm() throws IOException {
+            if (isOver()) {
+              throw new IOException("revoked");
+            }
+          }
+        };
+    listeners.forEach(Runnable::run);
+  }
+
+  void revoke() {
+    current = null;
+    listeners.forEach(Runnable::run);
+  }
+
+  @Override
+  public @Nullable Ownership current() {
+    return current;
+  }
+
+  @Override
+  public void addListener(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  @Override
+  public void removeListener(Runnable listener) {
+    listeners.remove(listener);
+  }
+}
