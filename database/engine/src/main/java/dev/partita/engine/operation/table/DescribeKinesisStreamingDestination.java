@@ -11,8 +11,8 @@ import dev.partita.model.member.StructureBinding;
 import java.util.List;
 
 /**
- * DescribeKinesisStreamingDestination. No table has such a destination, since they cannot be
- * enabled yet.
+ * DescribeKinesisStreamingDestination of an engine without the backup service, which has no
+ * destinations. A server replaces it with {@code backup.kinesis.DescribeDestination}.
  */
 public final class DescribeKinesisStreamingDestination implements Operation<String> {
   private final RequestRouter router;
