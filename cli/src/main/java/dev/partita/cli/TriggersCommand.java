@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.text.Printable;
 import dev.partita.client.Endpoint;
@@ -67,7 +68,9 @@ final class TriggersCommand implements Callable<Integer> {
     /** The table's name, even if an ARN was given. */
     String table() {
       String given = String.valueOf(stream == null ? table : stream);
-      return given.replaceFirst("^arn:.*:table/", "").replaceFirst("/.*", "");
+      ResourcePath path = ResourcePath.ofArn(given);
+      String name = path == null ? null : path.table();
+      return name == null ? given.replaceFirst("/.*", "") : name;
     }
 
     TriggerSettings.StreamName read() {

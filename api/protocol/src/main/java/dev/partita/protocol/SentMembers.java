@@ -1,12 +1,12 @@
 package dev.partita.protocol;
 
+import dev.partita.base.arn.Arn;
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.protocol.json.StructureValue;
 import dev.partita.protocol.shape.StructureShape;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +15,6 @@ import org.jspecify.annotations.Nullable;
  * it does not depend on the request type of each operation.
  */
 public final class SentMembers {
-  private static final String ARN = "arn:";
-  private static final Pattern OF_TABLE =
-      Pattern.compile("arn:[^:]*:dynamodb:[^:]*:[^:]*:table/([^/]+)");
-
   private final StructureValue value;
 
   SentMembers(StructureValue value) {
@@ -47,7 +43,10 @@ public final class SentMembers {
 
   /** The ARNs of what the request acts on, such as a table or a backup. */
   public List<String> arns() {
-    return resources().map(Map.Entry::getValue).filter(text -> text.startsWith(ARN)).toList();
+    return resources()
+        .map(Map.Entry::getValue)
+        .filter(text -> text.startsWith(Arn.PREFIX))
+        .toList();
   }
 
   /** The tables that the request names, directly or in an ARN such as that of a backup. */
@@ -74,11 +73,11 @@ public final class SentMembers {
 
   private static @Nullable String tableOf(Map.Entry<String, String> member) {
     String text = member.getValue();
-    if (!text.startsWith(ARN)) {
+    if (!text.startsWith(Arn.PREFIX)) {
       return member.getKey().contains("Table") ? text : null;
     }
-    Matcher arn = OF_TABLE.matcher(text);
-    return arn.lookingAt() ? arn.group(1) : null;
+    ResourcePath path = ResourcePath.ofArn(text);
+    return path == null ? null : path.table();
   }
 
   private <T> List<T> elements(String name, Class<T> type) {

@@ -2,6 +2,7 @@ package dev.partita.cli.backup;
 
 import static dev.partita.cli.backup.BackupSession.number;
 
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,9 +66,8 @@ final class CreateCommand extends BackupSubcommand {
     Map<String, JsonTree> states = new HashMap<>();
     while (!running.isEmpty()) {
       for (String arn : List.copyOf(running)) {
-        JsonTree state =
-            session.retrying(
-                () -> session.get("progress?Id=" + arn.substring(arn.lastIndexOf('/') + 1)));
+        String id = Objects.requireNonNull(ResourcePath.ofArn(arn), arn).id();
+        JsonTree state = session.retrying(() -> session.get("progress?Id=" + id));
         states.put(arn, state);
         if (state.get("Status").is("AVAILABLE")) {
           session.print(arn);

@@ -1,5 +1,6 @@
 package dev.partita.iam;
 
+import dev.partita.base.arn.Arn;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,14 +54,11 @@ record Principals(boolean negated, boolean everyone, Set<String> arns) {
     if (isAccount(name)) {
       return Principal.rootArn(name);
     }
-    String[] parts = name.split(":", Glob.ARN_COLONS + 1);
-    if (parts.length <= Glob.ARN_COLONS
-        || !isAccount(parts[4])
-        || name.contains("*")
-        || name.contains("?")) {
+    Arn arn = Arn.parse(name);
+    if (arn == null || !isAccount(arn.account()) || name.contains("*") || name.contains("?")) {
       throw PolicyException.invalidPrincipal();
     }
-    String resource = parts[5];
+    String resource = arn.resource();
     boolean valid =
         name.startsWith("arn:aws:iam::")
             ? resource.equals("root")

@@ -9,6 +9,7 @@ import dev.partita.access.identity.Identities;
 import dev.partita.access.identity.Members;
 import dev.partita.access.identity.Role;
 import dev.partita.access.identity.User;
+import dev.partita.base.arn.Arn;
 import dev.partita.iam.AccessRequest;
 import dev.partita.iam.ConditionKeys;
 import dev.partita.iam.Decision;
@@ -33,7 +34,7 @@ record ExplainCommand(AccessHost host, Map<String, TableAccess> tables) {
       throw CommandException.invalid("Action must be one action, such as dynamodb:GetItem");
     }
     if (resource.length() > TEXT_LENGTH_MAX
-        || !(resource.equals("*") || resource.startsWith("arn:"))) {
+        || !(resource.equals("*") || resource.startsWith(Arn.PREFIX))) {
       throw CommandException.invalid("Resource must be an ARN or *");
     }
     ConditionKeys keys = ConditionKeys.of(members.lists("Context"));
@@ -63,17 +64,17 @@ record ExplainCommand(AccessHost host, Map<String, TableAccess> tables) {
   private Decision decide(Identities identities, Principal principal, AccessRequest request) {
     Requester requester = new Requester(principal, null, /* secure= */ true, null);
     String resource = request.resource();
-    String[] parts = resource.split(":", 6);
+    Arn arn = Arn.parse(resource);
     String region =
-        parts.length == 6 && tables.containsKey(parts[3]) ? parts[3] : host.regions().getFirst();
+        arn != null && tables.containsKey(arn.region()) ? arn.region() : host.regions().getFirst();
     TableAccess access = Objects.requireNonNull(tables.get(region));
-    if (parts.length == 6 && parts[2].equals("dynamodb")) {
+    if (arn != null && arn.isDynamoDb()) {
       return access.explain(requester, request.action(), resource, request.keys());
     }
     if (!request.action().equalsIgnoreCase("sts:AssumeRole")) {
       return access.authorizer().decide(requester, request, null);
     }
-    Role role = identities.role(resource.substring(resource.indexOf('/') + 1));
+    Role role = arn == null ? null : identities.role(arn.resourceId());
     return role == null
         ? Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.TRUST)
         : access

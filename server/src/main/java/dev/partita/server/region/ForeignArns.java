@@ -1,5 +1,6 @@
 package dev.partita.server.region;
 
+import dev.partita.base.arn.Arn;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiRequest;
@@ -20,8 +21,6 @@ import java.util.stream.Stream;
  * would act on the local table of the same name. A backup of any region can be restored.
  */
 public final class ForeignArns implements Database {
-  private static final int ARN_PARTS = 6;
-
   private final Database database;
   private final String region;
   private final Set<String> others;
@@ -40,16 +39,13 @@ public final class ForeignArns implements Database {
 
   @Override
   public void execute(RequestContext context, ApiRequest request, ApiCallback callback) {
-    for (String arn : arns(context, request)) {
-      String[] parts = arn.split(":", ARN_PARTS);
-      if (parts.length == ARN_PARTS
-          && parts[0].equals("arn")
-          && parts[2].equals("dynamodb")
-          && others.contains(parts[3])) {
+    for (String text : arns(context, request)) {
+      Arn arn = Arn.parse(text);
+      if (arn != null && arn.isDynamoDb() && others.contains(arn.region())) {
         callback.failed(
             ApiError.validation(
                 "Invalid AWS region in ARN: the resource is in %s, but the request was sent to %s"
-                    .formatted(parts[3], region)));
+                    .formatted(arn.region(), region)));
         return;
       }
     }

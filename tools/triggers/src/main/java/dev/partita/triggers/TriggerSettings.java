@@ -1,5 +1,6 @@
 package dev.partita.triggers;
 
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
 import dev.partita.client.ServerTrust;
@@ -44,9 +45,8 @@ public record TriggerSettings(
 
       /** Checks the form. */
       public Arn {
-        require(
-            arn.matches("arn:[^:]*:dynamodb:[^:]*:[^:]*:table/[^/]+/stream/.+"),
-            "not the ARN of a stream: " + arn);
+        ResourcePath path = ResourcePath.ofArn(arn);
+        require(path != null && path.is(ResourcePath.STREAM), "not the ARN of a stream: " + arn);
       }
     }
   }

@@ -1,5 +1,7 @@
 package dev.partita.protocol.binding;
 
+import dev.partita.base.arn.Arn;
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.model.api.ApiException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,9 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Resource Name (ARN) of a table in the input, you'll see the table ARN in the response."
  */
 public final class TableNames {
-  private static final String ARN = "arn:";
-  private static final String TABLE = "table/";
-  private static final int ARN_PARTS = 6;
+  private static final int NAME_LENGTH_MIN = 3;
+  private static final int NAME_LENGTH_MAX = 255;
 
   private @Nullable Map<String, String> sent;
   private @Nullable List<String> arns;
@@ -30,7 +31,7 @@ public final class TableNames {
    */
   public String resolve(String text) {
     String name = nameOf(text);
-    if (text.startsWith(ARN)) {
+    if (text.startsWith(Arn.PREFIX)) {
       if (sent == null) {
         sent = new HashMap<>();
       }
@@ -57,32 +58,20 @@ public final class TableNames {
 
   /** Like {@link #resolve}, for requests whose response does not repeat the name. */
   static String nameOf(String text) {
-    if (!text.startsWith(ARN)) {
+    if (!text.startsWith(Arn.PREFIX)) {
       return text;
     }
-    String[] parts = text.split(":", ARN_PARTS);
-    if (parts.length < ARN_PARTS
-        || !parts[2].equals("dynamodb")
-        || !parts[5].startsWith(TABLE)
-        || !isName(parts[5].substring(TABLE.length()))) {
+    ResourcePath path = ResourcePath.ofArn(text);
+    String name = path != null && path.isTable() ? path.table() : null;
+    if (name == null || name.length() < NAME_LENGTH_MIN || name.length() > NAME_LENGTH_MAX) {
       throw ApiException.validation(
           "Invalid TableArn: Invalid ResourceArn provided as input " + text);
     }
-    return parts[5].substring(TABLE.length());
+    return name;
   }
 
   /** The name or ARN that the request used for the table {@code name}. */
   public String asSent(String name) {
     return sent == null ? name : sent.getOrDefault(name, name);
-  }
-
-  private static boolean isName(String text) {
-    for (int index = 0; index < text.length(); index++) {
-      char letter = text.charAt(index);
-      if (letter >= 0x80 || (!Character.isLetterOrDigit(letter) && "_.-".indexOf(letter) < 0)) {
-        return false;
-      }
-    }
-    return text.length() >= 3 && text.length() <= 255;
   }
 }

@@ -1,24 +1,20 @@
 package dev.partita.protocol.validation;
 
+import dev.partita.base.arn.Arn;
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.protocol.shape.NamePattern;
 import dev.partita.protocol.shape.Shape;
 import dev.partita.protocol.shape.StructureShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The constraints of the API model on single values, without their content, and AWS's messages. */
 final class Constraints {
   static final String NOT_NULL = "Member must not be null";
 
-  private static final String ARN = "arn:";
   private static final int ARN_LENGTH_MAX = 1024;
-
-  /** An ARN of DynamoDB that names something other than a table. */
-  private static final Pattern OTHER_RESOURCE =
-      Pattern.compile("arn:[^:]*+:dynamodb:[^:]*+:[^:]*+:(?!table/)[^/]++/[^/]++");
 
   private Constraints() {}
 
@@ -50,7 +46,7 @@ final class Constraints {
       if (value.length() > ARN_LENGTH_MAX) {
         return List.of(lengthAtMost(ARN_LENGTH_MAX));
       }
-      return OTHER_RESOURCE.matcher(value).matches() ? List.of("Invalid resource type") : List.of();
+      return isOtherResource(value) ? List.of("Invalid resource type") : List.of();
     }
     NamePattern pattern = shape.pattern();
     if (pattern != null && !pattern.isLinear() && shape.lengthOf(value) > shape.length().max()) {
@@ -74,7 +70,18 @@ final class Constraints {
   }
 
   private static boolean isArn(Shape.Text shape, String value) {
-    return shape.tableName() && value.startsWith(ARN);
+    return shape.tableName() && value.startsWith(Arn.PREFIX);
+  }
+
+  /** Whether it is an ARN of DynamoDB that ends in TYPE/NAME, with a type other than table. */
+  private static boolean isOtherResource(String value) {
+    Arn arn = Arn.parse(value);
+    return arn != null
+        && arn.isDynamoDb()
+        && !arn.resourceType().isEmpty()
+        && !arn.resourceType().equals(ResourcePath.TABLE)
+        && !arn.resourceId().isEmpty()
+        && !arn.resourceId().contains("/");
   }
 
   /** The limit that a string, number, list or map exceeds; null if there is none. */

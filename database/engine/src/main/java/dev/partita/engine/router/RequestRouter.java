@@ -1,5 +1,6 @@
 package dev.partita.engine.router;
 
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.engine.group.CachedItem;
 import dev.partita.engine.group.Group;
 import dev.partita.engine.group.GroupCommand;
@@ -32,9 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds tables, partitions and groups, and sends reads and writes to them. Thread-safe. */
 public final class RequestRouter {
-  private static final String ARN_PREFIX = "arn:aws:dynamodb:";
-  private static final String TABLE_RESOURCE = ":table/";
-
   private final TableCatalog catalog;
   private final Groups groups;
   private final ReadPool readPool;
@@ -70,10 +68,9 @@ public final class RequestRouter {
    * matter: one server is one region, whatever clients take it for.
    */
   public @Nullable TableDescriptor findByArn(String arn) {
-    int name = arn.indexOf(TABLE_RESOURCE);
-    return arn.startsWith(ARN_PREFIX) && name >= 0
-        ? catalog.find(arn.substring(name + TABLE_RESOURCE.length()))
-        : null;
+    ResourcePath path = ResourcePath.ofArn(arn);
+    String name = path != null && path.isTable() ? path.table() : null;
+    return name == null ? null : catalog.find(name);
   }
 
   /**

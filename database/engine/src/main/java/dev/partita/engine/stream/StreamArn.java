@@ -1,7 +1,8 @@
 package dev.partita.engine.stream;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import dev.partita.base.arn.Arn;
+import dev.partita.base.arn.ResourcePath;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,14 +14,25 @@ import org.jspecify.annotations.Nullable;
  */
 public record StreamArn(String service, String tableName, String label) {
   private static final String DYNAMODB = "aws:dynamodb";
-  private static final Pattern SHAPE =
-      Pattern.compile(
-          "arn:([^:]+:[^:]+):[^:]*:[^:]*:table/([a-zA-Z0-9_.-]+)/stream/([^/\\p{Cntrl}]+)");
 
   /** Null if it is not the ARN of a stream. */
   public static @Nullable StreamArn parse(String arn) {
-    Matcher parts = SHAPE.matcher(arn);
-    return parts.matches() ? new StreamArn(parts.group(1), parts.group(2), parts.group(3)) : null;
+    Arn parsed = Arn.parse(arn);
+    if (parsed == null || parsed.partition().isEmpty() || parsed.service().isEmpty()) {
+      return null;
+    }
+    ResourcePath path = ResourcePath.parse(parsed.resource());
+    if (path == null || !path.is(ResourcePath.STREAM) || hasControlCharacter(path.id())) {
+      return null;
+    }
+    return new StreamArn(
+        parsed.partition() + ":" + parsed.service(),
+        Objects.requireNonNull(path.table()),
+        path.id());
+  }
+
+  private static boolean hasControlCharacter(String label) {
+    return label.chars().anyMatch(letter -> letter < 0x80 && Character.isISOControl(letter));
   }
 
   /** Whether it may be a stream of DynamoDB. */

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fields of {@code arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE}. Each may be empty, and only
  * the resource may contain colons and slashes.
- *
- * <p>Source: IAM User Guide, "Identify AWS resources with Amazon Resource Names".
  */
 public record Arn(
     String partition, String service, String region, String account, String resource) {

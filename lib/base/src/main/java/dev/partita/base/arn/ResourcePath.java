@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Any KIND is parsed: each operation rejects the kinds that it does not serve with its own
- * error. Source: AWS's service authorization reference, "Resource types defined by Amazon
- * DynamoDB".
+ * error.
  *
  * @param table null for a resource that does not belong to a table
  * @param kind such as {@link #STREAM}; empty for the table itself

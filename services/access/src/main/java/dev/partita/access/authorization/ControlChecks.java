@@ -1,6 +1,8 @@
 package dev.partita.access.authorization;
 
 import dev.partita.access.resource.ResourceArn;
+import dev.partita.base.arn.Arn;
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.iam.ConditionKeys;
 import dev.partita.model.ErrorTexts;
@@ -9,8 +11,7 @@ import dev.partita.protocol.SentMembers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +22,6 @@ final class ControlChecks {
   /** A restore needs these on the new table. */
   private static final List<String> RESTORE_ACTIONS =
       List.of("Scan", "Query", "GetItem", "PutItem", "UpdateItem", "DeleteItem", "BatchWriteItem");
-
-  /** What a restore reads: a backup, or an archive at a time as partita backup restore names it. */
-  private static final Pattern RESTORE_SOURCE =
-      Pattern.compile(
-          "arn:[^:/]+:dynamodb:(?<region>[^:/]+):[^:/]+:table/(?<table>[\\w.-]+)"
-              + "/(?:backup/(?<backup>[^/]+)|archive/(?<archive>[^/]+)/\\d+)");
 
   private final Resources resources;
   private final String operation;
@@ -174,23 +169,31 @@ final class ControlChecks {
    */
   private void restoreSource() {
     String text = members.text("BackupArn");
-    Matcher source = RESTORE_SOURCE.matcher(text == null ? "" : text);
-    if (!source.matches()) {
+    Arn arn = text == null ? null : Arn.parse(text);
+    ResourcePath source = arn == null ? null : arn.path();
+    if (arn == null || source == null || !isRestoreSource(arn, source)) {
       throw ApiException.validation("Invalid Backup ARN");
     }
-    checks.sent(source.group());
-    String name = source.group("table");
+    checks.sent(arn.toString());
+    String name = Objects.requireNonNull(source.table());
     ServerIdentity own = resources.identity();
-    ServerIdentity origin = new ServerIdentity(source.group("region"), own.accountId());
-    String archive = source.group("archive");
-    String id = archive == null ? source.group("backup") : archive;
-    own(Resource.bare(origin.tableArn(name) + "/backup/" + id));
-    if (archive != null) {
+    ServerIdentity origin = new ServerIdentity(arn.region(), own.accountId());
+    own(Resource.bare(origin.tableArn(name) + "/backup/" + source.id()));
+    if (source.is(ResourcePath.ARCHIVE)) {
       // The archive may be one for point-in-time recovery.
       checks.add(
           "RestoreTableToPointInTime",
           origin.equals(own) ? resources.table(name, null) : Resource.bare(origin.tableArn(name)));
     }
+  }
+
+  /** A backup, or an archive at a time as partita backup restore names it. */
+  private static boolean isRestoreSource(Arn arn, ResourcePath path) {
+    return !arn.partition().isEmpty()
+        && !arn.region().isEmpty()
+        && !arn.account().isEmpty()
+        && (path.is(ResourcePath.BACKUP)
+            || (path.is(ResourcePath.ARCHIVE) && path.qualifier().matches("[0-9]+")));
   }
 
   private void restoreToPointInTime() {

@@ -10,6 +10,7 @@ import dev.partita.access.identity.Role;
 import dev.partita.access.identity.User;
 import dev.partita.access.signature.AuthenticationException;
 import dev.partita.base.Clock;
+import dev.partita.base.arn.Arn;
 import dev.partita.http.HttpRequest;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
@@ -18,7 +19,6 @@ import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.RequestContext;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class Enforcer implements Enforcement {
   /** Shorter than a secret, so that one that a client sends as its key id is never logged. */
   private static final Pattern LOGGED_KEY_ID = Pattern.compile("[\\w-]{1,32}");
-
-  private static final Pattern ARN =
-      Pattern.compile("arn:aws:iam::(\\d{12}):(root|user/|role/)([^/]*)");
 
   private final AccessState state;
   private final Authenticator authenticator;
@@ -199,18 +196,19 @@ public final class Enforcer implements Enforcement {
     if (state.mode() == AuthMode.OPEN) {
       return true;
     }
-    Matcher parts = ARN.matcher(arn);
-    if (!parts.matches() || !parts.group(1).equals(account)) {
+    Arn parsed = Arn.parse(arn);
+    if (parsed == null || !parsed.equals(new Arn("aws", "iam", "", account, parsed.resource()))) {
       return false;
     }
     // Policies match names exactly, so another spelling would never apply.
-    String name = parts.group(3);
+    String name = parsed.resourceId();
     User user = state.identities().user(name);
     Role role = state.identities().role(name);
-    return switch (parts.group(2)) {
-      case "root" -> name.isEmpty();
-      case "user/" -> user != null && !user.isAdministrator() && user.profile().name().equals(name);
-      default -> role != null && role.profile().name().equals(name);
+    return switch (parsed.resourceType()) {
+      case "root" -> parsed.resource().equals("root");
+      case "user" -> user != null && !user.isAdministrator() && user.profile().name().equals(name);
+      case "role" -> role != null && role.profile().name().equals(name);
+      default -> false;
     };
   }
 

@@ -1,5 +1,8 @@
 package dev.partita.access.resource;
 
+import dev.partita.base.arn.Arn;
+import dev.partita.base.arn.ResourcePath;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,47 +15,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResourceArn(
     String account, String path, @Nullable String table, String kind, String id) {
-  private static final int PARTS = 6;
-  private static final int ACCOUNT = 4;
-
   /** Null if the text is not the ARN of something that users of DynamoDB can have. */
   public static @Nullable ResourceArn parse(String text) {
-    String[] parts = text.split(":", PARTS);
-    if (parts.length < PARTS || !parts[0].equals("arn") || !parts[2].equals("dynamodb")) {
-      return null;
-    }
-    String path = parts[PARTS - 1];
-    String[] steps = path.split("/", 5);
-    if (text.indexOf('/') < text.length() - path.length() || path.endsWith("/")) {
-      return null;
-    }
-    if (!steps[0].equals("table")) {
-      boolean known = steps[0].equals("bulk-operation") || steps[0].equals("global-table");
-      return known && steps.length == 2
-          ? new ResourceArn(parts[ACCOUNT], path, null, steps[0], steps[1])
-          : null;
-    }
-    if (steps.length == 1 || !isTableName(steps[1])) {
-      return null;
-    }
-    if (steps.length == 2) {
-      return new ResourceArn(parts[ACCOUNT], path, steps[1], "", "");
-    }
-    return steps.length == 4 && !steps[2].isEmpty()
-        ? new ResourceArn(parts[ACCOUNT], path, steps[1], steps[2], steps[3])
-        : null;
+    Arn arn = Arn.parse(text);
+    ResourcePath path = arn == null ? null : arn.path();
+    // An archive at a time is only the source of a restore, which is authorized as a backup.
+    return arn == null || path == null || !path.qualifier().isEmpty()
+        ? null
+        : new ResourceArn(arn.account(), arn.resource(), path.table(), path.kind(), path.id());
   }
 
-  /** The account of any ARN that has all six parts. */
+  /** The account of any well-formed ARN. */
   public static String accountOf(String arn) {
-    return arn.split(":", PARTS)[ACCOUNT];
-  }
-
-  /** Partita's internal tables have other names. */
-  private static boolean isTableName(String text) {
-    return !text.isEmpty()
-        && text.chars()
-            .allMatch(letter ->
-                letter < 0x80 && (Character.isLetterOrDigit(letter) || "_.-".indexOf(letter) >= 0));
+    return Objects.requireNonNull(Arn.parse(arn), arn).account();
   }
 }

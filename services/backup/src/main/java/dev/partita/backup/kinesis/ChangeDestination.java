@@ -7,6 +7,7 @@ import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobIds;
 import dev.partita.backup.kinesis.Destination.Precision;
 import dev.partita.backup.kinesis.Destination.Status;
+import dev.partita.base.arn.Arn;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiException;
@@ -23,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** Enable-, Update- and DisableKinesisStreamingDestination, which have the same shape. */
 final class ChangeDestination extends BackupOperation<ChangeDestination.Request> {
   static final String PRECISION = "ApproximateCreationDateTimePrecision";
-  private static final String STREAM_ARN =
-      "arn:aws[a-z-]*:kinesis:[a-z0-9-]+:[0-9]{12}:stream/[\\w.-]{1,128}";
 
   enum Action {
     ENABLE("EnableKinesisStreamingDestination", Status.ENABLING),
@@ -115,7 +114,7 @@ final class ChangeDestination extends BackupOperation<ChangeDestination.Request>
     if (!configured) {
       throw ApiException.validation(KinesisDestinations.UNCONFIGURED);
     }
-    if (!request.streamArn.matches(STREAM_ARN)) {
+    if (!isKinesisStream(request.streamArn)) {
       throw ApiException.invalidValues("Invalid Kinesis stream ARN: " + request.streamArn);
     }
     if (present != null) {
@@ -173,5 +172,15 @@ final class ChangeDestination extends BackupOperation<ChangeDestination.Request>
   private static ApiException invalidState(String detail) {
     return ApiException.validation(
         "Table is not in a valid state to enable Kinesis Streaming Destination: " + detail);
+  }
+
+  private static boolean isKinesisStream(String text) {
+    Arn arn = Arn.parse(text);
+    return arn != null
+        && arn.isRegional()
+        && arn.partition().startsWith("aws")
+        && arn.service().equals("kinesis")
+        && arn.region().matches("[a-z0-9-]+")
+        && arn.resource().matches("stream/[\\w.-]{1,128}");
   }
 }

@@ -1,11 +1,13 @@
 package dev.partita.backup.kinesis;
 
 import dev.partita.backup.store.AwsClients;
+import dev.partita.base.arn.Arn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -93,7 +95,7 @@ final class KinesisProducer implements AutoCloseable {
 
   /** Compatible services often know streams only by name. */
   private static String name(String arn) {
-    return arn.substring(arn.indexOf('/') + 1);
+    return Objects.requireNonNull(Arn.parse(arn), arn).resourceId();
   }
 
   @Override

@@ -5,25 +5,28 @@ import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.job.JobIds;
 import dev.partita.backup.restore.BackupAdmin;
+import dev.partita.base.arn.Arn;
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
 import java.io.IOException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The ARN of a backup. Its region is ignored, as on AWS. */
 record BackupArn(String text, String account, String table, String id) {
-  private static final Pattern ARN =
-      Pattern.compile("arn:[a-z-]+:dynamodb:[^:]+:([0-9]{12}):table/([^/]+)/backup/([^/]+)");
-
   static BackupArn parse(String text) {
-    Matcher matcher = ARN.matcher(text);
-    if (!matcher.matches() || !JobIds.isValid(matcher.group(3))) {
+    Arn arn = Arn.parse(text);
+    ResourcePath path = arn == null ? null : arn.path();
+    if (arn == null
+        || !arn.isRegional()
+        || path == null
+        || !path.is(ResourcePath.BACKUP)
+        || !JobIds.isValid(path.id())) {
       throw ApiException.validation("Invalid Backup ARN");
     }
-    return new BackupArn(text, matcher.group(1), matcher.group(2), matcher.group(3));
+    return new BackupArn(text, arn.account(), Objects.requireNonNull(path.table()), path.id());
   }
 
   /**

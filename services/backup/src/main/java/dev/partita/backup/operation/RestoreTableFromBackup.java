@@ -8,6 +8,7 @@ import dev.partita.backup.restore.ArchiveArn;
 import dev.partita.backup.restore.RestoreJob;
 import dev.partita.backup.restore.RestoreOverrides;
 import dev.partita.backup.restore.Restores;
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
@@ -24,7 +25,10 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
   /** If {@code isAuthorized}, policies were applied to the table and region in {@code arn}. */
   record Request(String arn, RestoreOverrides overrides, boolean isAuthorized) {
     boolean mayRead(Manifest archive) {
-      return !isAuthorized || arn.startsWith(archive.table().arn() + "/");
+      ResourcePath path = ResourcePath.ofArn(arn);
+      return path != null
+          && archive.table().name().equals(path.table())
+          && (!isAuthorized || arn.startsWith(archive.table().arn() + "/"));
     }
   }
 

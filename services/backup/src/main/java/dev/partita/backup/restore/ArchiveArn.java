@@ -1,7 +1,8 @@
 package dev.partita.backup.restore;
 
 import dev.partita.backup.archive.Manifest;
-import java.util.regex.Matcher;
+import dev.partita.backup.job.JobIds;
+import dev.partita.base.arn.ResourcePath;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -10,14 +11,16 @@ import org.jspecify.annotations.Nullable;
  * names any archive in the store and a group time, and restores all settings of the table.
  */
 public record ArchiveArn(String archiveId, long time) {
-  private static final Pattern ARN =
-      Pattern.compile("arn:[^/]+/[^/]+/archive/([0-9]{14}-[0-9a-f]{8})/([0-9]{1,18})");
+  private static final Pattern TIME = Pattern.compile("[0-9]{1,18}");
 
   /** Parses such an ARN; null for any other text. */
   public static @Nullable ArchiveArn parse(String text) {
-    Matcher matcher = ARN.matcher(text);
-    return matcher.matches()
-        ? new ArchiveArn(matcher.group(1), Long.parseLong(matcher.group(2)))
+    ResourcePath path = ResourcePath.ofArn(text);
+    return path != null
+            && path.is(ResourcePath.ARCHIVE)
+            && JobIds.isValid(path.id())
+            && TIME.matcher(path.qualifier()).matches()
+        ? new ArchiveArn(path.id(), Long.parseLong(path.qualifier()))
         : null;
   }
 

@@ -7,6 +7,7 @@ import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.job.Records;
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
@@ -21,8 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, finds and lists the jobs of one kind. */
@@ -33,9 +32,6 @@ public abstract class TransferJobs<J extends TransferJob> implements JobType<J> 
 
   /** The API model requires at least 112 hexadecimal digits. */
   private static final int PAGE_TOKEN_BYTES = 56;
-
-  private static final Pattern ARN =
-      Pattern.compile("arn:[a-z-]+:dynamodb:([^:]+):([0-9]{12}):(?:table/[^/]+/)?([a-z-]+)/(.*)");
 
   protected final BackupService service;
   protected final EngineAccess engine;
@@ -141,17 +137,21 @@ public abstract class TransferJobs<J extends TransferJob> implements JobType<J> 
 
   /** Parses an ARN of this kind and account; the messages are those of ValidationExceptions. */
   protected final Arn parseArn(String text, String invalidArn, String invalidId) {
-    Matcher parts = ARN.matcher(text);
-    if (!parts.matches() || !parts.group(3).equals(kind)) {
+    var arn = dev.partita.base.arn.Arn.parse(text);
+    if (arn == null || !arn.isDynamoDb() || !arn.isRegional()) {
       throw ApiException.validation(invalidArn);
     }
-    if (!JobIds.isValid(parts.group(4))) {
+    ResourcePath path = arn.path();
+    if (path == null || !path.is(kind)) {
+      throw ApiException.validation(arn.resource().startsWith(kind + "/") ? invalidId : invalidArn);
+    }
+    if (!JobIds.isValid(path.id())) {
       throw ApiException.validation(invalidId);
     }
-    if (!parts.group(2).equals(engine.identity().accountId())) {
+    if (!arn.account().equals(engine.identity().accountId())) {
       throw BackupOperation.error(ErrorType.ACCESS_DENIED, "Access is denied");
     }
-    return new Arn(text, parts.group(1), parts.group(4));
+    return new Arn(text, arn.region(), path.id());
   }
 
   protected final J find(Arn arn, ErrorType notFound, String message) throws IOException {

@@ -1,5 +1,6 @@
 package dev.partita.monitoring.scaling;
 
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.Throughput;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ScalableResource(String id, String dimension) {
   static final String NAMESPACE = "dynamodb";
-  private static final Pattern ID =
-      Pattern.compile("table/([a-zA-Z0-9_.-]+)(?:/index/([a-zA-Z0-9_.-]+))?");
   private static final Pattern DIMENSION =
       Pattern.compile("dynamodb:(table|index):(Read|Write)CapacityUnits");
 
@@ -31,12 +31,13 @@ record ScalableResource(String id, String dimension) {
   static ScalableResource of(Parameters asked) {
     ScalableResource resource =
         new ScalableResource(asked.text("ResourceId"), asked.text("ScalableDimension"));
-    Matcher id = ID.matcher(resource.id);
+    ResourcePath path = ResourcePath.parse(resource.id);
     Matcher dimension = DIMENSION.matcher(resource.dimension);
     if (!asked.text("ServiceNamespace").equals(NAMESPACE)
-        || !id.matches()
+        || path == null
+        || !(path.isTable() || (path.is(ResourcePath.INDEX) && ResourcePath.isName(path.id())))
         || !dimension.matches()
-        || (id.group(2) == null) != dimension.group(1).equals("table")) {
+        || path.isTable() != dimension.group(1).equals("table")) {
       throw new ServiceException(
           Kind.VALIDATION, "Unsupported service namespace, resource type or scalable dimension");
     }
@@ -62,21 +63,18 @@ record ScalableResource(String id, String dimension) {
     return all;
   }
 
-  private Matcher matched() {
-    Matcher id = ID.matcher(this.id);
-    if (!id.matches()) {
-      throw new IllegalStateException(this.id);
-    }
-    return id;
+  private ResourcePath path() {
+    return Objects.requireNonNull(ResourcePath.parse(id), id);
   }
 
   String table() {
-    return matched().group(1);
+    return Objects.requireNonNull(path().table(), id);
   }
 
   /** The global index; null for the table itself. */
   @Nullable String index() {
-    return matched().group(2);
+    ResourcePath path = path();
+    return path.isTable() ? null : path.id();
   }
 
   Access access() {

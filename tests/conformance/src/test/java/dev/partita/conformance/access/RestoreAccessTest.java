@@ -8,6 +8,7 @@ import dev.partita.conformance.Patience;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
@@ -42,6 +43,25 @@ class RestoreAccessTest {
       assertFails(DENIED, restore(server, backupsOnly, archive, "copy"));
       succeeded(restore(server, backupsOnly, backup, "from-backup"));
       succeeded(restore(server, local, archive, "from-archive"));
+    }
+  }
+
+  @Test
+  void anArnNamesTheSameSourceWithoutAuthorization() throws IOException {
+    try (ClosedServer server = ClosedServer.start()) {
+      String backup = createBackup(server);
+      String archive = archiveOf(server, backup);
+      AwsCredentials root = server.administrator();
+      for (String mode : List.of("required", "open")) {
+        server.iam("set-mode", Map.of("Mode", mode));
+        for (String source : List.of(backup, archive)) {
+          assertFails(NOT_FOUND, restore(server, root, source.replace("orders", "mine"), "copy"));
+          assertFails(
+              "Invalid Backup ARN",
+              restore(server, root, source.replace("dynamodb", "s3"), "copy"));
+        }
+      }
+      succeeded(restore(server, root, archive.replace("us-east-1", "eu-west-1"), "copy"));
     }
   }
 

@@ -1,7 +1,8 @@
 package dev.partita.engine.operation.table;
 
+import dev.partita.base.arn.Arn;
+import dev.partita.base.arn.ResourcePath;
 import dev.partita.engine.metadata.StreamDescriptor;
-import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.ServerIdentity;
@@ -11,8 +12,7 @@ import dev.partita.model.api.ErrorType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +20,8 @@ import org.jspecify.annotations.Nullable;
  * account.
  */
 public final class TaggedTables {
-  private static final int ARN_ACCOUNT = 4;
-
   /** A node of an earlier format would drop the tags of a stream when it rewrites the table. */
   private static final int STREAM_TAGS_FORMAT = 4;
-
-  private static final Pattern ARN = Pattern.compile("(.*?:table/[^/]*)(?:/stream/([^/]+))?");
 
   private final RequestRouter router;
   private final ServerIdentity identity;
@@ -63,31 +59,27 @@ public final class TaggedTables {
    * @throws ApiException if there is none, or it is another account's
    */
   Tagged find(String operation, String arn) {
-    if (!arn.startsWith("arn:")) {
+    if (!arn.startsWith(Arn.PREFIX)) {
       throw ApiException.validation("Invalid ResourceArn: ARNs must start with 'arn:': " + arn);
     }
-    Matcher resource = ARN.matcher(arn);
-    if (!resource.matches()
-        || (resource.group(2) != null && router.format() < STREAM_TAGS_FORMAT)) {
+    Arn parsed = Arn.parse(arn);
+    ResourcePath path = parsed == null ? null : parsed.path();
+    if (parsed == null || path == null || !canHaveTags(path)) {
       throw ApiException.invalidValues("Invalid ResourceArn: " + arn);
     }
-    String[] parts = arn.split(":", -1);
-    if (parts.length > ARN_ACCOUNT && !parts[ARN_ACCOUNT].equals(identity.accountId())) {
+    if (!parsed.account().equals(identity.accountId())) {
       throw new ApiException(
           new ApiError(
               ErrorType.ACCESS_DENIED,
               "User is not authorized to perform: dynamodb:" + operation + " on resource: " + arn));
     }
-    TableDescriptor table = router.findByArn(resource.group(1));
-    String label = resource.group(2);
-    if (table != null
-        && table.derived().load() == null
-        && !table.name().equals(TableCatalog.INTERNAL_NAME)) {
-      if (label == null) {
+    TableDescriptor table = router.find(Objects.requireNonNull(path.table()));
+    if (table != null && table.derived().load() == null) {
+      if (path.isTable()) {
         return new Tagged(table, null);
       }
       for (StreamDescriptor stream : table.derived().streams()) {
-        if (stream.label().equals(label)) {
+        if (stream.label().equals(path.id())) {
           return new Tagged(table, stream);
         }
       }
@@ -96,5 +88,10 @@ public final class TaggedTables {
         new ApiError(
             ErrorType.RESOURCE_NOT_FOUND,
             "Requested resource not found: ResourceArn: " + arn + " not found"));
+  }
+
+  private boolean canHaveTags(ResourcePath path) {
+    return path.isTable()
+        || (path.is(ResourcePath.STREAM) && router.format() >= STREAM_TAGS_FORMAT);
   }
 }

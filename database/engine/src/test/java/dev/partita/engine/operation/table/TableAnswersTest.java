@@ -253,6 +253,32 @@ class TableAnswersTest {
   }
 
   @Test
+  void tagsAcceptEveryArnThatOtherOperationsTakeForTheTable() {
+    memory.node.create("abc", 1, DerivedData.NONE);
+    for (String arn : List.of(ARN.replace("us-east", "eu-west"), ARN.replace("aws", "aws-cn"))) {
+      assertTrue(answer("DescribeTable", "{'TableName':'" + arn + "'}").contains(ARN), arn);
+      answers("ListTagsOfResource", "{'ResourceArn':'" + arn + "'}", "{'Tags':[]}");
+    }
+  }
+
+  @Test
+  void aMalformedArnNamesNoTableInAnyOperation() {
+    memory.node.create("abc", 1, DerivedData.NONE);
+    for (String arn :
+        List.of(
+            "arn:aws:dynamodb:table/abc",
+            ARN.replace(":table/", ":x:table/"),
+            ARN.replace("us-east-1", "us/east"))) {
+      refuses(
+          "TagResource",
+          "{'ResourceArn':'" + arn + "','Tags':[{'Key':'a','Value':'b'}]}",
+          INVALID + "Invalid ResourceArn: " + arn);
+      String described = answer("DescribeTable", "{'TableName':'" + arn + "'}");
+      assertTrue(described.contains("ValidationException"), described);
+    }
+  }
+
+  @Test
   void theService() {
     answers(
         "DescribeLimits",
