@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.access.sts.TokenService;
 import dev.partita.base.Clock;
 import dev.partita.engine.Engine;
 import dev.partita.engine.controlplane.ControlPlane;
@@ -23,7 +24,6 @@ import dev.partita.monitoring.scaling.Scaler;
 import dev.partita.monitoring.scaling.ScalingService;
 import dev.partita.monitoring.scaling.TableReplicaAutoScaling;
 import dev.partita.monitoring.series.SeriesReader;
-import dev.partita.monitoring.wire.CallerIdentity;
 import dev.partita.monitoring.wire.ServiceHandler;
 import dev.partita.protocol.WireHandler;
 import dev.partita.server.cluster.ClusterConfiguration;
@@ -195,6 +195,6 @@ final class Monitoring implements AutoCloseable {
     return new ServiceHandler(
         (operation, parameters) -> services().metrics.execute(operation, parameters),
         (operation, parameters) -> services().scaling.execute(operation, parameters),
-        new CallerIdentity(basics.identity()));
+        request -> TokenService.respondUnverified(basics.identity().accountId(), request));
   }
 }

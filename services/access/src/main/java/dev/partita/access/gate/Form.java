@@ -1,8 +1,8 @@
 package dev.partita.access.gate;
 
 import dev.partita.http.HttpResponse;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import dev.partita.http.query.QueryForm;
+import dev.partita.http.query.QueryXml;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -20,16 +20,10 @@ public final class Form {
   static Map<String, String> parse(byte[] body, Predicate<String> isWanted) {
     Map<String, String> parameters = new HashMap<>();
     try {
-      for (int start = 0; start < body.length; ) {
-        int end = indexOf(body, '&', start, body.length);
-        int equals = indexOf(body, '=', start, end);
-        String name = decode(body, start, equals);
-        if (equals == end
-            || (isWanted.test(name)
-                && parameters.put(name, decode(body, equals + 1, end)) != null)) {
+      for (QueryForm.Parameter parameter : QueryForm.parse(body, isWanted)) {
+        if (parameters.put(parameter.name(), parameter.value()) != null) {
           return Map.of();
         }
-        start = end + 1;
       }
     } catch (IllegalArgumentException malformed) {
       return Map.of();
@@ -37,40 +31,13 @@ public final class Form {
     return parameters;
   }
 
-  private static int indexOf(byte[] body, char wanted, int start, int end) {
-    int place = start;
-    while (place < end && body[place] != wanted) {
-      place++;
-    }
-    return place;
-  }
-
-  private static String decode(byte[] body, int start, int end) {
-    return URLDecoder.decode(
-        new String(body, start, end - start, StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-  }
-
   /** Escapes {@code text} for XML and replaces the characters that XML does not allow. */
   public static String xml(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replaceAll("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\x{FFFE}\\x{FFFF}]", "?");
+    return QueryXml.escape(text);
   }
 
   /** An error response of the query protocol. */
   public static HttpResponse error(int status, String code, String message, String requestId) {
-    return HttpResponse.text(
-        status,
-        "text/xml",
-        "<ErrorResponse><Error><Type>"
-            + (status < 500 ? "Sender" : "Receiver")
-            + "</Type><Code>"
-            + code
-            + "</Code><Message>"
-            + xml(message)
-            + "</Message></Error><RequestId>"
-            + requestId
-            + "</RequestId></ErrorResponse>");
+    return new QueryXml("").error(status, code, message, requestId);
   }
 }

@@ -16,6 +16,7 @@ import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
+import dev.partita.http.query.QueryXml;
 import dev.partita.iam.AccessRequest;
 import dev.partita.iam.ConditionKeys;
 import dev.partita.iam.Policy;
@@ -24,6 +25,7 @@ import dev.partita.iam.PolicyKind;
 import dev.partita.iam.Principal;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves the three operations in the query protocol. Source: the API model of STS, 2011-06-15. */
 public final class TokenService implements RequestHandler {
   private static final String ASSUME_ROLE = "sts:AssumeRole";
+  private static final String CALLER_IDENTITY = "GetCallerIdentity";
   private static final String DURATION = "DurationSeconds";
   private static final int SECONDS_MIN = 900;
   private static final int HOUR = 3600;
@@ -57,6 +60,17 @@ public final class TokenService implements RequestHandler {
     static Refused invalid(String message) {
       return new Refused(400, "ValidationError", message);
     }
+
+    static Refused unknown(String action) {
+      return new Refused(
+          400, "InvalidAction", "Could not find operation " + action + " for version 2011-06-15");
+    }
+  }
+
+  /** The actions that a caller has. */
+  private interface Actions {
+    Map<String, ?> execute(String action, Map<String, String> form)
+        throws Refused, AuthenticationException;
   }
 
   /** Creates the service. */
@@ -70,54 +84,71 @@ public final class TokenService implements RequestHandler {
 
   @Override
   public void handle(HttpRequest request, Responder responder) {
-    HttpResponse response = respond(request);
+    VerifiedContext caller = (VerifiedContext) Objects.requireNonNull(request.verification());
+    HttpResponse response =
+        respond(
+            request,
+            (action, form) ->
+                switch (action) {
+                  case CALLER_IDENTITY -> callerIdentity(caller, form);
+                  case "GetSessionToken" -> sessionToken(caller, form);
+                  case "AssumeRole" -> assumeRole(caller, form);
+                  default -> throw Refused.unknown(action);
+                });
     responder.respond(() -> response);
   }
 
-  private HttpResponse respond(HttpRequest request) {
-    VerifiedContext caller = (VerifiedContext) Objects.requireNonNull(request.verification());
+  /**
+   * Serves a caller without a verified signature, which modes open and warn admit. It is the root
+   * user of {@code account} and gets no credentials, because they would outlast the mode. Its other
+   * parameters are not checked: they may be a signature of version 2.
+   */
+  public static HttpResponse respondUnverified(String account, HttpRequest request) {
+    return respond(
+        request,
+        (action, _) -> {
+          if (!action.equals(CALLER_IDENTITY)) {
+            throw Refused.unknown(action);
+          }
+          return identity(Principal.root(account));
+        });
+  }
+
+  private static HttpResponse respond(HttpRequest request, Actions actions) {
     Map<String, String> form = Form.parse(request.body());
     String action = form.getOrDefault("Action", "");
+    String requestId = request.requestId();
+    if (form.isEmpty() && request.body().length > 0) {
+      return QueryXml.STS.error(
+          400, "InvalidParameterValue", "The request is malformed.", requestId);
+    }
     try {
-      String result =
-          switch (action) {
-            case "GetCallerIdentity" -> callerIdentity(caller, form);
-            case "GetSessionToken" -> sessionToken(caller, form);
-            case "AssumeRole" -> assumeRole(caller, form);
-            default ->
-                throw new Refused(
-                    400,
-                    "InvalidAction",
-                    "Could not find operation " + action + " for version 2011-06-15");
-          };
-      return HttpResponse.text(
-          200,
-          "text/xml",
-          "<%sResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\">%s%s</%sResponse>"
-              .formatted(
-                  action,
-                  element(action + "Result", result),
-                  element("ResponseMetadata", text("RequestId", request.requestId())),
-                  action));
+      return QueryXml.STS.result(action, actions.execute(action, form), requestId);
     } catch (Refused refused) {
-      return Form.error(
-          refused.status, refused.code, String.valueOf(refused.getMessage()), request.requestId());
+      return QueryXml.STS.error(
+          refused.status, refused.code, String.valueOf(refused.getMessage()), requestId);
     } catch (AuthenticationException noKey) {
-      return Form.error(
-          503, noKey.queryCode(), String.valueOf(noKey.getMessage()), request.requestId());
+      return QueryXml.STS.error(
+          503, noKey.queryCode(), String.valueOf(noKey.getMessage()), requestId);
     }
   }
 
-  private String callerIdentity(VerifiedContext caller, Map<String, String> form) throws Refused {
+  private Map<String, ?> callerIdentity(VerifiedContext caller, Map<String, String> form)
+      throws Refused {
     refuseOthers(form, List.of());
     decide(caller, "sts:GetCallerIdentity", "*", null);
-    Principal principal = caller.principal();
-    return text("Arn", principal.arn())
-        + text("UserId", principal.userId())
-        + text("Account", principal.account());
+    return identity(caller.principal());
   }
 
-  private String sessionToken(VerifiedContext caller, Map<String, String> form)
+  private static Map<String, ?> identity(Principal principal) {
+    Map<String, String> identity = new LinkedHashMap<>();
+    identity.put("Arn", principal.arn());
+    identity.put("UserId", principal.userId());
+    identity.put("Account", principal.account());
+    return identity;
+  }
+
+  private Map<String, ?> sessionToken(VerifiedContext caller, Map<String, String> form)
       throws Refused, AuthenticationException {
     refuseOthers(form, List.of(DURATION));
     int seconds = seconds(form, 36 * HOUR, 12 * HOUR);
@@ -129,10 +160,11 @@ public final class TokenService implements RequestHandler {
             ? "Cannot call GetSessionToken with session credentials"
             : null);
     boolean isRoot = caller.principal().type() == Principal.Type.ROOT;
-    return credentials(caller, null, isRoot ? Math.min(seconds, HOUR) : seconds);
+    return Map.of(
+        "Credentials", credentials(caller, null, isRoot ? Math.min(seconds, HOUR) : seconds));
   }
 
-  private String assumeRole(VerifiedContext caller, Map<String, String> form)
+  private Map<String, ?> assumeRole(VerifiedContext caller, Map<String, String> form)
       throws Refused, AuthenticationException {
     refuseOthers(form, List.of("RoleArn", "RoleSessionName", DURATION, "Policy", "ExternalId"));
     String arn = member(form, "RoleArn", ".{20,2048}");
@@ -157,13 +189,15 @@ public final class TokenService implements RequestHandler {
     Profile profile = role.profile();
     Principal assumed =
         state.identities().principal(caller.principal().account(), role, sessionName, 0);
-    return credentials(
-            caller,
-            new Session.Assumption(profile.name(), profile.id(), sessionName, policy),
-            seconds)
-        + element(
-            "AssumedRoleUser",
-            text("AssumedRoleId", assumed.userId()) + text("Arn", assumed.arn()));
+    Session.Assumption assumption =
+        new Session.Assumption(profile.name(), profile.id(), sessionName, policy);
+    Map<String, String> user = new LinkedHashMap<>();
+    user.put("AssumedRoleId", assumed.userId());
+    user.put("Arn", assumed.arn());
+    Map<String, Object> result = new LinkedHashMap<>();
+    result.put("Credentials", credentials(caller, assumption, seconds));
+    result.put("AssumedRoleUser", user);
+    return result;
   }
 
   /** A missing role and a denial look the same. */
@@ -197,16 +231,17 @@ public final class TokenService implements RequestHandler {
     }
   }
 
-  private String credentials(VerifiedContext caller, Session.@Nullable Assumption role, int seconds)
+  private Map<String, ?> credentials(
+      VerifiedContext caller, Session.@Nullable Assumption role, int seconds)
       throws AuthenticationException {
     Session session = caller.session().derive(role, clock.wallMillis(), seconds);
     SessionTokens tokens = authenticator.tokens();
-    return element(
-        "Credentials",
-        text("AccessKeyId", session.accessKeyId())
-            + text("SecretAccessKey", tokens.secret(session.accessKeyId()))
-            + text("SessionToken", tokens.token(session))
-            + text("Expiration", Instant.ofEpochMilli(session.expiresMillis()).toString()));
+    Map<String, Object> credentials = new LinkedHashMap<>();
+    credentials.put("AccessKeyId", session.accessKeyId());
+    credentials.put("SecretAccessKey", tokens.secret(session.accessKeyId()));
+    credentials.put("SessionToken", tokens.token(session));
+    credentials.put("Expiration", Instant.ofEpochMilli(session.expiresMillis()));
+    return credentials;
   }
 
   private static String sessionPolicy(@Nullable String json) throws Refused {
@@ -264,13 +299,5 @@ public final class TokenService implements RequestHandler {
                 value == null ? "null" : "'" + value + "'",
                 Character.toLowerCase(name.charAt(0)) + name.substring(1),
                 rule));
-  }
-
-  private static String text(String name, String text) {
-    return element(name, Form.xml(text));
-  }
-
-  private static String element(String name, String markup) {
-    return "<" + name + ">" + markup + "</" + name + ">";
   }
 }

@@ -7,7 +7,11 @@ import java.util.Map;
 /**
  * GetCallerIdentity of the Security Token Service: Terraform and scripts ask it for the account.
  * Whoever may send requests is the account itself.
+ *
+ * @deprecated The server uses {@code access.sts.TokenService} in every mode. This class remains for
+ *     programs that construct a {@link ServiceHandler} with it.
  */
+@Deprecated
 public record CallerIdentity(ServerIdentity identity) implements ServiceHandler.Service {
   @Override
   public Map<String, ?> execute(String operation, Parameters parameters) {

@@ -14,13 +14,14 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes requests for Amazon CloudWatch, Application Auto Scaling and STS in the protocols that
- * clients use, and runs each on a thread of its own, which may wait.
+ * Takes requests for Amazon CloudWatch and Application Auto Scaling in the protocols that clients
+ * use, and runs each on a thread of its own, which may wait. Forms for STS are passed on.
  *
  * <p>Source: the models in botocore 1.43, and what its clients send.
  */
@@ -47,6 +48,7 @@ public final class ServiceHandler implements RequestHandler {
 
   private final Semaphore running = new Semaphore(REQUESTS_MAX);
   private final List<Route> routes;
+  private final Function<HttpRequest, HttpResponse> tokens;
 
   /** Names a protocol without loading its classes. */
   private enum Encoding {
@@ -70,12 +72,19 @@ public final class ServiceHandler implements RequestHandler {
 
   /** Passes requests on to the services for metrics, auto scaling and security tokens. */
   public ServiceHandler(Service metrics, Service scaling, Service tokens) {
+    this(metrics, scaling, request -> execute(request, QueryProtocol.TOKENS, tokens, null));
+  }
+
+  /** As above, but {@code tokens} decodes the forms for STS itself. It may wait. */
+  public ServiceHandler(
+      Service metrics, Service scaling, Function<HttpRequest, HttpResponse> tokens) {
+    this.tokens = tokens;
     routes =
         List.of(
-            Route.target(METRICS, handler(Encoding.JSON_1_0, metrics, tokens)),
+            Route.target(METRICS, handler(Encoding.JSON_1_0, metrics)),
             jsonRoute(SCALING, scaling),
-            new Route(ServiceHandler::isCbor, handler(Encoding.CBOR, metrics, tokens)),
-            new Route(ServiceHandler::isForm, handler(Encoding.QUERY, metrics, tokens)));
+            new Route(ServiceHandler::isCbor, handler(Encoding.CBOR, metrics)),
+            new Route(ServiceHandler::isForm, handler(Encoding.QUERY, metrics)));
   }
 
   /** The routes of the three services, one for each protocol. */
@@ -85,7 +94,7 @@ public final class ServiceHandler implements RequestHandler {
 
   /** The route of a service in AWS's JSON 1.1. It shares the limit of concurrent requests. */
   public Route jsonRoute(String targetPrefix, Service service) {
-    return Route.target(targetPrefix, handler(Encoding.JSON_1_1, service, service));
+    return Route.target(targetPrefix, handler(Encoding.JSON_1_1, service));
   }
 
   /** Whether a request is for one of these services and not for DynamoDB. */
@@ -111,18 +120,15 @@ public final class ServiceHandler implements RequestHandler {
     new RouteTable(routes).handle(request, responder);
   }
 
-  /** Only a form's body says whether it is for {@code service} or for {@code tokens}. */
-  private RequestHandler handler(Encoding encoding, Service service, Service tokens) {
+  private RequestHandler handler(Encoding encoding, Service service) {
     return (request, responder) ->
         Thread.startVirtualThread(() -> {
-          HttpResponse response = respond(request, encoding, service, tokens);
+          HttpResponse response = respond(request, encoding, service);
           responder.respond(() -> response);
         });
   }
 
-  private HttpResponse respond(
-      HttpRequest request, Encoding encoding, Service routed, Service tokens) {
-    String target = request.header(TARGET);
+  private HttpResponse respond(HttpRequest request, Encoding encoding, Service service) {
     WireProtocol protocol =
         switch (encoding) {
           case JSON_1_0 -> TreeProtocol.JSON_1_0;
@@ -135,12 +141,24 @@ public final class ServiceHandler implements RequestHandler {
           new ServiceException(Kind.THROTTLED, "Rate exceeded"), request.requestId());
     }
     try {
+      return execute(request, protocol, service, encoding == Encoding.QUERY ? tokens : null);
+    } finally {
+      running.release();
+    }
+  }
+
+  /** Only a form's body says whether it is for {@code service} or for {@code tokens}. */
+  private static HttpResponse execute(
+      HttpRequest request,
+      WireProtocol protocol,
+      Service service,
+      @Nullable Function<HttpRequest, HttpResponse> tokens) {
+    try {
       Map<String, Object> members = protocol.read(request.body());
-      String operation = operation(request, target, members);
-      boolean isForTokens =
-          protocol instanceof QueryProtocol && TOKENS_VERSION.equals(members.get("Version"));
-      protocol = isForTokens ? QueryProtocol.TOKENS : protocol;
-      Service service = isForTokens ? tokens : routed;
+      if (tokens != null && TOKENS_VERSION.equals(members.get("Version"))) {
+        return tokens.apply(request);
+      }
+      String operation = operation(request, request.header(TARGET), members);
       return protocol.answer(
           operation, service.execute(operation, new Parameters(members)), request.requestId());
     } catch (ServiceException rejected) {
@@ -157,8 +175,6 @@ public final class ServiceHandler implements RequestHandler {
       LOGGER.error("failed to handle a monitoring request", defect);
       return protocol.error(
           new ServiceException(Kind.INTERNAL, "Internal service error"), request.requestId());
-    } finally {
-      running.release();
     }
   }
 
