@@ -33,8 +33,16 @@ class ManualExamplesTest {
     }
   }
 
+  /** All pages, or those whose names {@code partita.pages} lists, as in {@code start,testing}. */
+  static List<Path> selectedPages() throws IOException {
+    String names = System.getProperty("partita.pages", ".*").replace(',', '|');
+    return pages().stream()
+        .filter(page -> page.getFileName().toString().matches("(" + names + ")\\.md"))
+        .toList();
+  }
+
   @ParameterizedTest
-  @MethodSource("pages")
+  @MethodSource("selectedPages")
   void examplesWorkWhenPasted(Path page) throws Exception {
     String tools = "command -v aws && command -v curl && python3 -c 'import boto3'";
     assumeTrue(
