@@ -24,11 +24,18 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds docs/reference/compatibility.md to the API model and to the bindings: every operation and
- * every member of an implemented operation is there, and is called refused if and only if it is.
+ * Holds docs/reference/compatibility.md and members.md to the API model and to the bindings: every
+ * operation and every member of an implemented operation is there, and is called refused if and
+ * only if it is.
  */
 class CompatibilityPageTest {
   private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| ([^|]+) \\|.*\\|");
+
+  /** Members with one status; an empty first cell continues the row above. */
+  private static final Pattern MEMBER_ROW =
+      Pattern.compile("\\| (?:(\\w+) )?\\| (none|`[^|]+`) \\| ([^|]+) \\|.*\\|");
+
+  private static final Pattern MEMBER = Pattern.compile("`(\\w+)`");
   private static final String REFUSED = "refused";
   private static final Set<String> MEMBER_STANDINGS =
       Set.of("honoured", "stored", "no effect", REFUSED);
@@ -42,8 +49,7 @@ class CompatibilityPageTest {
   private final MemberRequests requests = new MemberRequests();
 
   /** The standings by name in each section; a chapter's heading stands before a section's. */
-  private final Map<String, Map<String, String>> sections =
-      sections(lines("docs/reference/compatibility.md"));
+  private final Map<String, Map<String, String>> sections = sections();
 
   /** What the protocol binds, together with the operations of a node. */
   static RequestBindings bindings(ApiModel model) {
@@ -70,27 +76,37 @@ class CompatibilityPageTest {
     }
   }
 
-  private static Map<String, Map<String, String>> sections(List<String> lines) {
+  private static Map<String, Map<String, String>> sections() {
     Map<String, Map<String, String>> sections = new LinkedHashMap<>();
+    Map<String, String> operations = new LinkedHashMap<>();
+    sections.put("Operations", operations);
     String chapter = "";
-    String section = "";
-    for (String line : lines) {
-      if (line.startsWith("## ")) {
-        chapter = line.substring(3);
-        section = chapter;
-      } else if (line.startsWith("### ")) {
-        section = chapter + "/" + line.substring(4);
-        assertEquals(
-            null, sections.put(section, new LinkedHashMap<>()), section + " is there twice");
-      }
+    for (String line : lines("docs/reference/compatibility.md")) {
+      chapter = line.startsWith("## ") ? line.substring(3) : chapter;
       Matcher row = ROW.matcher(line);
+      if (chapter.equals("Operations") && row.matches()) {
+        putOnce(operations, row.group(1), row.group(2));
+      }
+    }
+    Map<String, String> members = new LinkedHashMap<>();
+    for (String line : lines("docs/reference/members.md")) {
+      chapter = line.startsWith("## ") ? line.substring(3) : chapter;
+      Matcher row = MEMBER_ROW.matcher(line);
       if (row.matches()) {
-        Map<String, String> rows = sections.computeIfAbsent(section, _ -> new LinkedHashMap<>());
-        String before = rows.put(row.group(1), row.group(2));
-        assertEquals(null, before, section + " has " + row.group(1) + " twice");
+        if (row.group(1) != null) {
+          members = new LinkedHashMap<>();
+          putOnce(sections, chapter + "/" + row.group(1), members);
+        }
+        for (Matcher member = MEMBER.matcher(row.group(2)); member.find(); ) {
+          putOnce(members, member.group(1), row.group(3));
+        }
       }
     }
     return sections;
+  }
+
+  private static <T> void putOnce(Map<String, T> map, String name, T value) {
+    assertEquals(null, map.put(name, value), name + " is there twice");
   }
 
   @Test

@@ -16,7 +16,7 @@ final class Redirects {
           entry("/docs/benchmarks.md", "/docs/reference/benchmarks.md"),
           entry("/docs/capacity.md", "/docs/use/capacity.md"),
           entry("/docs/cloudwatch.md", "/docs/use/cloudwatch.md"),
-          entry("/docs/cluster-size.md", "/docs/reference/limits.md"),
+          entry("/docs/cluster-size.md", "/docs/internals/cluster-size.md"),
           entry("/docs/cluster.md", "/docs/operate/cluster.md"),
           entry("/docs/commands.md", "/docs/reference/commands.md"),
           entry("/docs/compatibility.md", "/docs/reference/compatibility.md"),

@@ -22,12 +22,14 @@ class DocumentsTest {
   private static final Pattern DECISION = Pattern.compile("\\d{4}-[a-z0-9-]+\\.md");
   private static final Pattern DECISION_HEAD = Pattern.compile("# (\\d{4}): (.+)\n\nStatus: (.+)");
   private static final Pattern PAGE = Pattern.compile("(?<!/)docs/[\\w/-]+\\.md");
+  private static final Pattern MESSAGE_CELL = Pattern.compile("(?m)^\\| `[^|]+");
+  private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
 
   private final Path root = SourceTree.root();
 
   private List<Path> documents() {
     List<Path> documents = new ArrayList<>(SourceTree.files(root.resolve("docs"), ".md"));
-    for (String name : List.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md")) {
+    for (String name : List.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md")) {
       documents.add(root.resolve(name));
     }
     return documents;
@@ -122,6 +124,22 @@ class DocumentsTest {
           .forEach(page -> dead.add(root.relativize(file) + ": " + page.group()));
     }
     assertEquals(List.of(), dead);
+  }
+
+  @Test
+  void troubleshootingQuotesMessagesThatExist() {
+    List<String> messages = new ArrayList<>();
+    MESSAGE_CELL
+        .matcher(SourceTree.read(root.resolve("docs/operate/troubleshooting.md")))
+        .results()
+        .flatMap(cell -> SPAN.matcher(cell.group()).results())
+        .forEach(span -> messages.add(span.group(1)));
+    assertTrue(messages.size() > 10, messages::toString);
+    List<Path> sources = new ArrayList<>(SourceTree.javaFiles());
+    sources.removeIf(file -> !file.toString().contains("/src/main/"));
+    sources.addAll(SourceTree.files(root.resolve("cli/src/distribution"), ".sh"));
+    sources.forEach(file -> messages.removeIf(SourceTree.read(file)::contains));
+    assertEquals(List.of(), messages, "messages that the program does not contain");
   }
 
   @Test
