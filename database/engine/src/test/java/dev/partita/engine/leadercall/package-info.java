@@ -1,0 +1,5 @@
+/** Tests of the call to the metadata leader. */
+@NullMarked
+package dev.partita.engine.leadercall;
+
+import org.jspecify.annotations.NullMarked;
