@@ -200,7 +200,8 @@ final class ClusterLink {
             directory,
             catalog,
             network,
-            peers::isReachable);
+            peers::isReachable,
+            basics.scheduler());
     entry.know(catalog);
     balancer = started;
     new PlacementKeeper(

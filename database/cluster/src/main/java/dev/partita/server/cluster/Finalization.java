@@ -173,7 +173,7 @@ final class Finalization {
             format > latest.format() && hasOnly(latest, asked) ? latest.writing(format) : latest,
         outcome -> {
           if (!(outcome instanceof AppendOutcome.Applied)) {
-            end.accept(NodeControl.NO_LEADER);
+            end.accept(NodeControl.refusal(outcome));
           } else if (catalog.format() < format) {
             end.accept("a node has joined the cluster meanwhile: try again");
           } else {

@@ -2,8 +2,13 @@ package dev.partita.server.cluster;
 
 import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
+import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
+import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
@@ -12,8 +17,7 @@ import dev.partita.storage.DataDirectory;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -40,20 +44,23 @@ public final class NodeControl {
 
   private static final int KIND = PeerMessage.MEMBERSHIP_CHANGE.kind();
 
-  /** Together they outlast a change of the metadata leader. */
-  private static final int RETRIES_MAX = 20;
-
-  private static final int RETRY_MILLIS = 250;
+  private static final int DEADLINE_MILLIS = 30_000;
   private static final int TIMEOUT_MILLIS = 10_000;
   private static final int ANSWER_BYTES_MAX = 1_000;
   private static final int CHANGE = 1;
   private static final int NODE = 2;
   private static final int REFUSAL = 1;
-  static final String NO_LEADER =
+
+  /** The refusal of a node that has changed nothing. Other nodes recognize it by its text. */
+  private static final String NO_LEADER =
       "no node leads the metadata group now: retry, or see 'partita cluster status'";
 
+  private static final String DEPOSED = "the metadata leader changed while it stored the change";
+  private static final String MAY_HAVE_RUN = "; the command may have taken effect";
+
   private final TableCatalog catalog;
-  private final Transport transport;
+  private final LeaderCall leader;
+  private final Scheduler scheduler;
   private final Predicate<NodeId> isReachable;
   private final Finalization finalization;
   private final StatusExchange statuses;
@@ -71,10 +78,23 @@ public final class NodeControl {
       TableCatalog catalog,
       Transport transport,
       Predicate<NodeId> isReachable) {
+    this(here, formats, directory, catalog, transport, isReachable, RetryPolicy.VIRTUAL_THREADS);
+  }
+
+  /** The same, with a {@code scheduler} for the retries. */
+  public NodeControl(
+      NodeId here,
+      Formats formats,
+      DataDirectory directory,
+      TableCatalog catalog,
+      Transport transport,
+      Predicate<NodeId> isReachable,
+      Scheduler scheduler) {
     this.finalization = new Finalization(here, formats, directory, catalog, transport);
     this.statuses = new StatusExchange(transport);
     this.catalog = catalog;
-    this.transport = transport;
+    this.leader = new LeaderCall(catalog, transport);
+    this.scheduler = scheduler;
     this.isReachable = isReachable;
     transport.receive(
         KIND,
@@ -110,10 +130,13 @@ public final class NodeControl {
    * Changes a node.
    *
    * @param node its name
-   * @param end called once: with null when the change is stored, else with why it is not
+   * @param end called once: with null when the change is stored, else with why it is not, or that
+   *     the outcome is unknown
    */
   public void change(Change change, String node, Consumer<@Nullable String> end) {
-    lead(new FieldWriter().text(CHANGE, change.name()).text(NODE, node).toRecord(), end);
+    byte[] question = new FieldWriter().text(CHANGE, change.name()).text(NODE, node).toRecord();
+    // A second removal would fail with "there is no node", or hit a node that has joined again.
+    lead(question, /* isIdempotent= */ change != Change.REMOVE, end);
   }
 
   /**
@@ -122,47 +145,44 @@ public final class NodeControl {
    * @param end takes null if they do, otherwise why not, in a sentence for the operator
    */
   public void finalizeUpgrade(Consumer<@Nullable String> end) {
-    lead(new FieldWriter().toRecord(), end);
+    lead(new FieldWriter().toRecord(), /* isIdempotent= */ true, end);
   }
 
-  private void lead(byte[] question, Consumer<@Nullable String> end) {
-    lead(question, RETRIES_MAX, end);
+  private void lead(byte[] question, boolean isIdempotent, Consumer<@Nullable String> end) {
+    leader.retrying(
+        new LeaderRequest<Optional<String>>(
+            done -> carryOut(question, refusal -> done.accept(result(refusal))),
+            () -> new Transport.Request(KIND, question, ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
+            body -> {
+              FieldReader fields = FieldReader.ofRecord(body);
+              return result(fields.has(REFUSAL) ? fields.text(REFUSAL) : null);
+            }),
+        new RetryPolicy(scheduler, isIdempotent, DEADLINE_MILLIS),
+        result ->
+            end.accept(
+                switch (result) {
+                  case CallResult.Answered(Optional<String> refusal) -> refusal.orElse(null);
+                  case CallResult.NotExecuted<?> _ -> NO_LEADER;
+                  case CallResult.Unknown(String message) -> message + MAY_HAVE_RUN;
+                }));
   }
 
-  private void lead(byte[] question, int retries, Consumer<@Nullable String> end) {
-    sendToLeader(
-        question,
-        refusal -> {
-          if (retries > 0 && NO_LEADER.equals(refusal)) {
-            CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
-                .execute(() -> lead(question, retries - 1, end));
-          } else {
-            end.accept(refusal);
-          }
-        });
-  }
-
-  private void sendToLeader(byte[] question, Consumer<@Nullable String> end) {
-    if (catalog.isLed()) {
-      carryOut(question, end);
-      return;
+  private static CallResult<Optional<String>> result(@Nullable String refusal) {
+    if (NO_LEADER.equals(refusal)) {
+      return new CallResult.NotExecuted<>(CallResult.Cause.NOT_LEADER);
     }
-    String leader = catalog.leaderHint();
-    if (leader == null) {
-      end.accept(NO_LEADER);
-      return;
-    }
-    transport.send(
-        new NodeId(leader),
-        new Transport.Request(KIND, question, ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
-        reply -> {
-          if (reply instanceof Transport.Reply.Answer(byte[] body)) {
-            FieldReader fields = FieldReader.ofRecord(body);
-            end.accept(fields.has(REFUSAL) ? fields.text(REFUSAL) : null);
-          } else {
-            end.accept(NO_LEADER);
-          }
-        });
+    return (DEPOSED + MAY_HAVE_RUN).equals(refusal)
+        ? new CallResult.Unknown<>(DEPOSED)
+        : new CallResult.Answered<>(Optional.ofNullable(refusal));
+  }
+
+  /** The leader's refusal after it has appended a change; null if the change is stored. */
+  static @Nullable String refusal(AppendOutcome outcome) {
+    return switch (outcome) {
+      case AppendOutcome.Applied _ -> null;
+      case AppendOutcome.NotAppended _ -> NO_LEADER;
+      case AppendOutcome.Unknown _ -> DEPOSED + MAY_HAVE_RUN;
+    };
   }
 
   /** On the leader. A question that names no change asks to finalize an upgrade. */
@@ -203,11 +223,10 @@ public final class NodeControl {
     catalog.changeMembership(
         latest -> latest.with(node.in(state)),
         outcome -> {
-          boolean isStored = outcome instanceof AppendOutcome.Applied;
-          if (isStored) {
+          if (outcome instanceof AppendOutcome.Applied) {
             LOGGER.info("node {} is {} now", name, state);
           }
-          end.accept(isStored ? null : NO_LEADER);
+          end.accept(refusal(outcome));
         });
   }
 
