@@ -22,6 +22,7 @@ import dev.partita.access.signature.Credential;
 import dev.partita.access.signature.Scope;
 import dev.partita.access.sts.TokenService;
 import dev.partita.base.Clock;
+import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.metadata.AccessRecords;
 import dev.partita.http.RequestHandler;
 import java.io.IOException;
@@ -68,7 +69,8 @@ final class AccessService implements AccessState {
     Map<String, Command> byName = Command.all(authenticator::lastUse);
     byName.put("status", Command.reading((edit, _) -> status(edit)));
     byName.put("explain", new ExplainCommand(host, tables).command());
-    this.commands = new IdentityCommands(host, records, this, ring, byName);
+    this.commands =
+        new IdentityCommands(host, records, this, ring, byName, RetryPolicy.VIRTUAL_THREADS);
     this.upkeep = new AccessUpkeep(host, this, ring, commands);
     this.endpoint = new IdentityEndpoint(host, commands, upkeep, enforcer);
   }

@@ -10,8 +10,13 @@ import dev.partita.access.identity.KeyRing;
 import dev.partita.access.identity.Members;
 import dev.partita.access.identity.SetupCommands;
 import dev.partita.base.NodeId;
+import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
+import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.AccessRecords;
 import dev.partita.engine.metadata.MetadataUnavailableException;
@@ -19,6 +24,7 @@ import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +56,9 @@ final class IdentityCommands {
   private static final String MODE = " mode";
   private static final String VERSION = " version";
 
+  /** The error of a node that has changed nothing. Other nodes recognize it by its text. */
+  private static final String NOT_LEADER = "the metadata cannot be written now; try again";
+
   /** Until a node without contact refuses requests, and a margin for messages under way. */
   private static final long CONFIRM_NANOS_MAX =
       TimeUnit.MILLISECONDS.toNanos(AccessControl.STALE_MILLIS_MAX + 500);
@@ -58,6 +67,10 @@ final class IdentityCommands {
   private static final int UNAVAILABLE = 503;
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
   private static final int COMMAND_TIMEOUT_MILLIS = 10_000;
+
+  /** Longer than a local write waits for the log. */
+  private static final int DEADLINE_MILLIS = 45_000;
+
   private static final int KEYS_TIMEOUT_MILLIS = 1_000;
   private static final int POLL_MILLIS = 2;
   private static final int POLLS_MAX = 2_500;
@@ -67,6 +80,8 @@ final class IdentityCommands {
   private final AccessState state;
   private final KeyRing ring;
   private final Map<String, Command> byName;
+  private final LeaderCall leader;
+  private final RetryPolicy retries;
   private final ReentrantLock writing = new ReentrantLock();
 
   /**
@@ -88,17 +103,28 @@ final class IdentityCommands {
     }
   }
 
+  /** A result, and the catalog version that contains its change. */
+  private record Answer(Result result, long version) {}
+
+  /**
+   * Creates the commands.
+   *
+   * @param scheduler runs retries, which block if this node has become the leader
+   */
   IdentityCommands(
       AccessHost host,
       AccessRecords records,
       AccessState state,
       KeyRing ring,
-      Map<String, Command> byName) {
+      Map<String, Command> byName,
+      Scheduler scheduler) {
     this.host = host;
     this.records = records;
     this.state = state;
     this.ring = ring;
     this.byName = byName;
+    this.leader = new LeaderCall(host.catalog(), host.transport());
+    this.retries = new RetryPolicy(scheduler, /* isIdempotent= */ false, DEADLINE_MILLIS);
   }
 
   /** The commands of the admin API. */
@@ -119,9 +145,9 @@ final class IdentityCommands {
     };
   }
 
-  /** Runs a command of this node itself, and throws if it fails. */
+  /** Runs a command of this node itself, and throws if it fails. The caller retries. */
   void require(String name, Map<String, String> members) throws IOException {
-    Result result = run(name, Members.json(members));
+    Result result = run(name, Members.json(members), /* isRetried= */ false);
     if (!result.isOk()) {
       try {
         throw new IOException(new Members(result.json(), List.of("Error")).text("Error"));
@@ -133,36 +159,63 @@ final class IdentityCommands {
 
   /** Runs a command. After a success this node knows the change. */
   Result run(String name, byte[] body) {
+    return run(name, body, /* isRetried= */ true);
+  }
+
+  private Result run(String name, byte[] body, boolean isRetried) {
     Command command = find(name);
-    Transport transport = host.transport();
-    String leader = host.catalog().isLed() ? null : host.catalog().leaderHint();
     if (command == null
         || !command.changes()
-        || transport == null
-        || leader == null
+        || host.transport() == null
         || host.catalog().format() < AccessRecords.FORMAT) {
       return runHere(name, body);
     }
-    Transport.Reply reply =
-        send(transport, new NodeId(leader), name, body, RESPONSE_BYTES_MAX, COMMAND_TIMEOUT_MILLIS)
-            .join();
-    return switch (reply) {
-      case Transport.Reply.Answer(byte[] answer) -> received(FieldReader.ofRecord(answer));
-      case Transport.Reply.NotReached _ ->
+    LeaderRequest<Answer> request =
+        new LeaderRequest<>(
+            end -> end.accept(result(runHere(name, body), 0)),
+            () -> message(name, body, RESPONSE_BYTES_MAX, COMMAND_TIMEOUT_MILLIS),
+            IdentityCommands::decode);
+    CompletableFuture<CallResult<Answer>> called = new CompletableFuture<>();
+    if (isRetried) {
+      leader.retrying(request, retries, called::complete);
+    } else {
+      leader.once(request, called::complete);
+      // A transport that is closing may drop the reply.
+      var _ =
+          called.completeOnTimeout(
+              new CallResult.Unknown<>("the metadata leader did not respond"),
+              2L * COMMAND_TIMEOUT_MILLIS,
+              TimeUnit.MILLISECONDS);
+    }
+    return switch (called.join()) {
+      case CallResult.Answered(Answer answer) -> {
+        Result known = awaitVersion(answer);
+        yield new Result(known.status(), known.json(), answer.result().changed());
+      }
+      case CallResult.NotExecuted<?> _ ->
           Result.error(UNAVAILABLE, "the metadata leader is unreachable; nothing was changed");
-      case Transport.Reply.Lost _ ->
-          Result.error(UNAVAILABLE, "the metadata leader did not respond; the outcome is unknown");
+      case CallResult.Unknown(String message) ->
+          Result.error(UNAVAILABLE, message + "; the outcome is unknown");
     };
   }
 
-  private Result received(FieldReader answer) {
-    Result result = awaitVersion(answer);
-    return new Result(result.status(), result.json(), answer.texts(4));
+  private static CallResult<Answer> decode(byte[] body) {
+    FieldReader answer = FieldReader.ofRecord(body);
+    return result(
+        new Result((int) answer.integer(1, UNAVAILABLE), answer.bytes(2), answer.texts(4)),
+        answer.integer(3, 0));
   }
 
-  private Result awaitVersion(FieldReader answer) {
+  private static CallResult<Answer> result(Result result, long version) {
+    return result.status() == UNAVAILABLE
+            && Arrays.equals(result.json(), Result.error(UNAVAILABLE, NOT_LEADER).json())
+        ? new CallResult.NotExecuted<>(CallResult.Cause.NOT_LEADER)
+        : new CallResult.Answered<>(new Answer(result, version));
+  }
+
+  private Result awaitVersion(Answer answer) {
     try {
-      for (int polls = 0; host.catalog().version() < answer.integer(3, 0); polls++) {
+      for (int polls = 0; host.catalog().version() < answer.version(); polls++) {
         if (polls == POLLS_MAX) {
           return Result.error(UNAVAILABLE, "the command ran, but this node is lagging behind");
         }
@@ -172,7 +225,7 @@ final class IdentityCommands {
       Thread.currentThread().interrupt();
       return Result.error(UNAVAILABLE, "this node is stopping");
     }
-    return new Result((int) answer.integer(1, UNAVAILABLE), answer.bytes(2));
+    return answer.result();
   }
 
   private Result runHere(String name, byte[] body) {
@@ -208,7 +261,7 @@ final class IdentityCommands {
     }
     host.catalog().resume();
     if (!host.catalog().isUpToDate()) {
-      throw new CommandException(UNAVAILABLE, "the metadata cannot be written now; try again");
+      throw new CommandException(UNAVAILABLE, NOT_LEADER);
     }
     writing.lock();
     try {
@@ -327,15 +380,17 @@ final class IdentityCommands {
     }
   }
 
+  private static Transport.Request message(
+      String name, byte[] body, int bytesMax, int timeoutMillis) {
+    byte[] message = new FieldWriter().text(1, name).bytes(2, body).toRecord();
+    return new Transport.Request(PeerMessage.ACCESS.kind(), message, bytesMax, timeoutMillis);
+  }
+
   /** The future always completes soon after the timeout. */
   private static CompletableFuture<Transport.Reply> send(
       Transport transport, NodeId to, String name, byte[] body, int bytesMax, int timeoutMillis) {
     CompletableFuture<Transport.Reply> reply = new CompletableFuture<>();
-    byte[] message = new FieldWriter().text(1, name).bytes(2, body).toRecord();
-    transport.send(
-        to,
-        new Transport.Request(PeerMessage.ACCESS.kind(), message, bytesMax, timeoutMillis),
-        reply::complete);
+    transport.send(to, message(name, body, bytesMax, timeoutMillis), reply::complete);
     return reply.completeOnTimeout(
         new Transport.Reply.Lost(Transport.Reason.TIMEOUT),
         2L * timeoutMillis,

@@ -1,9 +1,12 @@
 package dev.partita.server.admin;
 
-import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
+import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.http.HttpResponse;
 import dev.partita.storage.format.FieldReader;
@@ -19,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs admin commands on the metadata leader, whichever node receives them. The receiving node has
- * authorized the request. A command is retried only if it certainly had no effect.
+ * authorized the request. A command is retried only if it reads, or certainly had no effect.
  */
 final class LeaderCommands {
   /** The format that introduced these commands and their forwarding. */
@@ -36,11 +39,6 @@ final class LeaderCommands {
   private static final int CONFLICT = 409;
   private static final int INTERNAL_ERROR = 500;
   private static final int UNAVAILABLE = 503;
-
-  /** Together they outlast an election. */
-  private static final int RETRIES_MAX = 20;
-
-  private static final int RETRY_MILLIS = 250;
 
   /** Founding a group may take a minute. The connection to a silent node breaks much sooner. */
   private static final int TIMEOUT_MILLIS = 90_000;
@@ -60,7 +58,7 @@ final class LeaderCommands {
 
   private final TableCatalog catalog;
   private final IntSupplier format;
-  private final @Nullable Transport transport;
+  private final LeaderCall leader;
   private final Scheduler scheduler;
   private final Map<String, AdminCommand> commands;
   private final Semaphore running = new Semaphore(RUNNING_MAX);
@@ -81,7 +79,7 @@ final class LeaderCommands {
     this.commands = commands;
     this.catalog = catalog;
     this.format = format;
-    this.transport = transport;
+    this.leader = new LeaderCall(catalog, transport);
     this.scheduler = scheduler;
     if (transport != null) {
       transport.receive(KIND, (_, request, responder) -> receive(request.body(), responder));
@@ -118,81 +116,54 @@ final class LeaderCommands {
       String name, AdminCommand command, AdminParameters parameters, AdminReply reply)
       throws AdminException {
     requireFormat(format.getAsInt());
+    boolean onlyReads = command.method().equals("GET");
+    LeaderRequest<Response> request = request(name, parameters.toJson());
     if (!running.tryAcquire()) {
       throw new AdminException(UNAVAILABLE, "too many admin requests are waiting");
     }
-    new Call(name, command.method().equals("GET"), parameters.toJson(), reply).attempt();
+    leader.retrying(
+        request,
+        new RetryPolicy(scheduler, /* isIdempotent= */ onlyReads, TIMEOUT_MILLIS),
+        result -> {
+          running.release();
+          switch (result) {
+            case CallResult.Answered(Response response) ->
+                reply.relay(response.status(), response.json());
+            case CallResult.NotExecuted<?> _ ->
+                reply.failed(
+                    UNAVAILABLE,
+                    "no node leads the metadata group now: retry, or see 'partita cluster status'");
+            case CallResult.Unknown(String message) ->
+                reply.failed(
+                    UNAVAILABLE,
+                    message + (onlyReads ? "" : "; the command may have taken effect"));
+          }
+        });
   }
 
-  /** One request, until it has a response. */
-  private final class Call {
-    private final String name;
-    private final boolean onlyReads;
-    private final byte[] parameters;
-    private final AdminReply reply;
-    private int retries;
+  private record Response(int status, byte[] json) {}
 
-    Call(String name, boolean onlyReads, byte[] parameters, AdminReply reply) {
-      this.name = name;
-      this.onlyReads = onlyReads;
-      this.parameters = parameters;
-      this.reply = reply;
-    }
+  private LeaderRequest<Response> request(String name, byte[] parameters) {
+    return new LeaderRequest<>(
+        end ->
+            runHere(
+                name,
+                parameters,
+                response -> end.accept(result(response.status(), body(response)))),
+        () -> {
+          byte[] body = new FieldWriter().text(NAME, name).bytes(PARAMETERS, parameters).toRecord();
+          return new Transport.Request(KIND, body, ANSWER_BYTES_MAX, TIMEOUT_MILLIS);
+        },
+        answer -> {
+          FieldReader fields = FieldReader.ofRecord(answer);
+          return result((int) fields.integer(STATUS, INTERNAL_ERROR), fields.bytes(BODY));
+        });
+  }
 
-    void attempt() {
-      String leader = catalog.leaderHint();
-      if (catalog.isLed()) {
-        runHere(name, parameters, response -> answered(response.status(), body(response)));
-      } else if (leader == null || transport == null) {
-        retry();
-      } else {
-        byte[] body = new FieldWriter().text(NAME, name).bytes(PARAMETERS, parameters).toRecord();
-        transport.send(
-            new NodeId(leader),
-            new Transport.Request(KIND, body, ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
-            this::replied);
-      }
-    }
-
-    private void replied(Transport.Reply result) {
-      switch (result) {
-        case Transport.Reply.Answer(byte[] body) -> {
-          FieldReader fields = FieldReader.ofRecord(body);
-          answered((int) fields.integer(STATUS, INTERNAL_ERROR), fields.bytes(BODY));
-        }
-        case Transport.Reply.NotReached _ -> retry();
-        case Transport.Reply.Lost(Transport.Reason reason) -> {
-          if (onlyReads && reason != Transport.Reason.TIMEOUT) {
-            retry();
-          } else {
-            String advice = onlyReads ? "" : "; the command may have taken effect";
-            fail("the metadata leader did not respond (" + reason.text() + ")" + advice);
-          }
-        }
-      }
-    }
-
-    private void answered(int status, byte[] json) {
-      if (status == NOT_LEADER) {
-        retry();
-      } else {
-        running.release();
-        reply.relay(status, json);
-      }
-    }
-
-    private void retry() {
-      if (retries++ < RETRIES_MAX) {
-        scheduler.schedule(this::attempt, RETRY_MILLIS);
-      } else {
-        fail("no node leads the metadata group now: retry, or see 'partita cluster status'");
-      }
-    }
-
-    private void fail(String message) {
-      running.release();
-      reply.failed(UNAVAILABLE, message);
-    }
+  private static CallResult<Response> result(int status, byte[] json) {
+    return status == NOT_LEADER
+        ? new CallResult.NotExecuted<>(CallResult.Cause.NOT_LEADER)
+        : new CallResult.Answered<>(new Response(status, json));
   }
 
   private static byte[] body(HttpResponse response) {
