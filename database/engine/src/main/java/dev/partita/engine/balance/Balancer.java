@@ -120,8 +120,13 @@ public final class Balancer {
         outcome -> {
           if (outcome instanceof AppendOutcome.Applied) {
             stored.complete(null);
+          } else if (outcome instanceof AppendOutcome.Unknown) {
+            // "Not the leader" would tell the caller that nothing was changed.
+            stored.completeExceptionally(
+                new BalanceRejectedException(
+                    "it is unknown whether the change was stored: repeat the command",
+                    /* isNotLeader= */ false));
           } else {
-            // The change is idempotent, so an unknown outcome may be retried too.
             stored.completeExceptionally(
                 new BalanceRejectedException(
                     "the metadata group failed to store the change; try again",

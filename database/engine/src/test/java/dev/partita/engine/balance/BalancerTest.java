@@ -134,6 +134,17 @@ class BalancerTest {
   }
 
   @Test
+  void aPauseThatMayBeStoredIsNotReportedAsNotExecuted() {
+    ReportingCluster cluster = lopsided(6);
+    cluster.node.metadataLog.hold();
+    var paused = cluster.balancer.pause();
+    cluster.node.metadataLog.lose(/* isApplied= */ true);
+    var rejection = assertInstanceOf(BalanceRejectedException.class, paused.exceptionNow());
+    assertFalse(rejection.isNotLeader());
+    assertTrue(rejection.getMessage().contains("unknown whether"), rejection.getMessage());
+  }
+
+  @Test
   void aDrainingGroupGivesUpIdlePartitionsEvenDuringAPause() {
     ReportingCluster cluster = new ReportingCluster(3, 3, 9, 6);
     cluster.balancer.pause().join();
