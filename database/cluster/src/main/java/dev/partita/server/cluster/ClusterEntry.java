@@ -7,6 +7,9 @@ import dev.partita.base.RandomSource;
 import dev.partita.base.Transport;
 import dev.partita.base.Version;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.replication.AppendOutcome;
@@ -27,6 +30,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -371,21 +375,25 @@ public final class ClusterEntry {
       return;
     }
     TableCatalog known = catalog;
-    if (known != null && known.isLed() && !known.membership().members().isEmpty()) {
-      join(question, known, responder);
-      return;
-    }
-    String leader = known == null || known.isLed() ? null : known.leaderHint();
-    if (leader == null || leader.equals(question.text(NODE))) {
+    if (known == null) {
       responder.answer(later());
       return;
     }
-    transport.send(
-        new NodeId(leader),
-        request,
-        reply ->
-            responder.answer(
-                reply instanceof Transport.Reply.Answer(byte[] body) ? body : later()));
+    // The stale leader may be the asking node, which has lost its data. That node retries.
+    Supplier<@Nullable String> leader =
+        () -> {
+          String hint = known.leaderHint();
+          return question.text(NODE).equals(hint) ? null : hint;
+        };
+    new LeaderCall(known::isLed, leader, transport)
+        .once(
+            new LeaderRequest<byte[]>(
+                end -> join(question, known, body -> end.accept(new CallResult.Answered<>(body))),
+                () -> request,
+                CallResult.Answered::new),
+            result ->
+                responder.answer(
+                    result instanceof CallResult.Answered(byte[] body) ? body : later()));
   }
 
   private int stateOf(NodeId id, int incarnation) {
@@ -411,6 +419,10 @@ public final class ClusterEntry {
   }
 
   private void join(FieldReader question, TableCatalog catalog, Transport.Responder responder) {
+    if (catalog.membership().members().isEmpty()) {
+      responder.answer(later());
+      return;
+    }
     NodeId id = new NodeId(question.text(NODE));
     long directory = question.integer(DIRECTORY, 0);
     Formats readable =

@@ -1,9 +1,11 @@
 package dev.partita.server.cluster;
 
-import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
@@ -14,6 +16,7 @@ import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.RequestContext;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /**
  * In a cluster a node may know a new table some milliseconds later than the node that created it.
@@ -39,7 +42,7 @@ public final class TableNews implements Database {
 
   private final Database database;
   private final TableCatalog catalog;
-  private final Transport transport;
+  private final LeaderCall leader;
   private final Scheduler scheduler;
 
   /** Passes requests on to {@code database}, and answers other nodes that catch up. */
@@ -47,17 +50,25 @@ public final class TableNews implements Database {
       Database database, TableCatalog catalog, Transport transport, Scheduler scheduler) {
     this.database = database;
     this.catalog = catalog;
-    this.transport = transport;
+    this.leader = new LeaderCall(catalog, transport);
     this.scheduler = scheduler;
-    transport.receive(
-        KIND,
-        // Finding out whether it still leads can take a moment.
-        (_, _, responder) ->
-            Thread.startVirtualThread(() ->
-                responder.answer(
-                    ByteBuffer.allocate(Long.BYTES)
-                        .putLong(0, catalog.isUpToDate() ? catalog.version() : NOT_LEADING)
-                        .array())));
+    transport.receive(KIND, (_, _, responder) -> answer(responder::answer));
+  }
+
+  private void answer(Consumer<byte[]> end) {
+    // Finding out whether it still leads can take a moment.
+    Thread.startVirtualThread(() ->
+        end.accept(
+            ByteBuffer.allocate(Long.BYTES)
+                .putLong(0, catalog.isUpToDate() ? catalog.version() : NOT_LEADING)
+                .array()));
+  }
+
+  private static CallResult<Long> version(byte[] answer) {
+    long version = ByteBuffer.wrap(answer).getLong();
+    return version == NOT_LEADING
+        ? new CallResult.NotExecuted<>(CallResult.Cause.NOT_LEADER)
+        : new CallResult.Answered<>(version);
   }
 
   @Override
@@ -79,23 +90,10 @@ public final class TableNews implements Database {
 
           @Override
           public void failed(ApiError error) {
-            if (error.type() != ErrorType.RESOURCE_NOT_FOUND) {
-              callback.failed(error);
-              return;
-            }
-            String leader = catalog.leaderHint();
-            if (catalog.isLed()) {
-              Thread.startVirtualThread(() -> {
-                if (catalog.isUpToDate()) {
-                  missing(context, request, callback, error);
-                } else {
-                  callback.failed(UNCERTAIN);
-                }
-              });
-            } else if (leader == null) {
-              callback.failed(UNCERTAIN);
+            if (error.type() == ErrorType.RESOURCE_NOT_FOUND) {
+              catchUp(known, context, request, callback, error);
             } else {
-              catchUp(new NodeId(leader), known, context, request, callback, error);
+              callback.failed(error);
             }
           }
 
@@ -122,23 +120,18 @@ public final class TableNews implements Database {
   }
 
   private void catchUp(
-      NodeId leader,
       long known,
       RequestContext context,
       ApiRequest request,
       ApiCallback callback,
       ApiError error) {
-    transport.send(
-        leader,
-        new Transport.Request(KIND, new byte[0], Long.BYTES, TIMEOUT_MILLIS),
-        reply -> {
-          if (!(reply instanceof Transport.Reply.Answer(byte[] body))
-              || body.length != Long.BYTES) {
-            callback.failed(UNCERTAIN);
-            return;
-          }
-          long present = ByteBuffer.wrap(body).getLong();
-          if (present == NOT_LEADING) {
+    leader.once(
+        new LeaderRequest<Long>(
+            end -> answer(body -> end.accept(version(body))),
+            () -> new Transport.Request(KIND, new byte[0], Long.BYTES, TIMEOUT_MILLIS),
+            TableNews::version),
+        result -> {
+          if (!(result instanceof CallResult.Answered(Long present))) {
             callback.failed(UNCERTAIN);
           } else if (present > known) {
             whenKnown(

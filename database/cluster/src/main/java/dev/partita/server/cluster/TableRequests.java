@@ -3,6 +3,9 @@ package dev.partita.server.cluster;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ErrorType;
@@ -41,9 +44,17 @@ public final class TableRequests implements WireHandler {
   /** The control plane waits up to 30 seconds for a replication group. */
   private static final int TIMEOUT_MILLIS = 35_000;
 
+  private static final ApiError UNREACHABLE =
+      new ApiError(
+          ErrorType.SERVICE_UNAVAILABLE,
+          "Tables cannot be changed now: the metadata leader is unreachable. Try again");
+
+  private static final ApiError OUTCOME_UNKNOWN =
+      new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error");
+
   private final JsonProtocol protocol;
   private final TableCatalog catalog;
-  private final Transport transport;
+  private final LeaderCall leader;
   private final TableNews news;
   private final Set<String> names;
 
@@ -56,7 +67,7 @@ public final class TableRequests implements WireHandler {
       TableNews news) {
     this.protocol = protocol;
     this.catalog = catalog;
-    this.transport = transport;
+    this.leader = new LeaderCall(catalog, transport);
     this.news = news;
     this.names =
         operations.stream()
@@ -74,37 +85,37 @@ public final class TableRequests implements WireHandler {
       protocol.handle(context, request, callback);
       return;
     }
-    String leader = catalog.isLed() ? null : catalog.leaderHint();
-    if (leader == null) {
-      protocol.handle(context, request, callback);
-      return;
-    }
-    transport.send(
-        new NodeId(leader),
-        new Transport.Request(KIND, encode(context, request), RESPONSE_BYTES_MAX, TIMEOUT_MILLIS),
-        reply -> respond(reply, callback));
+    // An answer is the step that responds. Here the protocol gets the callback itself, because it
+    // also carries the request's memory budget. There is one attempt, because SDKs retry.
+    Runnable here = () -> protocol.handle(context, request, callback);
+    leader.once(
+        new LeaderRequest<Runnable>(
+            end -> end.accept(new CallResult.Answered<>(here)),
+            () ->
+                new Transport.Request(
+                    KIND, encode(context, request), RESPONSE_BYTES_MAX, TIMEOUT_MILLIS),
+            body -> new CallResult.Answered<>(relay(body, callback))),
+        result -> {
+          switch (result) {
+            case CallResult.Answered(Runnable respond) -> respond.run();
+            // A follower stores nothing, but still rejects an invalid request as such.
+            case CallResult.NotExecuted(CallResult.Cause cause)
+                when cause == CallResult.Cause.NO_LEADER ->
+                here.run();
+            case CallResult.NotExecuted<?> _ -> fail(callback, UNREACHABLE);
+            case CallResult.Unknown<?> _ -> fail(callback, OUTCOME_UNKNOWN);
+          }
+        });
   }
 
-  private void respond(Transport.Reply reply, WireCallback callback) {
-    switch (reply) {
-      case Transport.Reply.Answer(byte[] body) -> {
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
-          long version = in.readLong();
-          WireResponse response = new WireResponse(in.readInt(), in.readUTF(), in.readAllBytes());
-          // So that a client finds the table that it has created through this node.
-          news.whenKnown(version, () -> callback.respond(() -> response));
-        } catch (IOException malformed) {
-          fail(callback, new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error"));
-        }
-      }
-      case Transport.Reply.NotReached _ ->
-          fail(
-              callback,
-              new ApiError(
-                  ErrorType.SERVICE_UNAVAILABLE,
-                  "Tables cannot be changed now: the metadata leader is unreachable. Try again"));
-      case Transport.Reply.Lost _ ->
-          fail(callback, new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error"));
+  private Runnable relay(byte[] body, WireCallback callback) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
+      long version = in.readLong();
+      WireResponse response = new WireResponse(in.readInt(), in.readUTF(), in.readAllBytes());
+      // So that a client finds the table that it has created through this node.
+      return () -> news.whenKnown(version, () -> callback.respond(() -> response));
+    } catch (IOException malformed) {
+      throw new UncheckedIOException(malformed);
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.partita.engine.cluster;
 
-import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
 import dev.partita.engine.group.PartitionId;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metering.PartitionSplitter;
 
@@ -13,8 +15,7 @@ import dev.partita.engine.metering.PartitionSplitter;
 public final class SplitRequests implements PartitionSplitter {
   private static final int TIMEOUT_MILLIS = 5_000;
 
-  private final TableCatalog catalog;
-  private final Transport transport;
+  private final LeaderCall leader;
   private final PartitionSplitter here;
 
   /**
@@ -23,8 +24,7 @@ public final class SplitRequests implements PartitionSplitter {
    * @param here splits while this node changes tables
    */
   public SplitRequests(TableCatalog catalog, Transport transport, PartitionSplitter here) {
-    this.catalog = catalog;
-    this.transport = transport;
+    this.leader = new LeaderCall(catalog, transport);
     this.here = here;
     transport.receive(
         PeerMessage.SPLIT.kind(),
@@ -41,16 +41,19 @@ public final class SplitRequests implements PartitionSplitter {
 
   @Override
   public void split(int id, PartitionId partition, byte[] cut) {
-    String leader = catalog.leaderHint();
-    if (catalog.isLed()) {
-      here.split(id, partition, cut);
-    } else if (leader != null) {
-      byte[] message =
-          new MessageWriter().number(id).number(partition.value()).bytes(cut).toMessage();
-      transport.send(
-          new NodeId(leader),
-          new Transport.Request(PeerMessage.SPLIT.kind(), message, 0, TIMEOUT_MILLIS),
-          _ -> {});
-    }
+    CallResult<Boolean> accepted = new CallResult.Answered<>(true);
+    leader.once(
+        new LeaderRequest<Boolean>(
+            end -> {
+              here.split(id, partition, cut);
+              end.accept(accepted);
+            },
+            () -> {
+              byte[] message =
+                  new MessageWriter().number(id).number(partition.value()).bytes(cut).toMessage();
+              return new Transport.Request(PeerMessage.SPLIT.kind(), message, 0, TIMEOUT_MILLIS);
+            },
+            _ -> accepted),
+        _ -> {});
   }
 }

@@ -1,0 +1,70 @@
+package dev.partita.server.leadercall;
+
+import static dev.partita.server.leadercall.ScriptedTransport.LOST;
+import static dev.partita.server.leadercall.ScriptedTransport.NOT_REACHED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.partita.base.Clock;
+import dev.partita.base.ClusterId;
+import dev.partita.base.Formats;
+import dev.partita.base.RandomSource;
+import dev.partita.base.Transport.Reply;
+import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.server.cluster.ClusterConfiguration;
+import dev.partita.server.cluster.ClusterEntry;
+import dev.partita.server.cluster.ClusterMember;
+import dev.partita.storage.format.FieldReader;
+import dev.partita.storage.format.FieldWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a node that wants to join is told by the leader and by a follower. */
+class ClusterEntryTest {
+  private static final int LATER = 2;
+  private static final int JOINED = 3;
+
+  private final ScriptedTransport transport = new ScriptedTransport();
+
+  private long join() {
+    byte[] question =
+        new FieldWriter()
+            .text(1, "new")
+            .text(2, "zone")
+            .text(3, "127.0.0.1")
+            .integer(4, 2)
+            .text(5, "here,new")
+            .integer(6, 7)
+            .integer(9, Formats.CURRENT.newest())
+            .toRecord();
+    return FieldReader.ofRecord(transport.deliver(PeerMessage.JOIN.kind(), question)).integer(1, 0);
+  }
+
+  @Test
+  void aNodeIsToldToRetryUnlessTheLeaderAnswers(@TempDir Path directory) {
+    ClusterConfiguration configuration =
+        new ClusterConfiguration(
+            new ClusterId("test"),
+            FakeMetadata.HERE,
+            List.of(ClusterMember.parse("here=127.0.0.1:1")),
+            1_000,
+            Duration.ofMinutes(1),
+            null);
+    try (FakeMetadata metadata = new FakeMetadata(directory)) {
+      new ClusterEntry(configuration, Formats.CURRENT, transport, Clock.SYSTEM, RandomSource.SYSTEM)
+          .know(metadata.catalog());
+      assertEquals(JOINED, join());
+      metadata.follow("new");
+      assertEquals(LATER, join());
+      assertEquals(List.of(), transport.sent());
+      metadata.follow("other");
+      transport.script(
+          NOT_REACHED, LOST, new Reply.Answer(new FieldWriter().integer(1, JOINED).toRecord()));
+      assertEquals(LATER, join());
+      assertEquals(LATER, join());
+      assertEquals(JOINED, join());
+    }
+  }
+}
