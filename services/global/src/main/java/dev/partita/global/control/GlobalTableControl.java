@@ -1,9 +1,9 @@
 package dev.partita.global.control;
 
-import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
-import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.controlplane.ControlPlane;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.metadata.GlobalTable;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -17,8 +17,6 @@ import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.ErrorType;
-import dev.partita.storage.format.FieldReader;
-import dev.partita.storage.format.FieldWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -40,8 +38,6 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
   private static final Logger LOGGER = LoggerFactory.getLogger(GlobalTableControl.class);
 
   private static final int REQUESTS_MAX = 256;
-  private static final int REMOVAL_MILLIS = 35_000;
-  private static final int REMOVAL_BYTES_MAX = 4 << 20;
   private static final long STOP_MILLIS = 5_000;
 
   private final ControlHost host;
@@ -49,6 +45,7 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
   private final Coordination coordination;
   private final ReplicaActions actions;
   private final Reconciler reconciler;
+  private final RemovalRequests removals;
   private final Thread reconciling;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -63,6 +60,11 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
     this.coordination = new Coordination(host, local);
     this.actions = new ReplicaActions(host, local, coordination);
     this.reconciler = new Reconciler(host, local, coordination, progress, threads);
+    this.removals =
+        new RemovalRequests(
+            new LeaderCall(host.catalog(), host.cluster()),
+            RetryPolicy.VIRTUAL_THREADS,
+            this::removeHere);
     this.reconciling = Thread.ofPlatform().daemon().name("global-tables").unstarted(reconciler);
   }
 
@@ -92,9 +94,7 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
             Message.KIND, (from, body) -> run(ofRegions, () -> answer(from, body).encode()));
     Transport cluster = host.cluster();
     if (cluster != null) {
-      cluster.receive(
-          PeerMessage.REMOVE_REGION.kind(),
-          (_, request, responder) -> removeForwarded(request.body(), responder));
+      removals.listen(cluster);
     }
     host.catalog()
         .listen(table -> {
@@ -168,7 +168,7 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
   /** A deposed leader could deny a table that exists. */
   private void checkLeader() throws IOException {
     if (!host.catalog().isUpToDate()) {
-      throw new IOException("this node does not lead the metadata group");
+      throw new IOException(RemovalRequests.NOT_LEADER);
     }
   }
 
@@ -267,32 +267,7 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
       throw new IllegalArgumentException(
           "region " + region + " cannot remove itself: send the command to a surviving region");
     }
-    String only = Objects.requireNonNullElse(tableName, "");
-    Transport cluster = host.cluster();
-    String leader = host.catalog().leaderHint();
-    if (cluster == null || leader == null) {
-      return removeHere(region, only);
-    }
-    byte[] body = new FieldWriter().text(1, region).text(2, only).toRecord();
-    CompletableFuture<List<String>> result = new CompletableFuture<>();
-    cluster.send(
-        new NodeId(leader),
-        new Transport.Request(
-            PeerMessage.REMOVE_REGION.kind(), body, REMOVAL_BYTES_MAX, REMOVAL_MILLIS),
-        reply -> {
-          FieldReader fields =
-              reply instanceof Transport.Reply.Answer(byte[] answer)
-                  ? FieldReader.ofRecord(answer)
-                  : null;
-          if (fields == null || fields.has(2)) {
-            result.completeExceptionally(
-                new IOException(
-                    fields == null ? "the metadata leader did not respond" : fields.text(2)));
-          } else {
-            result.complete(fields.texts(1));
-          }
-        });
-    return result;
+    return removals.remove(region, Objects.requireNonNullElse(tableName, ""));
   }
 
   private CompletableFuture<List<String>> removeHere(String region, String only) {
@@ -302,21 +277,6 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
           checkLeader();
           return new RegionRemoval(host, local, coordination).remove(region, only);
         });
-  }
-
-  private void removeForwarded(byte[] body, Transport.Responder responder) {
-    FieldReader request = FieldReader.ofRecord(body);
-    var _ =
-        removeHere(request.text(1), request.text(2))
-            .whenComplete((tables, failure) -> {
-              FieldWriter fields = new FieldWriter();
-              if (failure == null) {
-                tables.forEach(table -> fields.text(1, table));
-              } else {
-                fields.text(2, String.valueOf(failure.getMessage()));
-              }
-              responder.answer(fields.toRecord());
-            });
   }
 
   /** Stops. The next leader continues from the stored state. */

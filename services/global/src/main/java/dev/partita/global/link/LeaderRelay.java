@@ -1,9 +1,10 @@
 package dev.partita.global.link;
 
-import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
-import dev.partita.base.Transport.Reply;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -23,9 +24,8 @@ public final class LeaderRelay {
   private static final byte VERSION = 1;
   private static final int HEADER_BYTES = 4;
 
-  private final Transport cluster;
   private final BooleanSupplier isLeader;
-  private final Supplier<@Nullable String> leader;
+  private final LeaderCall leader;
   private final Map<Integer, Registration> byCode = new ConcurrentHashMap<>();
 
   private record Registration(MessageKind kind, RegionLinks.Receiver receiver) {}
@@ -37,26 +37,37 @@ public final class LeaderRelay {
    */
   public LeaderRelay(
       Transport cluster, BooleanSupplier isLeader, Supplier<@Nullable String> leader) {
-    this.cluster = cluster;
     this.isLeader = isLeader;
-    this.leader = leader;
+    this.leader = new LeaderCall(isLeader, leader, cluster);
     cluster.receive(KIND, (_, request, responder) -> relayed(request.body(), responder));
   }
 
   Envelope.Source register(MessageKind kind, RegionLinks.Receiver receiver) {
     byCode.putIfAbsent(kind.code(), new Registration(kind, receiver));
-    return (from, request) ->
-        isLeader.getAsBoolean()
-            ? Envelope.answer(kind, receiver, from, request.body())
-            : forward(kind, from, request);
+    return (from, request) -> {
+      CompletableFuture<byte[]> answer = new CompletableFuture<>();
+      leader.once(
+          new LeaderRequest<byte[]>(
+              end -> {
+                var _ =
+                    Envelope.answer(kind, receiver, from, request.body())
+                        .thenAccept(envelope -> end.accept(new CallResult.Answered<>(envelope)));
+              },
+              () -> message(kind, from, request),
+              CallResult.Answered::new),
+          result ->
+              answer.complete(
+                  switch (result) {
+                    case CallResult.Answered(byte[] envelope) -> envelope;
+                    case CallResult.NotExecuted<?> _ -> Envelope.notReached();
+                    case CallResult.Unknown<?> _ -> Envelope.failed();
+                  }));
+      return answer;
+    };
   }
 
-  private CompletableFuture<byte[]> forward(
+  private static Transport.Request message(
       MessageKind kind, String from, Transport.Request request) {
-    String node = leader.get();
-    if (node == null) {
-      return CompletableFuture.completedFuture(Envelope.notReached());
-    }
     byte[] name = from.getBytes(StandardCharsets.US_ASCII);
     byte[] message =
         ByteBuffer.allocate(HEADER_BYTES + name.length + request.body().length)
@@ -66,18 +77,7 @@ public final class LeaderRelay {
             .put(name)
             .put(request.body())
             .array();
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    cluster.send(
-        new NodeId(node),
-        new Transport.Request(KIND, message, Envelope.bytesMax(kind), request.timeoutMillis()),
-        reply ->
-            answer.complete(
-                switch (reply) {
-                  case Reply.Answer(byte[] envelope) -> envelope;
-                  case Reply.NotReached _ -> Envelope.notReached();
-                  case Reply.Lost _ -> Envelope.failed();
-                }));
-    return answer;
+    return new Transport.Request(KIND, message, Envelope.bytesMax(kind), request.timeoutMillis());
   }
 
   private void relayed(byte[] message, Transport.Responder responder) {

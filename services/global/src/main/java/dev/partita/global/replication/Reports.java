@@ -1,8 +1,10 @@
 package dev.partita.global.replication;
 
-import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.leadercall.CallResult;
+import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.leadercall.LeaderRequest;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
@@ -30,10 +32,16 @@ final class Reports {
 
   private final ReplicationHost host;
   private final Senders senders;
+  private final LeaderCall leader;
 
   Reports(ReplicationHost host, Senders senders) {
+    this(host, senders, new LeaderCall(host.catalog(), host.transport()));
+  }
+
+  Reports(ReplicationHost host, Senders senders, LeaderCall leader) {
     this.host = host;
     this.senders = senders;
+    this.leader = leader;
   }
 
   /** Starts to answer the other nodes of this region. */
@@ -63,24 +71,28 @@ final class Reports {
 
   private CompletableFuture<FieldReader> askLeader(FieldWriter request, int responseBytesMax) {
     String own = "region " + host.links().region();
-    if (host.catalog().isLed()) {
-      return Messages.response(own, answer(request.toRecord()));
-    }
-    Transport transport = host.transport();
-    String leader = host.catalog().leaderHint();
-    if (transport == null || leader == null) {
-      return CompletableFuture.failedFuture(new IOException(own + " has no metadata leader"));
-    }
-    CompletableFuture<Transport.Reply> reply = new CompletableFuture<>();
-    transport.send(
-        new NodeId(leader),
-        new Transport.Request(KIND, request.toRecord(), responseBytesMax, TIMEOUT_MILLIS),
-        reply::complete);
-    return reply.thenCompose(result ->
-        result instanceof Transport.Reply.Answer(byte[] body)
-            ? Messages.response(own, body)
-            : CompletableFuture.<FieldReader>failedFuture(
-                new IOException("failed to reach the metadata leader of " + own)));
+    byte[] body = request.toRecord();
+    CompletableFuture<CallResult<byte[]>> called = new CompletableFuture<>();
+    leader.once(
+        new LeaderRequest<byte[]>(
+            end -> end.accept(new CallResult.Answered<>(answer(body))),
+            () -> new Transport.Request(KIND, body, responseBytesMax, TIMEOUT_MILLIS),
+            CallResult.Answered::new),
+        called::complete);
+    return called.thenCompose(result ->
+        switch (result) {
+          case CallResult.Answered(byte[] answer) -> Messages.response(own, answer);
+          case CallResult.NotExecuted(CallResult.Cause cause) ->
+              failure(
+                  cause == CallResult.Cause.NO_LEADER
+                      ? own + " has no metadata leader"
+                      : "failed to reach the metadata leader of " + own);
+          case CallResult.Unknown(String message) -> failure(own + ": " + message);
+        });
+  }
+
+  private static CompletableFuture<FieldReader> failure(String message) {
+    return CompletableFuture.failedFuture(new IOException(message));
   }
 
   /** The statuses of all senders of this region. */
