@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterStatusTest {
   private static final String NODES =
@@ -41,5 +45,19 @@ class ClusterStatusTest {
   void readsTheResponseOfAnOlderNode() throws IOException {
     String text = new ClusterStatus("{" + NODES + "}").text().replaceAll(" +", " ");
     assertTrue(text.contains("\n1 a 4 a none ready\n\nverdict: healthy\n"), text);
+  }
+
+  /** The expected output is that of the last release, first as text and then as JSON. */
+  @ParameterizedTest
+  @ValueSource(strings = {"old", "degraded"})
+  void toleratesMissingAndUnknownMembersAndPrintsTheReleasedOutput(String name) throws IOException {
+    ClusterStatus status = new ClusterStatus(resource(name + ".json"));
+    assertEquals(resource(name + "-output.txt"), status.text() + status.json());
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = ClusterStatusTest.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 }
