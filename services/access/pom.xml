@@ -17,7 +17,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
@@ -27,6 +27,7 @@
       <id>checks</id>
       <activation><property><name>!program.only</name></property></activation>
       <dependencies>
+        <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.partita</groupId><artifactId>partita-testing</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>

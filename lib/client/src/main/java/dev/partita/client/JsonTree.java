@@ -4,10 +4,11 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
+import dev.partita.json.Nulls;
+import dev.partita.json.TreeReader;
+import dev.partita.json.TreeWriter;
+import dev.partita.json.TreeWriter.Layout;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,6 +25,32 @@ import org.jspecify.annotations.Nullable;
 public record JsonTree(@Nullable Object value) {
   private static final JsonFactory JSON = new JsonFactory();
 
+  private static final TreeReader READER =
+      new TreeReader(Nulls.KEEP) {
+        @Override
+        protected Object number(JsonParser parser) throws IOException {
+          return new BigDecimal(parser.getText());
+        }
+      };
+
+  private static final TreeWriter WRITER =
+      new TreeWriter(JSON, Nulls.KEEP, Layout.COMPACT) {
+        @Override
+        protected void write(JsonGenerator out, @Nullable Object value) throws IOException {
+          if (value instanceof JsonTree tree) {
+            write(out, tree.value);
+          } else if (value instanceof BigDecimal number) {
+            out.writeNumber(number);
+          } else if (value instanceof Number
+              || (value instanceof Iterable && !(value instanceof List))) {
+            // Only a BigDecimal is a number, and only a List is an array.
+            out.writeString(value.toString());
+          } else {
+            super.write(out, value);
+          }
+        }
+      };
+
   /** Unwraps a tree, so that trees can be members and elements of other trees. */
   public JsonTree {
     if (value instanceof JsonTree tree) {
@@ -38,7 +65,7 @@ public record JsonTree(@Nullable Object value) {
    */
   public static JsonTree parse(byte[] text) throws IOException {
     try (JsonParser parser = JSON.createParser(text)) {
-      return new JsonTree(parser.nextToken() == null ? null : value(parser));
+      return new JsonTree(parser.nextToken() == null ? null : READER.read(parser));
     }
   }
 
@@ -51,7 +78,7 @@ public record JsonTree(@Nullable Object value) {
     List<JsonTree> values = new ArrayList<>();
     try (JsonParser parser = JSON.createParser(text)) {
       while (parser.nextToken() != null) {
-        values.add(new JsonTree(value(parser)));
+        values.add(new JsonTree(READER.read(parser)));
       }
     }
     return values;
@@ -59,7 +86,7 @@ public record JsonTree(@Nullable Object value) {
 
   /** Reads the value at the parser's current token. */
   public static JsonTree read(JsonParser parser) throws IOException {
-    return new JsonTree(parser.currentToken() == null ? null : value(parser));
+    return new JsonTree(parser.currentToken() == null ? null : READER.read(parser));
   }
 
   /** Why a text is not JSON, without Jackson's references to its own settings. */
@@ -67,32 +94,6 @@ public record JsonTree(@Nullable Object value) {
     return String.valueOf(failure.getOriginalMessage())
         .replaceAll(
             ", from `[^`]*`|Source: REDACTED[^;]*; |: enable `.*| \\(not recognized .*", "");
-  }
-
-  private static @Nullable Object value(JsonParser parser) throws IOException {
-    return switch (parser.currentToken()) {
-      case START_OBJECT -> {
-        Map<String, @Nullable Object> map = new LinkedHashMap<>();
-        String name;
-        while ((name = parser.nextFieldName()) != null) {
-          parser.nextToken();
-          map.put(name, value(parser));
-        }
-        yield map;
-      }
-      case START_ARRAY -> {
-        List<@Nullable Object> list = new ArrayList<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-          list.add(value(parser));
-        }
-        yield list;
-      }
-      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new BigDecimal(parser.getText());
-      case VALUE_TRUE -> true;
-      case VALUE_FALSE -> false;
-      case VALUE_NULL -> null;
-      default -> parser.getText();
-    };
   }
 
   /** The member {@code name} of an object. */
@@ -145,37 +146,6 @@ public record JsonTree(@Nullable Object value) {
 
   /** The value as JSON on one line. */
   public String json() {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      write(json, value);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return text.toString();
-  }
-
-  private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
-    switch (value) {
-      case null -> json.writeNull();
-      case Map<?, ?> map -> {
-        json.writeStartObject();
-        for (Map.Entry<?, ?> member : map.entrySet()) {
-          json.writeFieldName(String.valueOf(member.getKey()));
-          write(json, member.getValue());
-        }
-        json.writeEndObject();
-      }
-      case List<?> list -> {
-        json.writeStartArray();
-        for (Object element : list) {
-          write(json, element);
-        }
-        json.writeEndArray();
-      }
-      case Boolean truth -> json.writeBoolean(truth);
-      case BigDecimal number -> json.writeNumber(number);
-      case JsonTree tree -> write(json, tree.value);
-      default -> json.writeString(value.toString());
-    }
+    return WRITER.toText(value);
   }
 }

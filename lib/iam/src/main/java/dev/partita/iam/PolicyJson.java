@@ -3,11 +3,13 @@ package dev.partita.iam;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.partita.json.Nulls;
+import dev.partita.json.TreeReader;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the JSON of a policy into maps, lists and strings. */
 final class PolicyJson {
@@ -17,6 +19,8 @@ final class PolicyJson {
   /** Field names are not shared between documents, so that they cannot fill a symbol table. */
   private static final JsonFactory JSON =
       JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
+
+  private static final TreeReader READER = new Grammar();
 
   /** A number or boolean. Only conditions accept them, as text. */
   record Scalar(String text) {}
@@ -29,11 +33,8 @@ final class PolicyJson {
           "The policy contains characters above U+00FF; write them as JSON escapes");
     }
     try (JsonParser parser = JSON.createParser(json)) {
-      if (parser.nextToken() == null) {
-        throw invalidJson();
-      }
-      Object value = value(parser, 1);
-      if (parser.nextToken() != null) {
+      Object value = READER.readDocument(parser);
+      if (value == null) {
         throw invalidJson();
       }
       return value;
@@ -42,31 +43,36 @@ final class PolicyJson {
     }
   }
 
-  private static Object value(JsonParser parser, int depth) throws IOException {
-    JsonToken token = parser.currentToken();
-    if (depth > DEPTH_MAX || token == JsonToken.VALUE_NULL) {
-      throw syntaxError(parser);
+  /** Rejects nulls, duplicates and excessive depth at their position. */
+  private static final class Grammar extends TreeReader {
+    Grammar() {
+      super(Nulls.KEEP);
     }
-    if (token == JsonToken.START_OBJECT) {
-      Map<String, Object> members = new LinkedHashMap<>();
-      while (parser.nextToken() != JsonToken.END_OBJECT) {
-        String name = parser.currentName();
-        if (members.containsKey(name)) {
-          throw syntaxError(parser);
-        }
-        parser.nextToken();
-        members.put(name, value(parser, depth + 1));
+
+    @Override
+    protected void checkValue(JsonParser parser) {
+      JsonToken token = parser.currentToken();
+      // The parser has already entered an object or list at its first token.
+      int level = parser.getParsingContext().getNestingDepth() + (token.isStructStart() ? 0 : 1);
+      if (level > DEPTH_MAX || token == JsonToken.VALUE_NULL) {
+        throw syntaxError(parser);
       }
-      return members;
     }
-    if (token == JsonToken.START_ARRAY) {
-      List<Object> elements = new ArrayList<>();
-      while (parser.nextToken() != JsonToken.END_ARRAY) {
-        elements.add(value(parser, depth + 1));
+
+    @Override
+    protected @Nullable Object scalar(JsonParser parser) throws IOException {
+      JsonToken token = parser.currentToken();
+      return token.isNumeric() || token.isBoolean()
+          ? new Scalar(parser.getText())
+          : super.scalar(parser);
+    }
+
+    @Override
+    protected void checkName(JsonParser parser, Map<String, ?> earlier) throws IOException {
+      if (earlier.containsKey(parser.currentName())) {
+        throw syntaxError(parser);
       }
-      return elements;
     }
-    return token == JsonToken.VALUE_STRING ? parser.getText() : new Scalar(parser.getText());
   }
 
   private static PolicyException invalidJson() {

@@ -3,10 +3,11 @@
  * API, which are streamed. A tree consists of maps with string keys, lists, strings, numbers and
  * booleans. Members keep their order.
  *
- * <p>{@code TreeReader} and {@code TreeWriter} convert between trees and Jackson's tokens, so they
- * also serve CBOR. {@code TypedMembers} reads the members of an object by type, and {@code
- * RecordCodec} converts between an object and a record. Limits belong to the caller's {@code
- * JsonFactory}, and error texts to the caller.
+ * <p>{@link dev.partita.json.TreeReader} and {@link dev.partita.json.TreeWriter} convert between
+ * trees and Jackson's tokens, so they also serve CBOR. {@link dev.partita.json.TypedMembers} reads
+ * the members of an object by type, and {@link dev.partita.json.RecordCodec} converts between an
+ * object and a record. Limits belong to the caller's {@code JsonFactory}, and error texts to the
+ * caller.
  *
  * <p>The package uses only jackson-core. Initializing jackson-databind takes hundreds of
  * milliseconds, which neither the start of a server nor a short command can afford.

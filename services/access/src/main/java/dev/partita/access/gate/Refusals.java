@@ -1,20 +1,21 @@
 package dev.partita.access.gate;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import dev.partita.access.identity.Members;
 import dev.partita.access.signature.AuthenticationException;
 import dev.partita.access.signature.AuthenticationException.Kind;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RouteTable;
+import dev.partita.json.Nulls;
+import dev.partita.json.TreeReader;
+import dev.partita.json.TreeWriter;
+import dev.partita.json.TreeWriter.Layout;
 import dev.partita.model.api.ErrorType;
 import dev.partita.protocol.shape.ApiModel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -27,8 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class Refusals {
   private static final String JSON_1_0 = "application/x-amz-json-1.0";
   private static final String CORAL = "com.amazon.coral.service#";
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+  private static final JsonFactory JSON = new JsonFactory();
+  private static final TreeReader READER = new TreeReader(Nulls.KEEP);
+  private static final TreeWriter WRITER = new TreeWriter(JSON, Nulls.KEEP, Layout.COMPACT);
 
   /** The JSON of a larger body is not checked for a caller that is not authenticated. */
   private static final int CHECKED_BYTES_MAX = 4096;
@@ -97,8 +99,9 @@ final class Refusals {
   }
 
   private static boolean isJson(byte[] body) {
-    try {
-      return JSON.readTree(body) != null;
+    try (JsonParser parser = JSON.createParser(body)) {
+      var _ = READER.readDocument(parser);
+      return true;
     } catch (IOException broken) {
       return false;
     }
@@ -131,11 +134,7 @@ final class Refusals {
   }
 
   private static HttpResponse json(int status, String contentType, Map<String, ?> members) {
-    try {
-      return new HttpResponse(status, contentType, JSON.writeValueAsBytes(members));
-    } catch (JsonProcessingException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    return new HttpResponse(status, contentType, WRITER.toBytes(members));
   }
 
   /** A CBOR map of strings (RFC 8949): its head, then each string with a length of four bytes. */

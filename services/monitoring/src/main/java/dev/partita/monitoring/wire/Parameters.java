@@ -1,5 +1,6 @@
 package dev.partita.monitoring.wire;
 
+import dev.partita.json.TypedMembers;
 import dev.partita.monitoring.wire.ServiceException.Kind;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -18,11 +19,26 @@ import org.jspecify.annotations.Nullable;
 public final class Parameters {
   private static final double MILLIS = 1_000;
 
+  private static final TypedMembers.Errors<ServiceException> ERRORS =
+      new TypedMembers.Errors<>() {
+        @Override
+        public ServiceException missing(String name) {
+          return new ServiceException(Kind.MISSING, "The parameter " + name + " is required.");
+        }
+
+        @Override
+        public ServiceException wrongType(String name, @Nullable Object value, Class<?> expected) {
+          return wrong(name, value);
+        }
+      };
+
   private final Map<?, ?> members;
+  private final TypedMembers<ServiceException> typed;
 
   /** The members of a structure that was read by {@link TreeCodec}. */
   public Parameters(Map<?, ?> members) {
     this.members = members;
+    this.typed = new TypedMembers<>(members, ERRORS);
   }
 
   /** All members, by name. */
@@ -34,18 +50,14 @@ public final class Parameters {
 
   /** Whether a member is there. */
   public boolean has(String name) {
-    return members.get(name) != null;
+    return typed.has(name);
   }
 
   private Object required(String name) {
-    Object value = members.get(name);
-    if (value == null) {
-      throw new ServiceException(Kind.MISSING, "The parameter " + name + " is required.");
-    }
-    return value;
+    return typed.required(name, Object.class);
   }
 
-  private static ServiceException wrong(String name, Object value) {
+  private static ServiceException wrong(String name, @Nullable Object value) {
     return new ServiceException(
         Kind.INVALID_VALUE, "The value " + value + " for parameter " + name + " is invalid.");
   }
@@ -112,30 +124,13 @@ public final class Parameters {
 
   /** A structure that must be there. */
   public Parameters structure(String name) {
-    Object value = required(name);
-    if (value instanceof Map<?, ?> map) {
-      return new Parameters(map);
-    }
-    throw wrong(name, value);
-  }
-
-  private List<?> list(String name) {
-    Object value = members.get(name);
-    if (value == null) {
-      return List.of();
-    } else if (value instanceof List<?> list) {
-      return list;
-    }
-    throw wrong(name, value);
+    return new Parameters(typed.required(name, Map.class));
   }
 
   /** A list of structures; empty if it is missing. */
   public List<Parameters> structures(String name) {
     List<Parameters> structures = new ArrayList<>();
-    for (Object element : list(name)) {
-      if (!(element instanceof Map<?, ?> map)) {
-        throw wrong(name, element);
-      }
+    for (Map<?, ?> map : typed.list(name, Map.class)) {
       structures.add(new Parameters(map));
     }
     return structures;
@@ -143,6 +138,6 @@ public final class Parameters {
 
   /** A list of texts; empty if it is missing. */
   public List<String> texts(String name) {
-    return list(name).stream().map(Object::toString).toList();
+    return typed.list(name, Object.class).stream().map(Object::toString).toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.partita.protocol.model.reduce;
 
+import dev.partita.json.TypedMembers;
 import dev.partita.protocol.model.reduce.ShapeDraft.MemberDraft;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -25,29 +26,26 @@ final class ModelDraft {
   record OperationDraft(String targetPrefix, String input) {}
 
   /** Takes the shapes that the inputs of the service's operations refer to, directly or not. */
-  static ModelDraft of(Map<String, Object> smithy) {
-    Map<String, Object> sources = JsonTree.object(smithy, "shapes");
+  static ModelDraft of(TypedMembers<RuntimeException> smithy) {
+    TypedMembers<RuntimeException> sources = smithy.object("shapes");
     ModelDraft model = new ModelDraft();
-    Map<String, Object> service = Map.of();
-    for (Object shape : sources.values()) {
-      Map<String, Object> candidate = JsonTree.object(shape);
-      if ("service".equals(candidate.get("type"))) {
-        service = candidate;
-      }
-    }
+    String service =
+        sources.names().stream()
+            .filter(id -> "service".equals(sources.object(id).optional("type", String.class)))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("the API model has no service"));
     ArrayDeque<String> waiting = new ArrayDeque<>();
-    for (Object operation : JsonTree.list(service, "operations")) {
-      String id = JsonTree.string(JsonTree.object(operation), "target");
-      String input =
-          JsonTree.string(JsonTree.object(JsonTree.object(sources, id), "input"), "target");
+    for (TypedMembers<RuntimeException> operation : sources.object(service).objects("operations")) {
+      String id = target(operation);
+      String input = target(sources.object(id).object("input"));
       model.operations.put(localName(id), new OperationDraft(DYNAMODB, localName(input)));
       waiting.add(input);
     }
     Set<String> seen = new LinkedHashSet<>(waiting);
     while (!waiting.isEmpty()) {
       String id = waiting.remove();
-      Map<String, Object> source = JsonTree.object(sources, id);
-      ShapeDraft shape = source.isEmpty() ? prelude(id) : shape(id, source);
+      TypedMembers<RuntimeException> source = sources.object(id);
+      ShapeDraft shape = sources.has(id) ? shape(id, source) : prelude(id);
       model.shapes.put(shape.name, shape);
       for (String target : targetIds(source)) {
         if (seen.add(target)) {
@@ -89,57 +87,63 @@ final class ModelDraft {
     return out.toString();
   }
 
-  private static List<String> targetIds(Map<String, Object> source) {
-    if ("enum".equals(source.get("type"))) {
+  private static List<String> targetIds(TypedMembers<RuntimeException> source) {
+    if ("enum".equals(source.optional("type", String.class))) {
       return List.of();
     }
     LinkedHashSet<String> ids = new LinkedHashSet<>();
     for (String role : List.of("member", "key", "value")) {
-      if (source.containsKey(role)) {
-        ids.add(JsonTree.string(JsonTree.object(source, role), "target"));
+      if (source.has(role)) {
+        ids.add(target(source.object(role)));
       }
     }
-    for (Object member : JsonTree.object(source, "members").values()) {
-      ids.add(JsonTree.string(JsonTree.object(member), "target"));
+    TypedMembers<RuntimeException> members = source.object("members");
+    for (String name : members.names()) {
+      ids.add(target(members.object(name)));
     }
     return List.copyOf(ids);
   }
 
-  private static ShapeDraft shape(String id, Map<String, Object> source) {
-    ShapeDraft shape = new ShapeDraft(localName(id), JsonTree.string(source, "type"));
-    Map<String, Object> traits = JsonTree.object(source, "traits");
-    bounds(shape, JsonTree.object(traits, TRAIT + "length"));
-    bounds(shape, JsonTree.object(traits, TRAIT + "range"));
-    if (traits.get(TRAIT + "pattern") instanceof String pattern) {
+  private static ShapeDraft shape(String id, TypedMembers<RuntimeException> source) {
+    ShapeDraft shape = new ShapeDraft(localName(id), source.required("type", String.class));
+    TypedMembers<RuntimeException> traits = source.object("traits");
+    bounds(shape, traits.object(TRAIT + "length"));
+    bounds(shape, traits.object(TRAIT + "range"));
+    if (traits.optional(TRAIT + "pattern", Object.class) instanceof String pattern) {
       shape.pattern = pattern;
     }
-    if (source.containsKey("member")) {
-      shape.element = targetName(JsonTree.object(source, "member"));
+    if (source.has("member")) {
+      shape.element = targetName(source.object("member"));
     }
-    if (source.containsKey("key")) {
-      shape.key = targetName(JsonTree.object(source, "key"));
-      shape.element = targetName(JsonTree.object(source, "value"));
+    if (source.has("key")) {
+      shape.key = targetName(source.object("key"));
+      shape.element = targetName(source.object("value"));
     }
-    for (Map.Entry<String, Object> entry : JsonTree.object(source, "members").entrySet()) {
-      Map<String, Object> member = JsonTree.object(entry.getValue());
-      Map<String, Object> memberTraits = JsonTree.object(member, "traits");
+    TypedMembers<RuntimeException> members = source.object("members");
+    for (String name : members.names()) {
+      TypedMembers<RuntimeException> member = members.object(name);
+      TypedMembers<RuntimeException> memberTraits = member.object("traits");
       if (shape.kind.equals("enum")) {
         shape.values.add(
-            memberTraits.get(TRAIT + "enumValue") instanceof String value ? value : entry.getKey());
+            memberTraits.optional(TRAIT + "enumValue", Object.class) instanceof String value
+                ? value
+                : name);
       } else {
-        boolean required = memberTraits.containsKey(TRAIT + "required");
-        shape.members.add(new MemberDraft(entry.getKey(), targetName(member), required));
+        boolean required = memberTraits.has(TRAIT + "required");
+        shape.members.add(new MemberDraft(name, targetName(member), required));
       }
     }
     return shape;
   }
 
-  private static void bounds(ShapeDraft shape, Map<String, Object> bounds) {
-    if (bounds.get("min") instanceof Long min) {
-      shape.min = min;
+  private static void bounds(ShapeDraft shape, TypedMembers<RuntimeException> bounds) {
+    Object min = bounds.optional("min", Object.class);
+    if (min instanceof Integer || min instanceof Long) {
+      shape.min = ((Number) min).longValue();
     }
-    if (bounds.get("max") instanceof Long max) {
-      shape.max = max;
+    Object max = bounds.optional("max", Object.class);
+    if (max instanceof Integer || max instanceof Long) {
+      shape.max = ((Number) max).longValue();
     }
   }
 
@@ -158,8 +162,12 @@ final class ModelDraft {
     };
   }
 
-  private static String targetName(Map<String, Object> reference) {
-    return localName(JsonTree.string(reference, "target"));
+  private static String targetName(TypedMembers<RuntimeException> reference) {
+    return localName(target(reference));
+  }
+
+  private static String target(TypedMembers<RuntimeException> reference) {
+    return reference.required("target", String.class);
   }
 
   private static String localName(String id) {

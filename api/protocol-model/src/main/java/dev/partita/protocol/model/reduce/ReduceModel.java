@@ -1,9 +1,15 @@
 package dev.partita.protocol.model.reduce;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import dev.partita.json.Nulls;
+import dev.partita.json.TreeReader;
+import dev.partita.json.TypedMembers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the reduced model. Arguments: version of the model, file to write, overlay files. */
 public final class ReduceModel {
@@ -28,7 +34,24 @@ public final class ReduceModel {
       if (source == null) {
         throw new IOException("not on the class path: " + MODEL);
       }
-      return ModelDraft.of(JsonTree.readObject(source));
+      try (JsonParser parser = new JsonFactory().createParser(source)) {
+        parser.nextToken();
+        return ModelDraft.of(
+            new TypedMembers<>(new TreeReader(Nulls.OMIT).readObject(parser), new ModelErrors()));
+      }
+    }
+  }
+
+  private static final class ModelErrors implements TypedMembers.Errors<RuntimeException> {
+    @Override
+    public RuntimeException missing(String name) {
+      return new IllegalArgumentException("the API model lacks a member " + name);
+    }
+
+    @Override
+    public RuntimeException wrongType(String name, @Nullable Object value, Class<?> expected) {
+      return new IllegalArgumentException(
+          name + " in the API model is not a " + expected.getSimpleName() + ": " + value);
     }
   }
 }
