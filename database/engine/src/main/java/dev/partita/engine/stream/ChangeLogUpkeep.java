@@ -16,6 +16,8 @@ import dev.partita.engine.group.SideFlow;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.TaskRunner;
+import dev.partita.engine.task.TaskSettings;
 import dev.partita.storage.DamagedFileException;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeLogUpkeep {
   private final Groups groups;
   private final StreamRetention retention;
-  private final StreamExpiry expiry;
+  private final TaskRunner<StreamExpiry> expiry;
   private final SideFlow upkeep;
 
   /**
@@ -50,7 +52,11 @@ public final class ChangeLogUpkeep {
     this.groups = groups;
     this.retention = new StreamRetention(serviceClock, settings.retention().toMillis());
     this.expiry =
-        new StreamExpiry(catalog, serviceClock, scheduler, settings, forgetter, retention);
+        new TaskRunner<>(
+            TaskSettings.of("stream expiry", scheduler),
+            catalog.taskOwner(),
+            (_, context) ->
+                new StreamExpiry(catalog, serviceClock, context, settings, forgetter, retention));
     this.upkeep =
         new SideFlow(
             "change log maintenance",
@@ -62,7 +68,7 @@ public final class ChangeLogUpkeep {
   /** Starts the upkeep on the leader of each group; it ends with the scheduler. */
   public void start() {
     groups.attach(upkeep);
-    expiry.begin();
+    expiry.start();
   }
 
   /**

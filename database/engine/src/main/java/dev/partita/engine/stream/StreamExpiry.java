@@ -1,28 +1,25 @@
 package dev.partita.engine.stream;
 
 import dev.partita.base.Clock;
-import dev.partita.base.Scheduler;
 import dev.partita.engine.metadata.DeletedTable;
 import dev.partita.engine.metadata.RetiredPartition;
 import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes streams and retired partitions whose retention has ended, while this node leads the
  * metadata group: no other node can change tables.
  */
-final class StreamExpiry {
-  private static final Logger LOGGER = LoggerFactory.getLogger(StreamExpiry.class);
-
+final class StreamExpiry implements Task {
   private final TableCatalog catalog;
   private final Clock serviceClock;
-  private final Scheduler scheduler;
+  private final TaskContext context;
   private final UpkeepSettings settings;
   private final StreamForgetter forgetter;
   private final StreamRetention retention;
@@ -30,34 +27,24 @@ final class StreamExpiry {
   StreamExpiry(
       TableCatalog catalog,
       Clock serviceClock,
-      Scheduler scheduler,
+      TaskContext context,
       UpkeepSettings settings,
       StreamForgetter forgetter,
       StreamRetention retention) {
     this.catalog = catalog;
     this.serviceClock = serviceClock;
-    this.scheduler = scheduler;
+    this.context = context;
     this.settings = settings;
     this.forgetter = forgetter;
     this.retention = retention;
   }
 
-  /** Looks at all tables now and then, until the scheduler ends. */
-  void begin() {
-    scheduler.schedule(this::look, settings.pollInterval().toMillis());
-  }
-
-  private void look() {
-    try {
-      if (catalog.isLed()) {
-        long now = serviceClock.wallMillis();
-        catalog.tables().values().forEach(table -> forget(table, now));
-        forgetDeleted(now);
-      }
-    } catch (RuntimeException defect) {
-      LOGGER.error("failed to expire old streams", defect);
-    }
-    begin();
+  @Override
+  public long step() {
+    long now = serviceClock.wallMillis();
+    catalog.tables().values().forEach(table -> forget(table, now));
+    forgetDeleted(now);
+    return settings.pollInterval().toMillis();
   }
 
   /** One call for each name, however many tables had it. */
@@ -72,6 +59,12 @@ final class StreamExpiry {
       }
     }
     for (TableDescriptor table : tables.values()) {
+      forgetStreams(table, before);
+    }
+  }
+
+  private void forgetStreams(TableDescriptor table, long before) {
+    if (!context.isOver()) {
       forgetter.forgetStreams(table, before);
     }
   }
@@ -103,7 +96,7 @@ final class StreamExpiry {
       }
     }
     if (before > 0) {
-      forgetter.forgetStreams(table, before);
+      forgetStreams(table, before);
     }
   }
 }
