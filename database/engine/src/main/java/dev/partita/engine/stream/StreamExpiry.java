@@ -42,7 +42,8 @@ final class StreamExpiry implements Task {
   @Override
   public long step() {
     long now = serviceClock.wallMillis();
-    catalog.tables().values().forEach(table -> forget(table, now));
+    // The system table has no stream, but its retired partitions keep a draining group in use.
+    catalog.allTables().values().forEach(table -> forget(table, now));
     forgetDeleted(now);
     return settings.pollInterval().toMillis();
   }
