@@ -6,6 +6,8 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.task.TaskRunner;
+import dev.partita.engine.task.TaskSettings;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -24,7 +26,7 @@ public final class PlacementKeeper {
   private final Scheduler scheduler;
   private final Clock clock;
   private final PlacementSettings settings;
-  private final PlacementLoop placementLoop;
+  private final TaskRunner<PlacementLoop> placement;
   private final ReplicaLoop replicaLoop;
   private boolean isRemoved;
   private final Map<Integer, MemberLoop> memberLoops = new ConcurrentHashMap<>();
@@ -51,22 +53,30 @@ public final class PlacementKeeper {
     this.scheduler = scheduler;
     this.clock = clock;
     this.settings = settings;
-    this.placementLoop = new PlacementLoop(catalog, isReachable, clock, settings);
+    this.placement =
+        new TaskRunner<>(
+            TaskSettings.of("replica placement", scheduler),
+            catalog.taskOwner(),
+            (_, context) -> new PlacementLoop(catalog, isReachable, context, clock, settings));
     this.replicaLoop = new ReplicaLoop(here, replicas, background);
   }
 
   /** Looks now and at each interval from now on. */
   public void start() {
+    placement.start();
+    lookRegularly();
+  }
+
+  private void lookRegularly() {
     try {
       look();
     } catch (RuntimeException defect) {
       LOGGER.error("Replica reconciliation failed", defect);
     }
-    scheduler.schedule(this::start, settings.interval().toMillis());
+    scheduler.schedule(this::lookRegularly, settings.interval().toMillis());
   }
 
   private void look() {
-    placementLoop.look();
     Membership membership = catalog.membership();
     ClusterNode self = membership.find(here);
     if (self == null || !self.isMember()) {

@@ -6,6 +6,8 @@ import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.PlacementPlan;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,15 +19,17 @@ import org.slf4j.LoggerFactory;
  * While this node leads the metadata group: stores where the replicas of all groups should be, each
  * time nodes have come or gone.
  */
-final class PlacementLoop {
+final class PlacementLoop implements Task {
   private static final Logger LOGGER = LoggerFactory.getLogger(PlacementLoop.class);
 
   private final TableCatalog catalog;
   private final Predicate<NodeId> isReachable;
+  private final TaskContext context;
   private final Clock clock;
+  private final long intervalMillis;
   private final long replaceAfterNanos;
 
-  /** Since when each node has been out of reach; empty while another node leads. */
+  /** Since when each node has been out of reach, as far as this leadership has seen. */
   private final Map<NodeId, Long> missingSince = new HashMap<>();
 
   /** Needs no change while no node is away. Planning a large cluster every second would be slow. */
@@ -34,19 +38,26 @@ final class PlacementLoop {
   PlacementLoop(
       TableCatalog catalog,
       Predicate<NodeId> isReachable,
+      TaskContext context,
       Clock clock,
       PlacementSettings settings) {
     this.catalog = catalog;
     this.isReachable = isReachable;
+    this.context = context;
     this.clock = clock;
+    this.intervalMillis = settings.interval().toMillis();
     this.replaceAfterNanos = settings.replaceAfter().toNanos();
   }
 
-  /** Looks once. Not thread-safe. */
-  void look() {
+  @Override
+  public long step() {
+    look();
+    return intervalMillis;
+  }
+
+  private void look() {
     Membership present = catalog.membership();
-    if (!catalog.isLed() || catalog.groupCount() == 0 || present.members().isEmpty()) {
-      missingSince.clear();
+    if (catalog.groupCount() == 0 || present.members().isEmpty()) {
       return;
     }
     List<NodeId> away = away(present);
@@ -57,8 +68,11 @@ final class PlacementLoop {
     if (next.equals(present)) {
       settled = away.isEmpty() ? present : Membership.NONE;
     } else {
+      // The change goes to the current leadership, which may be a later one.
       catalog.changeMembership(
-          latest -> PlacementPlan.next(latest, catalog.groupCount(), away), _ -> {});
+          latest ->
+              context.isOver() ? latest : PlacementPlan.next(latest, catalog.groupCount(), away),
+          _ -> {});
     }
   }
 

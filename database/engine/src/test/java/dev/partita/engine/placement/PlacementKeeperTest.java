@@ -2,6 +2,7 @@ package dev.partita.engine.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
@@ -22,6 +23,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -240,6 +243,58 @@ class PlacementKeeperTest {
     assertTrue((voters(0) + voters(1) + voters(2)).contains("b"));
     pass(Duration.ofMinutes(3));
     assertEquals("acd acd acd", voters(0) + " " + voters(1) + " " + voters(2));
+  }
+
+  @Test
+  void aNewLeadershipTimesAnAbsenceFromItsOwnStart() {
+    start("d", "b", Set.of());
+    pass(Duration.ofMinutes(2));
+    unreachable.add(new NodeId("b"));
+    groups.values().forEach(group -> group.leader = new NodeId("c"));
+    pass(Duration.ofMinutes(9));
+    Membership before = catalog.membership();
+    metadata.metadataLog.follow("elsewhere");
+    metadata.metadataLog.lead();
+    pass(Duration.ofMinutes(9));
+    assertEquals(before, catalog.membership());
+    pass(Duration.ofMinutes(3));
+    assertEquals("acd acd acd", voters(0) + " " + voters(1) + " " + voters(2));
+  }
+
+  @Test
+  void aLookOfAnEarlierLeadershipStoresNothing() {
+    start("d", "b", Set.of());
+    pass(Duration.ofMinutes(2));
+    Membership before = catalog.membership();
+    NodeId lost = new NodeId("b");
+    AtomicBoolean isDeposing = new AtomicBoolean();
+    Predicate<NodeId> isReachable =
+        node -> {
+          if (isDeposing.getAndSet(false)) {
+            metadata.metadataLog.follow("elsewhere");
+            metadata.metadataLog.lead();
+          }
+          return !node.equals(lost);
+        };
+    // A keeper that is no member runs only the placement, so that is what asks.
+    NodeId outsider = new NodeId("z");
+    new PlacementKeeper(
+            outsider,
+            catalog,
+            new Replicas(outsider, new TreeSet<>()),
+            isReachable,
+            scheduler,
+            Runnable::run,
+            metadata.clock,
+            PlacementSettings.DEFAULT.replacingAfter(REPLACE_AFTER))
+        .start();
+    pass(REPLACE_AFTER);
+    isDeposing.set(true);
+    pass(Duration.ofSeconds(1));
+    assertFalse(isDeposing.get());
+    assertEquals(before, catalog.membership());
+    pass(REPLACE_AFTER.plusSeconds(1));
+    assertNotEquals(before, catalog.membership());
   }
 
   @Test
