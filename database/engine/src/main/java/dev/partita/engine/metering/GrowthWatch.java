@@ -11,6 +11,12 @@ import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.Throughput;
+import dev.partita.engine.task.Ownership;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskGroup;
+import dev.partita.engine.task.TaskRunner;
+import dev.partita.engine.task.TaskSettings;
 
 /**
  * Splits partitions that have become too large, and those of tables and indexes that have got more
@@ -25,7 +31,7 @@ public final class GrowthWatch {
   private static final long LOOK_MILLIS = 1_000;
 
   /** Partitions grow slowly, and there may be many. */
-  private static final int LOOKS_BETWEEN_SIZES = 60;
+  private static final long SIZES_MILLIS = 60_000;
 
   private final TableCatalog catalog;
   private final Groups groups;
@@ -33,8 +39,6 @@ public final class GrowthWatch {
   private final PartitionSplitter splitter;
   private final Scheduler scheduler;
   private final long partitionBytesMax;
-  private long versionLookedAt = -1;
-  private int looks;
 
   /**
    * Watches all tables.
@@ -58,20 +62,38 @@ public final class GrowthWatch {
 
   /** Begins to look, once a second. */
   public void start() {
-    scheduler.schedule(this::look, LOOK_MILLIS);
+    new TaskRunner<>(
+            TaskSettings.of("splits for throughput", scheduler),
+            catalog.taskOwner(),
+            (_, context) -> new ThroughputSplits(context))
+        .start();
+    TaskGroup local = new TaskGroup(TaskSettings.of("splits", scheduler), Ownership.LOCAL);
+    scheduler.schedule(() -> local.ensure("for size", _ -> this::splitLarge), LOOK_MILLIS);
   }
 
-  private void look() {
-    long version = catalog.version();
-    if (catalog.isLed() && version != versionLookedAt) {
-      // Each split changes the catalog, so that the next look finds what is still missing.
-      versionLookedAt = version;
-      catalog.tables().values().stream().filter(TableDescriptor::servesItems).forEach(this::grow);
+  /** The part that runs on the metadata leader. */
+  private final class ThroughputSplits implements Task {
+    private final TaskContext context;
+    private long versionLookedAt = -1;
+
+    ThroughputSplits(TaskContext context) {
+      this.context = context;
     }
-    if (looks++ % LOOKS_BETWEEN_SIZES == 0) {
-      groups.all().stream().filter(ReplicationGroup::isLeading).forEach(this::splitLarge);
+
+    @Override
+    public long step() {
+      long version = catalog.version();
+      if (version != versionLookedAt) {
+        for (TableDescriptor table : catalog.tables().values()) {
+          if (table.servesItems() && !context.isOver()) {
+            grow(table);
+          }
+        }
+        // Each split changes the catalog, so that the next look finds what is still missing.
+        versionLookedAt = version;
+      }
+      return LOOK_MILLIS;
     }
-    scheduler.schedule(this::look, LOOK_MILLIS);
   }
 
   private void grow(TableDescriptor table) {
@@ -97,6 +119,11 @@ public final class GrowthWatch {
     if (middle != null) {
       splitter.split(map.tableId(), map.partitions().get(widest).partition(), middle);
     }
+  }
+
+  private long splitLarge() {
+    groups.all().stream().filter(ReplicationGroup::isLeading).forEach(this::splitLarge);
+    return SIZES_MILLIS;
   }
 
   private void splitLarge(ReplicationGroup group) {

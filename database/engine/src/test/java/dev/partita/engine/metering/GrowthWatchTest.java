@@ -32,6 +32,7 @@ class GrowthWatchTest {
   private final MemoryNode node = new MemoryNode(1);
   private final TableDescriptor table = node.create("table", 4, DerivedData.NONE);
   private final List<PartitionId> split = new ArrayList<>();
+  private Runnable afterSplit = () -> {};
 
   @BeforeEach
   void watch() {
@@ -39,7 +40,10 @@ class GrowthWatchTest {
             node.catalog(),
             node.groups(),
             new Capacities(node.serviceClock, Capacities.Settings.OBSERVED),
-            (_, partition, _) -> split.add(partition),
+            (_, partition, _) -> {
+              split.add(partition);
+              afterSplit.run();
+            },
             node.scheduler,
             BYTES_MAX)
         .start();
@@ -83,7 +87,51 @@ class GrowthWatchTest {
   }
 
   @Test
+  void aSplitThatADepositionLostIsRequestedByTheNextLeadership() {
+    provision(9_000, 1_001, null);
+    node.metadataLog.follow("elsewhere");
+    node.scheduler.advance(Duration.ofSeconds(10));
+    assertEquals(1, split.size());
+    node.metadataLog.lead();
+    node.scheduler.advance(Duration.ofSeconds(10));
+    assertEquals(2, split.size());
+  }
+
+  @Test
+  void aLeaderThatIsDeposedDuringALookRequestsNoFurtherSplit() {
+    node.create("small", 1, DerivedData.NONE);
+    afterSplit = () -> node.metadataLog.follow("elsewhere");
+    provision(9_000, 1_001, null);
+    assertEquals(1, split.size());
+  }
+
+  @Test
+  void aFailedLookIsRetried() {
+    afterSplit =
+        () -> {
+          afterSplit = () -> {};
+          throw new IllegalStateException("defect");
+        };
+    provision(9_000, 1_001, null);
+    assertEquals(2, split.size());
+  }
+
+  @Test
   void aLargePartitionIsSplit() {
+    fillLastPartition();
+    node.scheduler.advance(Duration.ofSeconds(61));
+    assertEquals(List.of(table.partitions().getLast().partition()), split);
+  }
+
+  @Test
+  void aGroupsLeaderReportsALargePartitionWithoutLeadingTheMetadata() {
+    node.metadataLog.follow("elsewhere");
+    fillLastPartition();
+    node.scheduler.advance(Duration.ofSeconds(61));
+    assertEquals(List.of(table.partitions().getLast().partition()), split);
+  }
+
+  private void fillLastPartition() {
     for (int number = 0; number < 120; number++) {
       byte[] p = ("item" + number).getBytes(StandardCharsets.UTF_8);
       byte[] key = ItemKeyFormat.encode(table.tableId(), p, new byte[0]);
@@ -103,7 +151,5 @@ class GrowthWatchTest {
                     _ -> {}));
       }
     }
-    node.scheduler.advance(Duration.ofSeconds(61));
-    assertEquals(List.of(table.partitions().getLast().partition()), split);
   }
 }
