@@ -13,6 +13,10 @@ import dev.partita.engine.metadata.GroupUse;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.placement.GroupHosts.Capacity;
 import dev.partita.engine.placement.GroupHosts.ReplicaState;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskRunner;
+import dev.partita.engine.task.TaskSettings;
 import dev.partita.replication.AppendOutcome;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +56,6 @@ public final class GroupChanges {
 
   /** The groups that this node is founding. */
   private final Set<Integer> founding = ConcurrentHashMap.newKeySet();
-
-  /** The draining groups whose replicas are being asked. */
-  private final Set<Integer> inspecting = ConcurrentHashMap.newKeySet();
-
-  private final AtomicBoolean isSurveying = new AtomicBoolean();
-  private long rounds;
 
   /** {@link #start} begins the background work. */
   public GroupChanges(
@@ -220,76 +218,99 @@ public final class GroupChanges {
 
   /** From now on, every second: retires what can be retired, and learns the nodes' limits. */
   public void start() {
-    try {
-      if (refusal() == null) {
+    new TaskRunner<>(
+            TaskSettings.of("group maintenance", scheduler),
+            catalog.taskOwner(),
+            (_, context) -> new Maintenance(context))
+        .start();
+  }
+
+  /** The background work of one leadership. */
+  private final class Maintenance implements Task {
+    private final TaskContext context;
+
+    /** The draining groups whose replicas are being asked. */
+    private final Set<Integer> inspecting = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean isSurveying = new AtomicBoolean();
+    private long rounds;
+
+    Maintenance(TaskContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public long step() {
+      if (catalog.format() >= GroupStatus.FORMAT) {
         Membership membership = catalog.membership();
         retireUnused(membership);
         learnLimits(membership);
       }
-    } catch (RuntimeException defect) {
-      LOGGER.error("Group maintenance failed", defect);
+      return ROUND_MILLIS;
     }
-    scheduler.schedule(this::start, ROUND_MILLIS);
-  }
 
-  private void retireUnused(Membership membership) {
-    Set<ReplicationGroupId> used = null;
-    for (int group : membership.groups(catalog.groupCount())) {
-      GroupStatus status = membership.status(group);
-      if (status.state() == State.FOUNDING && !founding.contains(group)) {
-        retire(group, status);
-      } else if (status.state() == State.DRAINING) {
-        used = used == null ? GroupUse.all(catalog) : used;
-        if (!used.contains(new ReplicationGroupId(group)) && inspecting.add(group)) {
-          retireIfEmpty(group, status, membership.placements().get(group));
+    private void retireUnused(Membership membership) {
+      Set<ReplicationGroupId> used = null;
+      for (int group : membership.groups(catalog.groupCount())) {
+        GroupStatus status = membership.status(group);
+        if (status.state() == State.FOUNDING && !founding.contains(group)) {
+          retire(group, status);
+        } else if (status.state() == State.DRAINING) {
+          used = used == null ? GroupUse.all(catalog) : used;
+          if (!used.contains(new ReplicationGroupId(group)) && inspecting.add(group)) {
+            retireIfEmpty(group, status, membership.placements().get(group));
+          }
         }
       }
     }
-  }
 
-  private void retireIfEmpty(int group, GroupStatus status, @Nullable Placement placement) {
-    List<NodeId> nodes = placement == null ? List.of(here) : placement.nodes();
-    var _ =
-        CompletableFuture.allOf(
-                nodes.stream()
-                    .map(node ->
-                        hosts
-                            .inspect(node, group)
-                            .thenAccept(state -> {
-                              if (state == ReplicaState.LEADING_EMPTY) {
-                                retire(group, status);
-                              }
-                            }))
-                    .toArray(CompletableFuture[]::new))
-            .whenComplete((_, _) -> inspecting.remove(group));
-  }
+    private void retireIfEmpty(int group, GroupStatus status, @Nullable Placement placement) {
+      List<NodeId> nodes = placement == null ? List.of(here) : placement.nodes();
+      var _ =
+          CompletableFuture.allOf(
+                  nodes.stream()
+                      .map(node ->
+                          hosts
+                              .inspect(node, group)
+                              .thenAccept(state -> {
+                                if (state == ReplicaState.LEADING_EMPTY) {
+                                  retire(group, status);
+                                }
+                              }))
+                      .toArray(CompletableFuture[]::new))
+              .whenComplete((_, _) -> inspecting.remove(group));
+    }
 
-  /** What was found out about the group holds only while its status is {@code seen}. */
-  private void retire(int group, GroupStatus seen) {
-    var _ =
-        change(
-                latest -> {
-                  if (!latest.status(group).equals(seen)) {
-                    throw new GroupChangeException("group " + group + " has changed");
-                  }
-                  return latest.with(group, seen.in(State.RETIRED));
-                })
-            .thenRun(() ->
-                LOGGER.info(
-                    "group {} is {}",
-                    group,
-                    seen.state() == State.FOUNDING ? "abandoned" : "retired"));
-  }
+    /**
+     * What was found out about the group holds only in this leadership, and while its status is
+     * {@code seen}.
+     */
+    private void retire(int group, GroupStatus seen) {
+      var _ =
+          change(
+                  latest -> {
+                    if (context.isOver() || !latest.status(group).equals(seen)) {
+                      throw new GroupChangeException("group " + group + " has changed");
+                    }
+                    return latest.with(group, seen.in(State.RETIRED));
+                  })
+              .thenRun(() ->
+                  LOGGER.info(
+                      "group {} is {}",
+                      group,
+                      seen.state() == State.FOUNDING ? "abandoned" : "retired"));
+    }
 
-  private void learnLimits(Membership membership) {
-    boolean isDue = rounds++ % ROUNDS_PER_SURVEY == 0;
-    List<NodeId> nodes =
-        membership.members().stream()
-            .filter(node -> isDue || node.replicasMax() == ClusterNode.UNKNOWN_LIMIT)
-            .map(ClusterNode::id)
-            .toList();
-    if (!nodes.isEmpty() && isSurveying.compareAndSet(false, true)) {
-      var _ = survey(nodes).whenComplete((_, _) -> isSurveying.set(false));
+    private void learnLimits(Membership membership) {
+      boolean isDue = rounds++ % ROUNDS_PER_SURVEY == 0;
+      List<NodeId> nodes =
+          membership.members().stream()
+              .filter(node -> isDue || node.replicasMax() == ClusterNode.UNKNOWN_LIMIT)
+              .map(ClusterNode::id)
+              .toList();
+      if (!nodes.isEmpty() && isSurveying.compareAndSet(false, true)) {
+        var _ = survey(nodes).whenComplete((_, _) -> isSurveying.set(false));
+      }
     }
   }
 

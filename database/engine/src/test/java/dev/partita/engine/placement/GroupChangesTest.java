@@ -289,6 +289,33 @@ class GroupChangesTest {
   }
 
   @Test
+  void aDeposedLeaderInspectsNothingAndTheNextLeadershipRetiresTheGroup() throws Exception {
+    finalizeUpgrade();
+    done(changes.drain(TWO));
+    node.metadataLog.follow("elsewhere");
+    long sent = network.sent;
+    pass(60);
+    assertEquals(sent, network.sent);
+    node.metadataLog.lead();
+    pass(1);
+    assertEquals(State.RETIRED, state(2));
+  }
+
+  @Test
+  void anInspectionOfAnEarlierLeadershipRetiresNothing() throws Exception {
+    finalizeUpgrade();
+    hosts.answering = new CompletableFuture<>();
+    done(changes.drain(TWO));
+    pass(2);
+    node.metadataLog.follow("elsewhere");
+    hosts.occupied.add(2);
+    node.metadataLog.lead();
+    hosts.answering.complete(true);
+    pass(10);
+    assertEquals(State.DRAINING, state(2));
+  }
+
+  @Test
   void onALossyNetworkNoNodeIsAskedTwiceToFoundAGroup() throws Exception {
     finalizeUpgrade();
     network.delayMillisMax = 300;
