@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.partita.backup.archive.ArchiveRecord;
@@ -11,9 +12,13 @@ import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archiver.Archiver;
 import dev.partita.backup.job.JobType;
+import dev.partita.backup.job.NotReadyException;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.restore.RestoreJob;
 import dev.partita.backup.restore.Restores;
+import dev.partita.engine.metadata.DerivedData;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.TableLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +85,51 @@ class FailoverTest {
     assertThrows(IOException.class, service.archiver()::review);
 
     assertEquals(Manifest.State.OPEN, service.archives().own("open").state());
+  }
+
+  @Test
+  void aLeaderWithoutTheLeaseStartsNoArchiveForASubscription() throws Exception {
+    Recovery recovery = Recovery.enable(1, 1);
+    backups.hooks.put("read archive", backups.node.metadataLog::loseLease);
+
+    service.engine().feed(backups.table()).subscribe(recovery.subscription());
+    MemoryBackups.await(backups.hooks::isEmpty);
+    backups.awaitAccess("read archive");
+
+    assertNull(service.archives().own(recovery.archiveId()));
+    backups.failOver();
+    MemoryBackups.await(() -> service.archives().own(recovery.archiveId()) != null);
+  }
+
+  @Test
+  void theLeaderDeletesALoadingTableThatHasNoJob() throws Exception {
+    service.exclusive(this::createLoadingTable);
+
+    MemoryBackups.await(() -> backups.node.catalog().find("copy") == null);
+  }
+
+  @Test
+  void aDeposedLeaderLeavesALoadingTableWhoseJobItHasMissed() throws Exception {
+    WaitingJobs type = new WaitingJobs();
+    service.exclusive(() -> {
+      backups.hooks.put(
+          "resume jobs",
+          () -> {
+            service.records(type).insert(JOB.id(), JOB);
+            backups.jobTypes.add(type);
+            backups.failOver();
+          });
+      return createLoadingTable();
+    });
+
+    MemoryBackups.await(() -> type.attempts.get() > 0);
+
+    assertNotNull(backups.node.catalog().find("copy").derived().load());
+  }
+
+  private TableDescriptor createLoadingTable() {
+    TableDescriptor table = backups.node.create("copy", 1, DerivedData.NONE);
+    return backups.node.change(table, table.derived().withLoad(new TableLoad(JOB.id())));
   }
 
   @Test
@@ -208,7 +258,15 @@ class FailoverTest {
     return backups.send("UpdateContinuousBackups", request).status();
   }
 
-  private static final class FailingJobs implements JobType<RestoreJob> {
+  private static final class WaitingJobs extends FailingJobs {
+    @Override
+    public void run(RestoreJob job) throws IOException {
+      attempts.incrementAndGet();
+      throw new NotReadyException("injected");
+    }
+  }
+
+  private static class FailingJobs implements JobType<RestoreJob> {
     final AtomicInteger attempts = new AtomicInteger();
     volatile boolean wasFailed;
 

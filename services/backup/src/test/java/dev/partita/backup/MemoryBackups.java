@@ -9,6 +9,7 @@ import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.store.FolderStores;
 import dev.partita.base.Formats;
+import dev.partita.base.Scheduler;
 import dev.partita.engine.Engine;
 import dev.partita.engine.MemoryEngine;
 import dev.partita.engine.capacity.Capacities;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -44,9 +46,17 @@ final class MemoryBackups implements AutoCloseable {
   final MemoryNode node = new MemoryNode(2);
   final BackupService service;
 
-  /** Each runs once, before the next "write KIND" or "list KIND" of the system table's records. */
+  /** The kinds of jobs that a leader resumes. */
+  final List<JobType<?>> jobTypes = new CopyOnWriteArrayList<>();
+
+  /**
+   * Each runs once, before the next "read KIND", "write KIND" or "list KIND" of the system table's
+   * records, or when the leader has chosen the job types for "resume jobs".
+   */
   final Map<String, Executable> hooks = new ConcurrentHashMap<>();
 
+  private final Path store;
+  private final EngineAccess access;
   private final BackupHost host;
   private final JsonProtocol protocol;
   private final MemoryEngine memory = new MemoryEngine(node, TransitionDelay.NONE);
@@ -57,7 +67,8 @@ final class MemoryBackups implements AutoCloseable {
     node.create("orders", 1, DerivedData.NONE);
     Engine engine = memory.engine();
     ServerIdentity identity = new ServerIdentity("us-east-1", "000000000000");
-    EngineAccess access =
+    this.store = store;
+    access =
         new EngineAccess(
             node.catalog(),
             node.groups(),
@@ -69,13 +80,7 @@ final class MemoryBackups implements AutoCloseable {
             identity,
             node.clock,
             node.serviceClock);
-    host =
-        new BackupHost(
-            access,
-            () ->
-                new FolderStores(store, true, "archive", identity.accountId(), _ -> 0, node.clock),
-            node.scheduler,
-            new NoExtensions());
+    host = newHost(node.scheduler);
     protocol = new JsonProtocol(engine, Features.operations(host));
     // The first review must not trigger a test's hook.
     hooks.put("list archive", () -> {});
@@ -85,6 +90,16 @@ final class MemoryBackups implements AutoCloseable {
         steps.scheduleWithFixedDelay(
             () -> node.scheduler.advance(Duration.ofMillis(1)), 0, 1, TimeUnit.MILLISECONDS);
     service.prepare();
+  }
+
+  /** A host over the same engine and store, which has not started its service. */
+  BackupHost newHost(Scheduler scheduler) {
+    String account = access.identity().accountId();
+    return new BackupHost(
+        access,
+        () -> new FolderStores(store, true, "archive", account, _ -> 0, node.clock),
+        scheduler,
+        new InterceptedExtensions());
   }
 
   /** Sends a request whose JSON has single quotes. */
@@ -112,11 +127,25 @@ final class MemoryBackups implements AutoCloseable {
         .join();
   }
 
+  void depose() {
+    CompletableFuture.runAsync(() -> node.metadataLog.follow(null), steps).join();
+  }
+
+  void elect() {
+    CompletableFuture.runAsync(node.metadataLog::lead, steps).join();
+  }
+
   /** Also waits until the next leader's first review has begun, which would race with a test's. */
   void failOverAndAwaitReview() throws Exception {
     hooks.put("list archive", () -> {});
     failOver();
     await(hooks::isEmpty);
+  }
+
+  /** Waits until an access happens once more. */
+  void awaitAccess(String access) throws Exception {
+    hooks.put(access, () -> {});
+    await(() -> !hooks.containsKey(access));
   }
 
   /** Follows the table until no backup subscribes to it. */
@@ -158,18 +187,26 @@ final class MemoryBackups implements AutoCloseable {
       return super.stream(kind, first, last);
     }
 
-    private void runHook(String access) {
-      Executable hook = hooks.remove(access);
-      if (hook != null) {
-        assertDoesNotThrow(hook);
-      }
+    @Override
+    public CompletableFuture<List<Kept>> read(String kind, String first, String last) {
+      runHook("read " + kind);
+      return super.read(kind, first, last);
     }
   }
 
-  private static final class NoExtensions implements BackupHost.Extensions {
+  private void runHook(String access) {
+    Executable hook = hooks.remove(access);
+    if (hook != null) {
+      assertDoesNotThrow(hook);
+    }
+  }
+
+  private final class InterceptedExtensions implements BackupHost.Extensions {
     @Override
     public List<JobType<?>> jobTypes(BackupService service) {
-      return List.of();
+      List<JobType<?>> types = List.copyOf(jobTypes);
+      runHook("resume jobs");
+      return types;
     }
 
     @Override
