@@ -5,8 +5,12 @@ import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.Scheduler;
-import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.base.retry.Backoff;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskRunner;
+import dev.partita.engine.task.TaskSettings;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
@@ -22,9 +26,9 @@ public final class BackupHost implements AutoCloseable {
   private final Supplier<ObjectStores> stores;
   private final Scheduler scheduler;
   private final Extensions extensions;
+  private final TaskRunner<Task> probes;
   private volatile @Nullable BackupService service;
-  private volatile long probedLeadership;
-  private volatile boolean closed;
+  private boolean closed;
 
   /** What runs on top of the service. */
   public interface Extensions {
@@ -44,39 +48,38 @@ public final class BackupHost implements AutoCloseable {
     this.stores = stores;
     this.scheduler = scheduler;
     this.extensions = extensions;
+    this.probes =
+        new TaskRunner<>(
+            TaskSettings.of("backup-probe", scheduler)
+                .withBackoff(new Backoff(PROBE_MILLIS, PROBE_MILLIS)),
+            engine.catalog().taskOwner(),
+            (_, context) -> () -> probe(context));
   }
 
   /** Resumes stored work whenever this node leads the metadata group. */
   public void start() {
-    scheduler.schedule(this::probe, PROBE_MILLIS);
+    // The delay keeps the probe out of the server's start time.
+    scheduler.schedule(probes::start, PROBE_MILLIS);
   }
 
-  private void probe() {
-    TableCatalog catalog = engine.catalog();
-    long leadership = catalog.leaderships();
-    if (closed || service != null) {
-      return;
+  /** Starts the service if a leader finds that the database has used it. */
+  private long probe(TaskContext context) {
+    if (service != null) {
+      return Task.DONE;
     }
-    if (!catalog.isLed() || leadership == probedLeadership) {
-      start();
-      return;
-    }
-    boolean followed =
-        catalog.tables().values().stream()
-            .anyMatch(table -> !table.derived().subscriptions().isEmpty());
-    var _ =
-        engine
-            .systemTable()
-            .read(BackupService.USED, BackupService.USED, BackupService.USED)
-            .whenComplete((marker, failure) -> {
-              if (failure == null) {
-                probedLeadership = leadership;
-                if (followed || !marker.isEmpty()) {
-                  scheduler.execute(this::service);
-                }
-              }
-              start();
-            });
+    return context.await(
+        engine.systemTable().read(BackupService.USED, BackupService.USED, BackupService.USED),
+        marker -> {
+          if (!marker.isEmpty() || hasSubscriptions()) {
+            service();
+          }
+          return Task.DONE;
+        });
+  }
+
+  private boolean hasSubscriptions() {
+    return engine.catalog().tables().values().stream()
+        .anyMatch(table -> !table.derived().subscriptions().isEmpty());
   }
 
   public EngineAccess engine() {
@@ -104,6 +107,7 @@ public final class BackupHost implements AutoCloseable {
 
   @Override
   public void close() {
+    probes.close();
     synchronized (this) {
       closed = true;
     }

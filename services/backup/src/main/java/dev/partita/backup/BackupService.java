@@ -7,11 +7,15 @@ import dev.partita.backup.job.Job;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Records;
-import dev.partita.backup.job.Workers;
 import dev.partita.backup.store.ObjectStores;
+import dev.partita.base.ThreadScheduler;
+import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.MetadataLeadership;
+import dev.partita.engine.task.TaskRunner;
+import dev.partita.engine.task.TaskSettings;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -19,7 +23,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /** Archives and jobs. Any node can read them; the metadata leader changes and runs them. */
 public final class BackupService {
@@ -28,7 +31,8 @@ public final class BackupService {
 
   private static final int REQUEST_THREADS = 8;
   private static final int REQUESTS_MAX = 1_000;
-  private static final long TICK_MILLIS = 250;
+  private static final long HANDOVER_MILLIS_MAX = 30_000;
+  private static final long HANDOVER_POLL_MILLIS = 2;
 
   /** Work that may block. */
   public interface Call<T> {
@@ -37,12 +41,12 @@ public final class BackupService {
 
   private final EngineAccess engine;
   private final ObjectStores stores;
-  private final BackupHost.Extensions extensions;
   private final Archives archives;
   private final LongAdder gaps = new LongAdder();
   private final LongAdder failedJobs = new LongAdder();
   private final ReentrantLock admission = new ReentrantLock();
-  private final Workers supervisor = new Workers("backup", 1);
+  private final ThreadScheduler supervisor = new ThreadScheduler("backup", 1);
+  private final TaskRunner<LeaderWork> runner;
   private final ThreadPoolExecutor requests =
       new ThreadPoolExecutor(
           REQUEST_THREADS,
@@ -51,64 +55,47 @@ public final class BackupService {
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(REQUESTS_MAX),
           Thread.ofPlatform().daemon().name("backup-request-", 0).factory());
-  private volatile @Nullable LeaderWork work;
   private volatile boolean marked;
 
   BackupService(EngineAccess engine, ObjectStores stores, BackupHost.Extensions extensions) {
     this.engine = engine;
     this.stores = stores;
-    this.extensions = extensions;
     this.archives =
-        new Archives(
-            engine.systemTable(),
-            stores,
-            engine.serviceClock(),
-            id -> {
-              LeaderWork present = work;
-              if (present != null) {
-                present.archiver.wake(id);
-              }
-            });
+        new Archives(engine.systemTable(), stores, engine.serviceClock(), this::wakeArchive);
+    this.runner =
+        new TaskRunner<>(
+            TaskSettings.of("backup", supervisor).interrupting(),
+            engine.catalog().taskOwner(),
+            (leadership, _) -> new LeaderWork(this, extensions, leadership));
   }
 
   void start() {
-    supervisor.ensure("supervisor", () -> this::tick);
+    runner.start();
   }
 
-  private long tick() throws IOException {
-    LeaderWork present = current();
-    if (present != null) {
-      present.reconcile();
-    }
-    return TICK_MILLIS;
-  }
-
-  /** Ends the work of a past leadership and starts that of the present one, if there is one. */
-  private synchronized @Nullable LeaderWork current() throws IOException {
-    MetadataLeadership leadership = new MetadataLeadership(engine.catalog());
-    boolean leads = !leadership.isOver() && !supervisor.isClosed();
-    LeaderWork present = work;
-    if (present != null && (!leads || present.leadership.isOver())) {
-      work = null;
-      present.close();
-      present = null;
-    }
-    if (present == null && leads) {
-      present = new LeaderWork(this, extensions, leadership);
-      work = present;
-    }
-    if (present != null) {
-      present.resumeOnce();
-    }
-    return present;
-  }
-
+  /** The work of the present leadership. Waits while the runner is still starting it. */
   private LeaderWork leader() throws IOException {
-    LeaderWork present = current();
-    if (present == null) {
-      throw new IOException("the metadata group has no leader");
+    MetadataLeadership leadership = new MetadataLeadership(engine.catalog());
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HANDOVER_MILLIS_MAX);
+    while (!leadership.isOver() && !requests.isShutdown()) {
+      LeaderWork present = runner.current();
+      if (present != null) {
+        present.resumeOnce();
+        return present;
+      }
+      if (System.nanoTime() - deadline >= 0) {
+        throw new IOException("the backup tasks of the previous leadership have not stopped");
+      }
+      Blocking.pause(HANDOVER_POLL_MILLIS);
     }
-    return present;
+    throw new IOException("the metadata group has no leader");
+  }
+
+  private void wakeArchive(String id) {
+    LeaderWork present = runner.current();
+    if (present != null) {
+      present.archiver.wake(id);
+    }
   }
 
   /** Checks the data format and the object store. Call it before storing a new job or archive. */
@@ -127,12 +114,25 @@ public final class BackupService {
    * changes during the call, because the new one may have done that.
    */
   public <T> T exclusive(Call<T> call) throws IOException {
-    admission.lock();
-    try {
+    return admit(() -> {
       MetadataLeadership leadership = leadership();
       T result = call.call();
       leadership.confirm();
       return result;
+    });
+  }
+
+  /** Runs a call while no {@link #exclusive} one runs. The caller confirms its leadership. */
+  <T> T admit(Call<T> call) throws IOException {
+    try {
+      // The holder may be waiting for the next leadership, which waits for this step to end.
+      admission.lockInterruptibly();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+    try {
+      return call.call();
     } finally {
       admission.unlock();
     }
@@ -172,7 +172,7 @@ public final class BackupService {
 
   /** The age of each table's latest restorable time; empty unless this node is the leader. */
   public Map<String, Long> recoveryLagMillis() {
-    LeaderWork present = work;
+    LeaderWork present = runner.current();
     return present == null ? Map.of() : present.archiver.recoveryLagMillis();
   }
 
@@ -192,13 +192,8 @@ public final class BackupService {
 
   void close() {
     requests.shutdownNow();
+    runner.close();
     supervisor.close();
-    synchronized (this) {
-      LeaderWork present = work;
-      if (present != null) {
-        present.close();
-      }
-    }
     stores.close();
   }
 }

@@ -7,10 +7,12 @@ import dev.partita.backup.job.Workers;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
+import dev.partita.engine.task.Task;
 import java.io.IOException;
 
 /** The background work of one leadership of the metadata group. */
-final class LeaderWork {
+final class LeaderWork implements Task {
+  private static final long TICK_MILLIS = 250;
   private static final long REVIEW_MILLIS = 60_000;
 
   /** The heap that justifies one more thread in each pool. */
@@ -44,11 +46,11 @@ final class LeaderWork {
             jobs,
             threads,
             service.gaps()::increment);
-    this.subscribers = new Workers("subscriber", threads);
+    this.subscribers = new Workers("subscriber", threads, leadership);
   }
 
   /** Jobs start before the archiver, which must not delete the files that they read. */
-  void resumeOnce() throws IOException {
+  synchronized void resumeOnce() throws IOException {
     if (!resumed) {
       resumeJobs();
       resumed = true;
@@ -62,7 +64,9 @@ final class LeaderWork {
   }
 
   /** Starts whatever the catalog and the stored records ask for. */
-  void reconcile() throws IOException {
+  @Override
+  public long step() throws IOException {
+    resumeOnce();
     for (TableDescriptor table : service.engine().catalog().tables().values()) {
       if (!table.derived().subscriptions().isEmpty()) {
         archiver.follow(table);
@@ -70,7 +74,7 @@ final class LeaderWork {
       }
       TableLoad load = table.derived().load();
       if (load != null && !jobs.isRunning(load.jobId())) {
-        service.exclusive(() -> abortIfOrphaned(table, load));
+        service.admit(() -> abortIfOrphaned(table, load));
       }
     }
     long now = service.engine().serviceClock().wallMillis();
@@ -80,6 +84,7 @@ final class LeaderWork {
       archiver.review();
       reviewedMillis = now;
     }
+    return TICK_MILLIS;
   }
 
   private boolean abortIfOrphaned(TableDescriptor table, TableLoad load) throws IOException {
@@ -92,7 +97,8 @@ final class LeaderWork {
     return isOrphan;
   }
 
-  void close() {
+  @Override
+  public void end() {
     archiver.close();
     jobs.close();
     subscribers.close();

@@ -67,8 +67,8 @@ public final class Archiver implements AutoCloseable {
     this.archives = archives;
     this.jobs = jobs;
     this.onGap = onGap;
-    this.followers = new Workers("archive", threads);
-    this.maintenance = new Workers("archive-maintenance", threads);
+    this.followers = new Workers("archive", threads, leadership);
+    this.maintenance = new Workers("archive-maintenance", threads, leadership);
   }
 
   /** Starts a backup of the table as it is during this call. */

@@ -34,7 +34,7 @@ public final class Jobs implements AutoCloseable {
   public Jobs(SystemTable table, MetadataLeadership leadership, int threads, Runnable onFailure) {
     this.leadership = leadership;
     this.table = table;
-    this.workers = new Workers("job", threads);
+    this.workers = new Workers("job", threads, leadership);
     this.onFailure = onFailure;
   }
 
