@@ -1,38 +1,29 @@
 package dev.partita.global.replication;
 
+import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.global.link.RegionLinks;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The replication of one region's global tables, on one node. Thread-safe. */
 public final class Replication implements ReplicationProgress, AutoCloseable {
-  private static final Logger LOGGER = LoggerFactory.getLogger(Replication.class);
-  private static final long RECONCILE_MILLIS = 100;
-  private static final long STOP_MILLIS = 5_000;
+  /** One for the senders' supervisor and one for the tombstones, whose passes block. */
+  private static final int THREADS = 2;
 
+  private final ThreadScheduler threads = new ThreadScheduler("replication", THREADS);
   private final ReplicationHost host;
   private final Senders senders;
   private final Reports reports;
   private final Inbox inbox;
-  private final List<Thread> threads;
-  private final BlockingQueue<Boolean> changed = new ArrayBlockingQueue<>(1);
+  private final TombstoneFloors tombstones;
 
   private Replication(ReplicationHost host) {
     this.host = host;
-    this.senders = new Senders(host);
-    this.reports = new Reports(host, senders);
+    this.senders = new Senders(host, threads);
+    this.reports = senders.reports();
     this.inbox = new Inbox(host, reports);
-    Thread.Builder daemon = Thread.ofPlatform().daemon();
-    this.threads =
-        List.of(
-            daemon.name("replication").unstarted(this::supervise),
-            daemon.name("tombstones").unstarted(new TombstoneFloors(host, reports)));
+    this.tombstones = new TombstoneFloors(host, reports, threads);
   }
 
   /** Starts to receive, and to send whenever this node is the metadata leader. */
@@ -40,30 +31,9 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
     Replication replication = new Replication(host);
     replication.reports.listen();
     replication.inbox.listen();
-    host.catalog().listen(replication::tableChanged);
-    replication.threads.forEach(Thread::start);
+    replication.senders.start();
+    replication.tombstones.start();
     return replication;
-  }
-
-  private void tableChanged(TableDescriptor table) {
-    if (table.replication() != null) {
-      var _ = changed.offer(true);
-    }
-  }
-
-  private void supervise() {
-    try {
-      while (true) {
-        try {
-          senders.reconcile(reports);
-        } catch (RuntimeException | OutOfMemoryError failure) {
-          LOGGER.error("Failed to start the replication of a table; retrying", failure);
-        }
-        var _ = changed.poll(RECONCILE_MILLIS, TimeUnit.MILLISECONDS);
-      }
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   @Override
@@ -128,12 +98,10 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
   /** Stops sending and receiving. Unconfirmed writes are sent again after the next start. */
   @Override
   public void close() {
-    threads.forEach(Thread::interrupt);
+    tombstones.close();
+    senders.close();
+    threads.close();
     try {
-      for (Thread thread : threads) {
-        thread.join(STOP_MILLIS);
-      }
-      senders.stop();
       inbox.stop();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

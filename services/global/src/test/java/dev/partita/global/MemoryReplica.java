@@ -1,0 +1,145 @@
+package dev.partita.global;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.base.Formats;
+import dev.partita.base.RandomSource;
+import dev.partita.engine.MemoryEngine;
+import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.metadata.DerivedData;
+import dev.partita.engine.metadata.GlobalTable;
+import dev.partita.engine.metadata.Member;
+import dev.partita.engine.metadata.MemoryNode;
+import dev.partita.engine.metadata.ReplicaOverrides;
+import dev.partita.engine.metadata.ReplicationRecord;
+import dev.partita.engine.metadata.SharedSettings;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.router.ServerIdentity;
+import dev.partita.global.control.ControlHost;
+import dev.partita.global.link.LinkState;
+import dev.partita.global.link.MessageKind;
+import dev.partita.global.link.RegionLinks;
+import dev.partita.global.replication.ReplicationHost;
+import dev.partita.model.AttributeValue.NumberValue;
+import dev.partita.model.AttributeValue.StringValue;
+import dev.partita.model.DecimalNumber;
+import dev.partita.model.Item;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Member 0 of a global table, over an engine in memory. The test plays member 1, in the region
+ * "there". Scheduled steps run only on the test's thread.
+ */
+public final class MemoryReplica implements AutoCloseable {
+  public static final Item ITEM =
+      Item.of(Map.of("p", new StringValue("a"), "c", NumberValue.of(DecimalNumber.of(1))));
+
+  /** A request to the other region, and the thread that sent it. */
+  public record Request(MessageKind kind, Thread sender, CompletableFuture<byte[]> response) {}
+
+  public final MemoryEngine memory = new MemoryEngine();
+  public final MemoryNode node = memory.node;
+  public final List<Request> requests = new CopyOnWriteArrayList<>();
+
+  /** Runs on the sender's thread. By default no request gets a response. */
+  public volatile Consumer<Request> otherRegion = _ -> {};
+
+  private final RegionLinks links = new Links();
+
+  public MemoryReplica(Member.Status other) throws Exception {
+    node.catalog().useFormat(Formats.CURRENT.newest());
+    TableDescriptor table = node.create("orders", 1, DerivedData.NONE);
+    List<Member> members =
+        List.of(
+            new Member(
+                0, "here", Member.Status.ACTIVE, 0, 0, 1, ReplicaOverrides.NONE, table.uuid()),
+            new Member(1, "there", other, 0, 0, 1, ReplicaOverrides.NONE, ""));
+    GlobalTable global =
+        new GlobalTable("id", 0, 1, 2, members, List.of(), SharedSettings.of(table));
+    node.change(
+        table, table.derived().withReplication(new ReplicationRecord(global, 0, false, true, 0)));
+  }
+
+  public TableDescriptor table() {
+    return node.catalog().find("orders");
+  }
+
+  public ReplicationHost replicationHost() {
+    return new ReplicationHost(
+        node.catalog(),
+        node.groups(),
+        memory.controlPlane,
+        links,
+        null,
+        node.clock,
+        RandomSource.SYSTEM,
+        (_, _, _) -> {});
+  }
+
+  public ControlHost controlHost() {
+    return new ControlHost(
+        node.catalog(),
+        node.groups(),
+        memory.controlPlane,
+        memory.engine().replicas(),
+        links,
+        null,
+        new Capacities(node.serviceClock, Capacities.Settings.OBSERVED),
+        new ServerIdentity("here", "000000000000"),
+        node.clock,
+        RandomSource.SYSTEM);
+  }
+
+  /** Runs the node's steps until a condition holds. */
+  public void await(Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    while (!condition.call()) {
+      assertTrue(System.nanoTime() - deadline < 0, "timed out");
+      node.scheduler.advance(Duration.ofMillis(1));
+      Thread.sleep(1);
+    }
+  }
+
+  @Override
+  public void close() {
+    memory.close();
+  }
+
+  private final class Links implements RegionLinks {
+    @Override
+    public String region() {
+      return "here";
+    }
+
+    @Override
+    public List<String> regions() {
+      return List.of("there");
+    }
+
+    @Override
+    public CompletableFuture<byte[]> send(
+        String region, MessageKind kind, byte[] body, int timeoutMillis) {
+      Request request = new Request(kind, Thread.currentThread(), new CompletableFuture<>());
+      requests.add(request);
+      otherRegion.accept(request);
+      return request.response;
+    }
+
+    @Override
+    public void receive(MessageKind kind, Receiver receiver) {
+      throw new UnsupportedOperationException("the other region sends no requests");
+    }
+
+    @Override
+    public LinkState state(String region) {
+      return new LinkState(true, 0, "");
+    }
+  }
+}
