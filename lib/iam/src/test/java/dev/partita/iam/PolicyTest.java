@@ -141,7 +141,7 @@ class PolicyTest {
     Principal user = Principal.user(RandomPolicies.ACCOUNT, "a", "id", Map.of(), PolicySet.EMPTY);
     AccessRequest request =
         new AccessRequest("dynamodb:GetItem", RandomPolicies.TABLES + "a", _ -> List.of("1"));
-    int rounds = Integer.getInteger("partita.rounds", 5_000);
+    int rounds = 5_000 * Integer.getInteger("partita.rounds", 1);
     int accepted = 0;
     for (int round = 0; round < rounds; round++) {
       PolicyKind kind = random.nextBoolean() ? PolicyKind.RESOURCE : PolicyKind.IDENTITY;

@@ -367,7 +367,7 @@ class AuthenticatorTest {
     SplittableRandom random = new SplittableRandom(seed);
     String valid = signed().headers.get("authorization");
     String alphabet = " ,;/=%aA0é-";
-    for (int round = 0; round < Integer.getInteger("partita.rounds", 5000); round++) {
+    for (int round = 0; round < 5_000 * Integer.getInteger("partita.rounds", 1); round++) {
       StringBuilder header = new StringBuilder(valid);
       for (int edits = random.nextInt(1, 4); edits > 0; edits--) {
         int at = random.nextInt(1, header.length());
