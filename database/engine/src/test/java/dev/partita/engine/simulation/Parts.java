@@ -8,6 +8,11 @@ import dev.partita.engine.transaction.TransactionGroups;
 
 /** What a node is built of. Defects are planted by overriding one of the methods. */
 class Parts {
+  /** The profile of a run, given the one that its seed chose. */
+  Profile profile(Profile chosen) {
+    return chosen;
+  }
+
   SimulatedDisk disk() {
     return new SimulatedDisk();
   }

@@ -32,13 +32,17 @@ import org.junit.jupiter.api.Test;
 class PlantedDefectsTest {
   private static final int SEEDS_MAX = 25;
 
-  private static void mustBeFound(Parts defect, String... words) {
-    mustBeFound(1, defect, words);
+  /** Frequent elections during slow appends, so that finding a defect needs no lucky seed. */
+  private static class UnstableLeaders extends Parts {
+    @Override
+    Profile profile(Profile chosen) {
+      // One duplicate in a million keeps the run from counting as free of faults.
+      return chosen.with(new LogFaults(10_000, 0, 0, 0, 0, 0, 1), 12_000);
+    }
   }
 
-  /** Any change of the engine's steps changes which seeds expose a rare defect. */
-  private static void mustBeFound(long firstSeed, Parts defect, String... words) {
-    for (long seed = firstSeed; seed < firstSeed + SEEDS_MAX; seed++) {
+  private static void mustBeFound(Parts defect, String... words) {
+    for (long seed = 1; seed <= SEEDS_MAX; seed++) {
       try {
         Simulation.run(seed, defect);
       } catch (SimulationFailure found) {
@@ -49,6 +53,19 @@ class PlantedDefectsTest {
           }
         }
         throw new AssertionError("found as something else", found);
+      }
+    }
+    fail("not found");
+  }
+
+  /** Such defects have many symptoms, so the evidence is that the same seed passes without them. */
+  private static void mustBeFoundUnderElections(UnstableLeaders defect) {
+    for (long seed = 1; seed <= SEEDS_MAX; seed++) {
+      try {
+        Simulation.run(seed, defect);
+      } catch (SimulationFailure found) {
+        Simulation.run(seed, new UnstableLeaders());
+        return;
       }
     }
     fail("not found");
@@ -136,9 +153,8 @@ class PlantedDefectsTest {
   /** So an ADD that was in flight when its leader fell is sent again, and may count twice. */
   @Test
   void aFallenLeaderWhoseEntryIsTakenForNotApplied() {
-    mustBeFound(
-        50,
-        new Parts() {
+    mustBeFoundUnderElections(
+        new UnstableLeaders() {
           @Override
           SimulatedLog log(
               SimulatedDisk disk, SimulatedLog.Surroundings surroundings, LogFaults faults) {
@@ -149,32 +165,20 @@ class PlantedDefectsTest {
               }
             };
           }
-        },
-        "stream of",
-        "not linearizable",
-        "the bank",
-        "lists:");
+        });
   }
 
   /** Nobody tells it that others have led: it goes on with its counters, marks and locks. */
   @Test
   void aLeaderWhoseStateOutlivesItsTerm() {
-    mustBeFound(
-        5,
-        new Parts() {
+    mustBeFoundUnderElections(
+        new UnstableLeaders() {
           @Override
           SimulatedLog log(
               SimulatedDisk disk, SimulatedLog.Surroundings surroundings, LogFaults faults) {
             return new LogOfOneLeader(disk, surroundings, faults);
           }
-        },
-        "stream of",
-        "not linearizable",
-        " serves {",
-        "indexes of",
-        "the scrubber",
-        "the bank",
-        "lists:");
+        });
   }
 
   private static final class LogOfOneLeader extends SimulatedLog {

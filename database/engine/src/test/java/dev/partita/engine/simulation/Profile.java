@@ -73,6 +73,26 @@ record Profile(
         dice.percent(80) ? dice.below(5_000) : 0);
   }
 
+  /** The same with a fault rate and an election rate that a seed rarely or never chooses. */
+  Profile with(LogFaults otherFaults, int otherElections) {
+    return new Profile(
+        groups,
+        clients,
+        operations,
+        otherFaults,
+        crashes,
+        otherElections,
+        moves,
+        lostAnswers,
+        shardRolls,
+        splits,
+        indexChanges,
+        disorderPercent,
+        limits,
+        upkeep,
+        partitionMoves);
+  }
+
   /** Runs without moves keep the oldest data format of clusters. */
   boolean hasPartitionMoves() {
     return groups > 1 && partitionMoves > 0;

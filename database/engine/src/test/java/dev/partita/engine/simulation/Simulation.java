@@ -82,7 +82,7 @@ final class Simulation {
   private Simulation(long seed, Parts parts) {
     this.seed = seed;
     this.dice = new Dice(seed);
-    this.profile = Profile.of(dice.split());
+    this.profile = parts.profile(Profile.of(dice.split()));
     this.timeline = new Timeline(dice.split(), trace, profile.disorderPercent());
     this.serviceClock = new ShiftableClock(timeline);
     List<SimulatedDisk> disks = new ArrayList<>();
