@@ -102,6 +102,8 @@ window.drive = (() => {
       await until('the dialog to close', () => scope() === document);
       if (reported !== location.href) await rendered();
     },
+    alert: async () =>
+      (await until('an error', () => scope().querySelector('[role=alert]'))).innerText,
     value: async (label) => (await control(label)).value,
     async settled() {
       await until(
@@ -116,7 +118,10 @@ window.drive = (() => {
     },
     async click(name) {
       const usable = (e) =>
-        (e.ariaLabel ?? e.textContent) === name && !e.disabled && e.ariaBusy !== 'true';
+        (e.ariaLabel ?? e.textContent) === name &&
+        !e.disabled &&
+        e.ariaDisabled !== 'true' &&
+        e.ariaBusy !== 'true';
       const element = await until(`the button ${name}`, () => last('button, a, input', usable));
       element.focus();
       element.click();

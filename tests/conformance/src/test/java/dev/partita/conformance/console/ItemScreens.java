@@ -151,6 +151,16 @@ final class ItemScreens {
         page.downloaded(table + ".csv"));
   }
 
+  void distinguishWhitespace() {
+    List<String> keys = List.of("ada", "ada ", " ada", "a  da", "a da", "a\u00a0da");
+    keys.forEach(key -> set(key, "1", "n", "{'N':'1'}"));
+    page.click("Run").see("6 returned");
+    String cells = "[...document.querySelectorAll('.items tbody tr')].map(row => row.innerText)";
+    assertEquals(
+        keys.size(),
+        page.evaluate("new Set(" + cells + ".map(t => t.replace(/\\s/g, ' '))).size").asInt());
+  }
+
   void queryFilterAndPage() throws IOException {
     page.click("Run").see("10 returned of 10 read").inspect("scan");
     page.click("Query").fill("Partition key pk", "CUSTOMER#ada").fill("Sort key sk", "ORDER#2");
@@ -166,6 +176,14 @@ final class ItemScreens {
 
     page.fill("Order", "descending").fill("Page size", "1").click("Run").see("z4");
     page.click("Next page").see("No matches on this page").click("Next page").see("z2");
+    assertEquals("Next page", page.evaluate("document.activeElement.textContent").asText());
+    assertEquals(
+        "Next page",
+        page.evaluate(
+                "[...document.querySelectorAll('main button')].map(b => b.textContent)"
+                    + ".find(t => t === 'Next page' || t === 'Edit')")
+            .asText(),
+        "the pager precedes the rows");
     page.click("Previous page").see("No matches on this page").click("First page").see("z4");
     page.click("Download").fill("Format", "plain").fill("Items", "all").submit("Download");
     assertEquals(2, page.downloaded(table + ".jsonl").lines().count());

@@ -2,6 +2,7 @@ package dev.partita.conformance.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.conformance.Patience;
@@ -97,6 +98,12 @@ final class TableScreens {
     page.go("/tables/" + table + "/backups").click("Restore to a time");
     page.fill("New table name", table + "-now").submit("Restore").see("3 returned of 3 read");
     page.go("/tables/" + table + "/backups").click("Restore to a time");
+    page.fill("New table name", table + "-then").fill("Restore to", "chosen");
+    page.see("Restorable from ").fill("Local time", "2001-01-01T00:00").click("Restore");
+    String range = page.drive("alert").asText();
+    assertTrue(
+        range.matches("(?s).*\\d \\d\\d:\\d\\d:.*") && !range.matches("(?s).*\\dZ.*"), range);
+    page.submit("Cancel").click("Restore to a time");
     page.fill("New table name", table + "-then").fill("Restore to", "chosen");
     // The field drops trailing zeros.
     page.fill("Local time", local.replaceFirst("(:00)?\\.000$|0+$", "")).inspect("restore");

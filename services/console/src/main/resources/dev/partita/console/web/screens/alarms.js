@@ -7,6 +7,7 @@ import { code, div } from '../ui/dom.js';
 import { shortened, time } from '../ui/format.js';
 import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { badge, empty, heading, listing, loaded } from '../ui/layout.js';
+import { pager } from '../ui/pager.js';
 import { go, setParameter } from '../ui/route.js';
 
 /** @type {Record<string, string>} */
@@ -70,6 +71,10 @@ export function Alarms({ parameters }) {
         ],
       ),
     ),
+    pager(
+      ['First page', NextToken, () => setParameter('start', '')],
+      ['Next page', more, () => setParameter('start', more ?? '')],
+    ),
     loaded(page, ({ MetricAlarms = [] }) =>
       MetricAlarms.length === 0
         ? empty(
@@ -92,12 +97,6 @@ export function Alarms({ parameters }) {
             ['Reason', (alarm) => shortened(alarm.StateReason ?? '', 300)],
           ]),
     ),
-    (more || NextToken) &&
-      div(
-        'row end',
-        action('First page', () => setParameter('start', ''), { disabled: !NextToken }),
-        action('Next page', () => setParameter('start', more ?? ''), { disabled: !more }),
-      ),
     element,
   ];
 }

@@ -7,10 +7,12 @@ import { div } from '../ui/dom.js';
 import { bytes, counted, localIso, time, words } from '../ui/format.js';
 import { useApi, useDialog, useForm, useLoad } from '../ui/hooks.js';
 import { badge, card, empty, facts, heading, listing, loaded, note } from '../ui/layout.js';
+import { pager } from '../ui/pager.js';
 import { go, setParameter } from '../ui/route.js';
 import { NAME } from './table-fields.js';
 
 const PAGE_SIZE = 100;
+const UTC_TIME = /\d{4}-\d\d-\d\dT[\d:.]+Z/g;
 
 /**
  * A dialog that asks for one name.
@@ -86,6 +88,10 @@ function BackupList({ TableName, parameters }) {
         'row end',
         action('Create backup', () => open(create), { class: 'primary' }),
       ),
+    pager(
+      ['First page', ExclusiveStartBackupArn, () => setParameter('start', '')],
+      ['Next page', more, () => setParameter('start', more ?? '')],
+    ),
     loaded(list, ({ BackupSummaries = [] }) =>
       BackupSummaries.length === 0
         ? empty(
@@ -104,20 +110,12 @@ function BackupList({ TableName, parameters }) {
             ['', actions, 'narrow'],
           ]),
     ),
-    (more || ExclusiveStartBackupArn) &&
-      div(
-        'row end',
-        action('First page', () => setParameter('start', ''), {
-          disabled: !ExclusiveStartBackupArn,
-        }),
-        action('Next page', () => setParameter('start', more ?? ''), { disabled: !more }),
-      ),
     element,
   ];
 }
 
-/** @param {{SourceTableName: string, latest: number, close: () => void}} properties */
-function RestoreToTime({ SourceTableName, latest, close }) {
+/** @param {{SourceTableName: string, earliest: number, latest: number, close: () => void}} properties */
+function RestoreToTime({ SourceTableName, earliest, latest, close }) {
   const api = useApi();
   const { values, bind } = useForm({ name: '', point: 'latest', time: localIso(latest) });
   async function submit() {
@@ -125,11 +123,19 @@ function RestoreToTime({ SourceTableName, latest, close }) {
       values.point === 'latest'
         ? { UseLatestRestorableTime: true }
         : { RestoreDateTime: new Date(values.time).getTime() / 1000 };
-    await api.call('RestoreTableToPointInTime', {
-      SourceTableName,
-      TargetTableName: values.name,
-      ...point,
-    });
+    await api
+      .call('RestoreTableToPointInTime', {
+        SourceTableName,
+        TargetTableName: values.name,
+        ...point,
+      })
+      .catch((error) => {
+        // The server reports the restorable range in UTC, but the field takes local time.
+        error.message = error.message.replace(UTC_TIME, (/** @type {string} */ utc) =>
+          time(Date.parse(utc) / 1000),
+        );
+        throw error;
+      });
     go(['tables', values.name]);
   }
   return h(
@@ -146,6 +152,7 @@ function RestoreToTime({ SourceTableName, latest, close }) {
         step: 0.001,
         required: true,
       }),
+    note(`Restorable from ${time(earliest)} to ${time(latest)}, local time.`),
   );
 }
 
@@ -185,12 +192,13 @@ function Recovery({ TableName }) {
     close,
   });
   const latest = recovery?.LatestRestorableDateTime ?? Date.now() / 1000;
+  const earliest = recovery?.EarliestRestorableDateTime ?? latest;
   return card(
     'Point-in-time recovery',
     isOn
       ? [
           action('Restore to a time', () =>
-            open(h(RestoreToTime, { SourceTableName: TableName, latest, close })),
+            open(h(RestoreToTime, { SourceTableName: TableName, earliest, latest, close })),
           ),
           action('Disable recovery', () => open(disable)),
         ]

@@ -10,6 +10,7 @@ import { counted, shortened } from '../ui/format.js';
 import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { valueView } from '../ui/item-grid.js';
 import { empty, loaded } from '../ui/layout.js';
+import { pager } from '../ui/pager.js';
 import { ResultBar } from '../ui/result-actions.js';
 import { go, href, setParameter } from '../ui/route.js';
 import { ItemEditor } from './item-editor.js';
@@ -107,6 +108,10 @@ export function Collections({ table, parameters }) {
   const more = result.data?.LastEvaluatedKey;
   return [
     div('row', segments('Table or index', { value: index, set }, sourceOptions(indexesOf(table)))),
+    pager(
+      ['First page', start, () => set(index)],
+      ['Next page', more, () => setParameter('start', JSON.stringify(more))],
+    ),
     loaded(result, (page) => [
       h(ResultBar, { sent: { operation: 'Scan', request }, page }),
       page.Items?.length
@@ -118,13 +123,7 @@ export function Collections({ table, parameters }) {
               : 'Nothing was found here.',
           ),
     ]),
-    (start || more) &&
-      div(
-        'row end',
-        span('note', 'A collection may continue on another page.'),
-        action('First page', () => set(index), { disabled: !start }),
-        action('Next page', () => setParameter('start', JSON.stringify(more)), { disabled: !more }),
-      ),
+    (start || more) && span('note', 'A collection may continue on another page.'),
     element,
   ];
 }

@@ -7,11 +7,11 @@ import { parametersOf, readOf, searchOf, startOf } from '../data/query.js';
 import { keyNames, sourceOf } from '../data/schema.js';
 import { action } from '../ui/controls.js';
 import { Confirmation } from '../ui/dialog.js';
-import { div } from '../ui/dom.js';
 import { counted } from '../ui/format.js';
 import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { itemGrid } from '../ui/item-grid.js';
 import { empty, loaded } from '../ui/layout.js';
+import { pager } from '../ui/pager.js';
 import { DownloadDialog, ResultBar } from '../ui/result-actions.js';
 import { href } from '../ui/route.js';
 import { ItemEditor } from './item-editor.js';
@@ -133,13 +133,11 @@ export function Items({ table, parameters, changed }) {
   const more = result.data?.page.LastEvaluatedKey;
   return [
     h(SearchForm, { table, initial: search, run }),
+    pager(
+      ['First page', start, () => run(search)],
+      ['Previous page', back, () => location.assign(back ?? '')],
+      ['Next page', more, () => next(more)],
+    ),
     loaded(result, (data) => h(Result, { table, ...data, refresh })),
-    (start || more) &&
-      div(
-        'row end',
-        action('First page', () => run(search), { disabled: !start }),
-        action('Previous page', () => location.assign(back ?? ''), { disabled: !back }),
-        action('Next page', () => next(more), { disabled: !more }),
-      ),
   ];
 }

@@ -9,14 +9,22 @@ import { note } from './layout.js';
 
 const COLUMNS_MAX = 40;
 
+/** Strings that a browser would show like another string, or that look quoted already. */
+const AMBIGUOUS = /^[ "]| $| {2}|[^\S ]/;
+
+/** As JSON, with no-break spaces, which a browser does not collapse. @param {string} text */
+const quoted = (text) =>
+  JSON.stringify(text)
+    .replace(/[^\S ]/g, (space) => `\\u${space.charCodeAt(0).toString(16).padStart(4, '0')}`)
+    .replaceAll(' ', '\u00a0');
+
 /** A value, styled by its type. @param {Value | undefined} value */
 export function valueView(value, lengthMax = 100) {
   if (!value) return null;
   const type = typeOf(value);
-  return span(
-    { class: `value type-${type}`, title: type },
-    shortened(valueText(value), lengthMax) || '""',
-  );
+  const text = valueText(value);
+  const shown = type === 'S' && AMBIGUOUS.test(text) ? quoted(text) : text;
+  return span({ class: `value type-${type}`, title: type }, shortened(shown, lengthMax) || '""');
 }
 
 /** @typedef {{selected: Item[], select: (items: Item[]) => void}} Selection */
