@@ -1,15 +1,25 @@
 package dev.partita.conformance;
 
+import dev.partita.cli.InProcess;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
-/** Runs the partita command in a JVM of its own until it ends. */
+/**
+ * Runs the partita command until it ends. Starting a JVM costs more than most commands, so only
+ * those that use standard streams, signals or a data directory get their own process.
+ */
 public record CommandRun(int exitCode, String output) {
+  private static final Pattern CLIENT_COMMAND =
+      Pattern.compile(
+          "(cert|demo|heat|backup|regions|iam|admin(?! salvage)|cluster(?! (start|adopt))) .*");
+
   /** Runs {@code partita} with these arguments. */
   public static CommandRun of(String... words) throws IOException, InterruptedException {
     return of(Map.of(), "", words);
@@ -23,6 +33,16 @@ public record CommandRun(int exitCode, String output) {
    * @param input its standard input
    */
   public static CommandRun of(Map<String, String> environment, String input, String... words)
+      throws IOException, InterruptedException {
+    if (input.isEmpty() && CLIENT_COMMAND.matcher(String.join(" ", words)).matches()) {
+      StringWriter output = new StringWriter();
+      return new CommandRun(InProcess.run(environment, output, words), output.toString());
+    }
+    return inChildProcess(environment, input, words);
+  }
+
+  /** Runs any command in a JVM of its own. */
+  static CommandRun inChildProcess(Map<String, String> environment, String input, String... words)
       throws IOException, InterruptedException {
     List<String> command = command();
     command.addAll(List.of(words));

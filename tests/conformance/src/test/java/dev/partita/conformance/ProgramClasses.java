@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.spi.ToolProvider;
@@ -163,7 +164,7 @@ public final class ProgramClasses {
     Path data = Files.createDirectory(DIRECTORY.resolve("data"));
     try (ServerCluster cluster = ServerCluster.start(3, data, "--test-controls")) {
       String endpoint = "--endpoint=" + cluster.nodes().getFirst().address();
-      CommandRun demo = CommandRun.of("demo", endpoint);
+      CommandRun demo = CommandRun.inChildProcess(Map.of(), "", "demo", endpoint);
       if (demo.exitCode() != 0) {
         throw new IOException("the training run failed: " + demo.output());
       }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,9 @@ class RollingRestartTest {
 
   /** So many requests must succeed before a restart, and after the last one. */
   private static final int REQUESTS_BETWEEN = 200;
+
+  /** Clients at full speed would leave a restarting node little processor time. */
+  private static final long THINK_NANOS = 50_000_000;
 
   private static final String BEHIND = "partita_group_behind_seconds{";
 
@@ -51,6 +55,7 @@ class RollingRestartTest {
       } catch (RuntimeException failed) {
         failures.add(failed.toString());
       }
+      LockSupport.parkNanos(THINK_NANOS);
     }
   }
 
