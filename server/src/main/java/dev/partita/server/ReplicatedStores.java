@@ -48,6 +48,10 @@ final class ReplicatedStores implements GroupStores {
   private static final Duration KEPT_FOR = Duration.ofHours(4);
   private static final long COPY_BYTES_PER_SECOND = 100L << 20;
 
+  /** Tests on starved machines may raise it. A shorter timeout would not outlast a read lease. */
+  private static final int ELECTION_MILLIS =
+      Math.max(NodeSettings.ELECTION_MILLIS, Integer.getInteger("partita.test.election-millis", 0));
+
   private final RatisNode node;
   private final Member self;
   private final Limits limits;
@@ -108,7 +112,7 @@ final class ReplicatedStores implements GroupStores {
                 directory.path().resolve(LOGS),
                 security(access.transport().tls()),
                 budget(shares),
-                NodeSettings.ELECTION_MILLIS),
+                ELECTION_MILLIS),
             link.peers(),
             directory,
             path ->

@@ -144,7 +144,7 @@ class DisasterRecoveryTest {
       }
       Directories.deleteTree(directory.resolve("lost"));
       var hosts =
-          Collections.nCopies(3, new ServerCluster.Host("127.0.0.1", LoopbackServer.ENVIRONMENT));
+          Collections.nCopies(3, ServerCluster.Host.STEADY.with(LoopbackServer.ENVIRONMENT));
       try (ServerCluster cluster =
               ServerCluster.start(hosts, directory, store, "--replication-groups=2");
           DynamoDbClient client = SdkClients.ofCluster(cluster.nodes().getFirst().address())) {

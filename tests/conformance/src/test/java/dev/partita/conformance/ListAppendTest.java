@@ -72,7 +72,6 @@ class ListAppendTest {
         "an answer was lost, seed " + seed);
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {1, 4})
   void acrossKills(int replicationGroups, @TempDir Path directory) throws Exception {

@@ -55,7 +55,7 @@ class LostClusterTest {
         IntStream.range(0, ITEMS)
             .mapToObj("{\"k\":{\"S\":\"%d\"}}\n"::formatted)
             .collect(Collectors.joining());
-    try (ServerCluster cluster = ServerCluster.start(3, directory)) {
+    try (ServerCluster cluster = ServerCluster.startSteady(3, directory)) {
       CommandRun imported =
           CommandRun.of(
               Map.of("AWS_ENDPOINT_URL", cluster.nodes().getFirst().address().toString()),

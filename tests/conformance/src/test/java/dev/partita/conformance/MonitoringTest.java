@@ -40,7 +40,7 @@ class MonitoringTest {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    cluster = ServerCluster.start(3, directory);
+    cluster = ServerCluster.startSteady(3, directory);
     try (TestRegions regions = TestRegions.start("us-east-1", "eu-west-1")) {
       metrics = get(0, "metrics").body() + regions.get("us-east-1", "metrics");
     }

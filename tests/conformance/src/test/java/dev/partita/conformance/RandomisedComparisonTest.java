@@ -39,7 +39,7 @@ class RandomisedComparisonTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void andWithASeedThatNobodyTried(int replicationGroups, @TempDir Path directory) {
-    long first = Seeds.next("RandomisedComparisonTest");
+    long first = Seeds.ofCommit("RandomisedComparisonTest");
     try (Server server = server(directory, replicationGroups)) {
       for (long seed : Seeds.rounds(first)) {
         compare(server, seed);

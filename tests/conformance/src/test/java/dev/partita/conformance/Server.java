@@ -44,7 +44,7 @@ record Server(
   /** Starts a server with its data below {@code directory}. */
   static Server start(Path directory, String... options) {
     return CLUSTER_SIZE > 1
-        ? of(ServerCluster.start(CLUSTER_SIZE, directory, options))
+        ? of(ServerCluster.startSteady(CLUSTER_SIZE, directory, options))
         : of(ServerProcess.start(directory.resolve("data"), options));
   }
 

@@ -30,6 +30,13 @@ public final class ServerCluster implements AutoCloseable {
    * @param environment additional environment variables of its process
    */
   public record Host(String host, Map<String, String> environment) {
+    /**
+     * A loopback node whose election timeout is long, so that a starved machine causes no election.
+     * For tests whose subject is not failover; a killed leader is still replaced at once.
+     */
+    public static final Host STEADY =
+        new Host("127.0.0.1", Map.of(ServerProcess.ELECTION_MILLIS, "3000"));
+
     /** A copy with more variables; preloaded libraries add up. */
     public Host with(Map<String, String> more) {
       Map<String, String> all = new HashMap<>(environment);
@@ -72,7 +79,12 @@ public final class ServerCluster implements AutoCloseable {
     return start(Collections.nCopies(size, new Host("127.0.0.1", Map.of())), directory, options);
   }
 
-  /** Like the method above, with nodes that find each other under names of their own. */
+  /** Like the method above, with {@link Host#STEADY} nodes. */
+  public static ServerCluster startSteady(int size, Path directory, String... options) {
+    return start(Collections.nCopies(size, Host.STEADY), directory, options);
+  }
+
+  /** Starts a cluster with nodes that find each other under names of their own. */
   public static ServerCluster start(List<Host> hosts, Path directory, String... options) {
     return found(hosts.size(), hosts, directory, options);
   }

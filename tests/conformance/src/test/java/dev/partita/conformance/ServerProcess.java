@@ -22,6 +22,9 @@ import java.util.concurrent.TimeoutException;
 
 /** A server started with {@code partita start} in a JVM of its own, on a free port of 127.0.0.1. */
 public final class ServerProcess implements AutoCloseable {
+  /** A variable among those of a server that sets its election timeout. */
+  static final String ELECTION_MILLIS = "TEST_ELECTION_MILLIS";
+
   private static final String READY = "ready ";
   private static final String PARTITA = "dev.partita.cli.PartitaCommand";
 
@@ -105,6 +108,9 @@ public final class ServerProcess implements AutoCloseable {
     List<String> command = new ArrayList<>(shell);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx512m", "-Xss512k", "-XX:+ExitOnOutOfMemoryError"));
+    if (environment.containsKey(ELECTION_MILLIS)) {
+      command.add("-Dpartita.test.election-millis=" + environment.get(ELECTION_MILLIS));
+    }
     command.addAll(ProgramClasses.options());
     command.addAll(List.of(program, "start", "--port", "0"));
     command.addAll(List.of(options));

@@ -107,7 +107,6 @@ class TransferCrashTest {
     return leader[0];
   }
 
-  @Tag("long")
   @Test
   void jobsContinueOnTheNextLeader() throws Exception {
     try (ServerCluster cluster =

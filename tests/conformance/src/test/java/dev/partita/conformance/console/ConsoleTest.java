@@ -67,7 +67,8 @@ class ConsoleTest {
     Path nodes = Files.createDirectory(directory.resolve("cluster"));
     startingCluster =
         CompletableFuture.supplyAsync(
-            () -> ServerCluster.start(3, nodes, "--auth=required"), Thread::startVirtualThread);
+            () -> ServerCluster.startSteady(3, nodes, "--auth=required"),
+            Thread::startVirtualThread);
   }
 
   @AfterEach
@@ -117,6 +118,11 @@ class ConsoleTest {
   @Test
   void hostileTextStaysText() throws IOException {
     new ItemScreens(open(), "Hostile").showHostileText();
+  }
+
+  @Test
+  void keysThatDifferInWhitespaceLookDifferent() {
+    new ItemScreens(open(), "Spaces").distinguishWhitespace();
   }
 
   @Test

@@ -61,7 +61,7 @@ class DaxNodesTest {
     List<ServerCluster.Host> hosts = new ArrayList<>();
     for (int node = 0; node < 3; node++) {
       Map<String, String> environment = Map.of("PARTITA_DAX_PORT", Integer.toString(port + node));
-      hosts.add(new ServerCluster.Host("127.0.0.1", environment));
+      hosts.add(ServerCluster.Host.STEADY.with(environment));
     }
     try (ServerCluster cluster = ServerCluster.start(hosts, directory, "--dax");
         DynamoDbClient http = SdkClients.of(cluster.nodes().getLast().address())) {

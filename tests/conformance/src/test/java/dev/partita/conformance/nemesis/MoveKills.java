@@ -7,11 +7,9 @@ import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.growth.Operator;
 import dev.partita.conformance.growth.Operator.Partition;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Holds a move of the workloads' data in a phase, and kills a leader that takes part in it. */
@@ -39,13 +37,12 @@ record MoveKills(ServerCluster cluster, Operator operator, Random random) {
         .toList();
   }
 
-  /** One kill before the seal and one after it. */
-  List<Kill> sample() {
-    List<Kill> kills = new ArrayList<>(all());
-    Collections.shuffle(kills, random);
-    return Stream.of(false, true)
-        .map(sealed -> kills.stream().filter(kill -> kill.isSealed() == sealed).findFirst())
-        .map(Optional::orElseThrow)
+  /** One kill in each phase. Each victim is killed once before the seal and once after it. */
+  List<Kill> onePerPhase() {
+    Victim[] victims = Victim.values();
+    int first = random.nextInt(victims.length);
+    return IntStream.range(0, PHASES.size())
+        .mapToObj(phase -> new Kill(PHASES.get(phase), victims[(first + phase) % victims.length]))
         .toList();
   }
 

@@ -29,7 +29,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -48,8 +47,7 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /**
  * Partitions move in a cluster of five nodes, in which a group can lose its quorum alone. With
- * {@code -Dpartita.moves.full=true} it moves 200 MB, checks how long writes wait, and tries every
- * kill instead of a sample.
+ * {@code -Dpartita.moves.full=true} it moves 200 MB and checks how long writes wait.
  */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -62,7 +60,6 @@ class MoveTest {
   private static final int LARGE_ITEM_BYTES = 400_000;
   private static final long FREE_BYTES_WHEN_FULL = 16 << 20;
   private static final long PROBE_MILLIS = 200;
-  private static final long THINK_NANOS = 150_000_000;
   private static final String ONE_PARTITION =
       "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}";
 
@@ -81,7 +78,7 @@ class MoveTest {
       }
     }
     cluster =
-        ServerCluster.start(
+        ServerCluster.startSteady(
             NODES, directory, "--replication-groups=" + GROUPS, "--memory=512M", "--test-controls");
     operator = new Operator(cluster);
     operator.post("cluster/pause-balancer", "{}");
@@ -262,8 +259,8 @@ class MoveTest {
       long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
       writers.awaitMore(20);
       System.out.printf("%d MB away and back in %d ms: %s%n", MEGABYTES, millis, writers);
+      assertEquals(0, writers.failures(), writers::toString);
       if (FULL) {
-        assertEquals(0, writers.failures());
         assertTrue(writers.longest().toMillis() < 1_000, writers::toString);
       }
       Patience.await(
@@ -369,32 +366,5 @@ class MoveTest {
       writers.verify();
       return command.join();
     }
-  }
-
-  @Tag("long")
-  @Test
-  @Order(6)
-  void killsDuringAMoveLoseNothing() throws Exception {
-    Clients clients = new Clients(cluster);
-    Workloads workloads =
-        new Workloads(operation -> {
-          // Clients at full speed would leave a restarting node little processor time.
-          LockSupport.parkNanos(THINK_NANOS);
-          return clients.send(operation);
-        });
-    MoveKills kills = new MoveKills(cluster, operator, new Random(seed));
-    clients.expectFaults();
-    workloads.start(seed);
-    try {
-      for (MoveKills.Kill kill : FULL ? MoveKills.all() : kills.sample()) {
-        int before = clients.succeeded();
-        Patience.await("the clients make progress", () -> clients.succeeded() > before + 50);
-        kills.run(kill);
-      }
-    } finally {
-      workloads.stop();
-    }
-    System.out.println(workloads.judge("seed " + seed));
-    new Aftermath(cluster, "seed " + seed).check();
   }
 }

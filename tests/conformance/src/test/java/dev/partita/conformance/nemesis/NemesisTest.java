@@ -20,7 +20,7 @@ class NemesisTest {
   /** The names of the only faults, with commas between them; all if it is empty. */
   private static final String FAULTS = System.getProperty("partita.nemesis.faults", "");
 
-  private final long seed = Seeds.next("NemesisTest");
+  private final long seed = Seeds.ofCommit("NemesisTest");
 
   @Test
   void aClusterKeepsItsPromises(@TempDir Path directory) throws Exception {

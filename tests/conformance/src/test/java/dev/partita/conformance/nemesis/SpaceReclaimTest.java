@@ -23,7 +23,8 @@ class SpaceReclaimTest {
   @Test
   void aDeletedTableFreesItsSpaceOnEveryReplica(@TempDir Path directory) {
     try (ServerCluster cluster =
-        ServerCluster.start(NODES, directory, "--replication-groups", "1", "--memory", "512M")) {
+        ServerCluster.startSteady(
+            NODES, directory, "--replication-groups", "1", "--memory", "512M")) {
       Control control = new Control(cluster);
       control.createTable("large", "");
       Random random = new Random(1);

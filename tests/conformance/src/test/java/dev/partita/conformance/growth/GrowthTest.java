@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * second; that needs a quiet machine that can do six times N.
  */
 @Tag("slow")
-class GrowthCheck {
+class GrowthTest {
   private static final int CAP = Integer.getInteger("partita.growth.cap", 0);
   private static final String TABLE = "growing";
   private static final int FOUNDERS = 3;
@@ -73,7 +73,7 @@ class GrowthCheck {
     Map<String, String> settings = new HashMap<>(QuickBalancer.SETTINGS);
     settings.put("PARTITA_BALANCE_MIN_SIZE", "0.1M");
     settings.put("PARTITA_BALANCE_MIN_LOAD", "10");
-    List<Host> hosts = Collections.nCopies(NODES, new Host("127.0.0.1", settings));
+    List<Host> hosts = Collections.nCopies(NODES, Host.STEADY.with(settings));
     try (ServerCluster nodes = ServerCluster.found(FOUNDERS, hosts, directory, "--test-controls");
         Operator ofNodes = new Operator(nodes)) {
       cluster = nodes;
@@ -89,7 +89,7 @@ class GrowthCheck {
         writers.verify();
         System.out.println(writers);
       } finally {
-        operator.writeLogs("GrowthCheck");
+        operator.writeLogs("GrowthTest");
       }
       assertTrue(operator.post("check-index", "{}").required("Consistent").asBoolean());
       assertEquals(
