@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "23 0 * * *"
   workflow_call: # by release.yml
 
 permissions:
@@ -14,17 +16,20 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15]
+        stages: [lint quick, slow, upgrade package]
         include:
           # As root every test can run, and .ci/run fails if one is skipped.
           - { runner: ubuntu-24.04, privileged: true }
-          - { runner: ubuntu-24.04-arm, privileged: false }
-          - { runner: macos-15, privileged: false }
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 120
+    timeout-minutes: 50
+    env:
+      CHECK_ALL: ${{ github.event_name == 'schedule' || github.ref_type == 'tag' }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          fetch-depth: 0 # the stage upgrade builds the last release
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
@@ -33,6 +38,6 @@ jobs:
         run: brew install shellcheck
       # .ci/run installs SeaweedFS and DuckDB with the runner's conda, and kinesalite with its npm.
       - if: matrix.privileged
-        run: sudo env "PATH=$PATH:$CONDA/condabin" "JAVA_HOME=$JAVA_HOME" .ci/run
+        run: sudo env "PATH=$PATH:$CONDA/condabin" "JAVA_HOME=$JAVA_HOME" "CHECK_ALL=$CHECK_ALL" .ci/run ${{ matrix.stages }}
       - if: ${{ !matrix.privileged }}
-        run: .ci/run
+        run: .ci/run ${{ matrix.stages }}

@@ -24,4 +24,13 @@
       </resource>
     </resources>
   </build>
+
+  <profiles>
+    <!-- CI runs the slow tests of this module only when it has changed. -->
+    <profile>
+      <id>unchanged</id>
+      <activation><property><name>testing.self-tests</name><value>false</value></property></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+  </profiles>
 </project>

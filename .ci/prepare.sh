@@ -1,0 +1,59 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Sourced by .ci/run: installs missing tools, and sets privileged and installer.
+
+install_packages() {
+  local sudo=
+  [[ $(id -u) == 0 ]] || sudo=sudo
+  if ! command -v apt-get >/dev/null; then
+    echo "$* is missing and there is no apt-get to install it" >&2
+    return 1
+  fi
+  $sudo apt-get update -qq && $sudo apt-get install -y -qq --no-install-recommends "$@"
+}
+
+# shellcheck source-path=SCRIPTDIR source=../cli/src/distribution/lib/find-java.sh
+. cli/src/distribution/lib/find-java.sh
+if ! find_java || [[ ! -x $java_home/bin/javac ]]; then
+  echo "no JDK 25 found; trying the distribution's own package"
+  install_packages openjdk-25-jdk-headless ||
+    fail "no JDK 25 found, and the package openjdk-25-jdk-headless cannot be installed"
+  find_java || fail "no JDK 25 found after installing openjdk-25-jdk-headless"
+fi
+echo "java:  $java_home"
+# Maven then compiles in its own process, which is much faster.
+export JAVA_HOME=$java_home
+command -v mvn >/dev/null || install_packages maven || fail "no Maven"
+command -v gcc >/dev/null || install_packages gcc libc6-dev || fail "no C compiler"
+command -v shellcheck >/dev/null || install_packages shellcheck || fail "no shellcheck"
+command -v pyflakes3 >/dev/null || install_packages pyflakes3 || fail "no pyflakes"
+command -v mypy >/dev/null || install_packages mypy || fail "no mypy"
+command -v npm >/dev/null || install_packages npm || fail "no npm"
+# Only root on Linux can run every test: full disks need mounts, network faults need nft.
+# With CI=true, tests fail instead of skipping when they cannot mount or preload.
+privileged=
+unset CI
+if [[ $(uname -s) == Linux && $(id -u) == 0 ]]; then
+  privileged=yes
+  export CI=true
+  command -v nft >/dev/null || install_packages nftables || fail "no nft"
+  command -v curl >/dev/null || install_packages curl || fail "no curl"
+  command -v chromium >/dev/null || command -v google-chrome >/dev/null ||
+    install_packages chromium || fail "no browser"
+  # Only the slow tier needs these, so they download during the build.
+  if runs slow; then
+    .ci/tools "$work/tools" >"$work/tools.log" 2>&1 &
+    installer=$!
+    PATH=$PATH:$work/tools/bin
+  fi
+  # The distributions' own packages are too old for the API that the manual uses.
+  if ! aws --version || ! python3 -c 'import boto3, sys; sys.exit(int(boto3.__version__.split(".")[1]) < 41)'; then
+    install_packages python3-venv || fail "no Python"
+    python3 -m venv "$work/python"
+    "$work/python/bin/pip" install -q awscli==1.45.11 -r examples/pytest/requirements.txt || fail "no AWS CLI or boto3"
+    PATH=$work/python/bin:$PATH
+  fi
+  python3 -c 'import pytest' 2>/dev/null || install_packages python3-pytest || fail "no pytest"
+fi
+export AWS_EC2_METADATA_DISABLED=true
+mvn -version
+gcc --version
