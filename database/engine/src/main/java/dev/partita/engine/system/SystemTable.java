@@ -70,6 +70,11 @@ public class SystemTable {
     this.controlPlane = controlPlane;
   }
 
+  /** The same table with strongly consistent reads. */
+  public SystemTable stronglyConsistent() {
+    return consistent ? this : new SystemTable(database, catalog, controlPlane, true);
+  }
+
   /**
    * A record.
    *
@@ -186,20 +191,36 @@ public class SystemTable {
 
   /** Forgets a record, if it is there. */
   public void delete(String kind, String key, Consumer<@Nullable ApiError> end) {
-    change(
-        new DeleteItemRequest(
-            TableCatalog.INTERNAL_NAME,
-            Item.of(key(kind, key)),
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null),
-        end);
+    change(deleteRequest(kind, key, null, null), end);
+  }
+
+  /**
+   * Deletes a record if its present content is {@code expected}; otherwise fails with
+   * ConditionalCheckFailedException.
+   */
+  public CompletableFuture<ApiResponse> remove(String kind, String key, byte[] expected) {
+    return execute(
+        deleteRequest(
+            kind, key, CONTENT + " = :c", Map.of(":c", new BinaryValue(Bytes.wrap(expected)))));
+  }
+
+  private static DeleteItemRequest deleteRequest(
+      String kind,
+      String key,
+      @Nullable String condition,
+      @Nullable Map<String, AttributeValue> values) {
+    return new DeleteItemRequest(
+        TableCatalog.INTERNAL_NAME,
+        Item.of(key(kind, key)),
+        null,
+        null,
+        condition,
+        null,
+        values,
+        null,
+        null,
+        null,
+        null);
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // end gets the failure
