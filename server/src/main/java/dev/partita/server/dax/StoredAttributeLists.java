@@ -2,12 +2,13 @@ package dev.partita.server.dax;
 
 import dev.partita.base.Bytes;
 import dev.partita.dax.port.AttributeListStore;
+import dev.partita.engine.records.Decision;
+import dev.partita.engine.records.RecordCodec;
+import dev.partita.engine.records.RecordStore;
 import dev.partita.engine.system.SystemTable;
-import dev.partita.engine.system.SystemTable.Kept;
-import dev.partita.model.api.ApiException;
-import dev.partita.model.api.ErrorType;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,10 +29,36 @@ final class StoredAttributeLists implements AttributeListStore {
   private static final int COUNT = 1;
   private static final int BYTES = 2;
   private static final long WAIT_SECONDS_MAX = 10;
-  private static final int POLL_MILLIS = 10;
-  private static final int POLLS_MAX = 1_000;
 
-  private final SystemTable records;
+  private record Usage(long count, long bytes) {}
+
+  private static final class UsageCodec implements RecordCodec<Usage> {
+    @Override
+    public byte[] encode(Usage usage) {
+      return new FieldWriter().integer(COUNT, usage.count).integer(BYTES, usage.bytes).toRecord();
+    }
+
+    @Override
+    public Usage decode(byte[] content) {
+      FieldReader fields = FieldReader.ofRecord(content);
+      return new Usage(fields.integer(COUNT, 0), fields.integer(BYTES, 0));
+    }
+  }
+
+  private static final class ListCodec implements RecordCodec<Bytes> {
+    @Override
+    public byte[] encode(Bytes list) {
+      return list.array();
+    }
+
+    @Override
+    public Bytes decode(byte[] content) {
+      return Bytes.wrap(content);
+    }
+  }
+
+  private final RecordStore<Bytes> lists;
+  private final RecordStore<Usage> usage;
   private final int listsMax;
   private final int bytesMax;
 
@@ -41,7 +68,8 @@ final class StoredAttributeLists implements AttributeListStore {
   private volatile boolean reportedFull;
 
   StoredAttributeLists(SystemTable records, int listsMax, int bytesMax) {
-    this.records = records;
+    this.lists = new RecordStore<>(records, KIND, new ListCodec(), _ -> 0);
+    this.usage = new RecordStore<>(records, KIND, new UsageCodec(), _ -> 0);
     this.listsMax = listsMax;
     this.bytesMax = bytesMax;
   }
@@ -51,14 +79,8 @@ final class StoredAttributeLists implements AttributeListStore {
     return whenReady(() -> find(id));
   }
 
-  private Optional<Bytes> find(long id) {
-    return await(read(Long.toString(id)));
-  }
-
-  private CompletableFuture<Optional<Bytes>> read(String key) {
-    return records
-        .read(KIND, key, key)
-        .thenApply(found -> found.stream().findFirst().map(kept -> Bytes.wrap(kept.content())));
+  private Optional<Bytes> find(long id) throws IOException {
+    return Optional.ofNullable(lists.find(Long.toString(id)));
   }
 
   @Override
@@ -67,7 +89,7 @@ final class StoredAttributeLists implements AttributeListStore {
   }
 
   private interface Access<T> {
-    T run() throws InterruptedException;
+    T run() throws IOException, InterruptedException;
   }
 
   /** Runs {@code access} on a thread of its own once this node knows the system table. */
@@ -75,13 +97,10 @@ final class StoredAttributeLists implements AttributeListStore {
     return CompletableFuture.supplyAsync(
         () -> {
           try {
-            for (int polls = 0; !records.isReady(); polls++) {
-              if (polls == POLLS_MAX) {
-                throw new IllegalStateException("the system table is not available");
-              }
-              TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            }
+            lists.awaitTable();
             return access.run();
+          } catch (IOException unavailable) {
+            throw new CompletionException(unavailable);
           } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new CompletionException(interrupted);
@@ -90,7 +109,7 @@ final class StoredAttributeLists implements AttributeListStore {
         Thread::startVirtualThread);
   }
 
-  private Bytes store(long id, Bytes list) throws InterruptedException {
+  private Bytes store(long id, Bytes list) throws IOException, InterruptedException {
     if (!writing.tryLock(WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
       throw new IllegalStateException("too many attribute lists are being stored");
     }
@@ -99,7 +118,7 @@ final class StoredAttributeLists implements AttributeListStore {
       if (present.isPresent()) {
         return present.get();
       }
-      return !reserve(list.size()) || replace(Long.toString(id), list.array(), null)
+      return !reserve(list.size()) || lists.insert(Long.toString(id), list)
           ? list
           : find(id).orElseThrow();
     } finally {
@@ -108,43 +127,20 @@ final class StoredAttributeLists implements AttributeListStore {
   }
 
   /** Counts one more list; false if there is no room for it. */
-  private boolean reserve(int size) {
-    while (true) {
-      byte[] before = await(read(USAGE)).map(Bytes::array).orElse(null);
-      FieldReader usage = before == null ? null : FieldReader.ofRecord(before);
-      long count = 1 + (usage == null ? 0 : usage.integer(COUNT, 0));
-      long bytes = size + (usage == null ? 0 : usage.integer(BYTES, 0));
-      if (count > listsMax || bytes > bytesMax) {
-        if (!reportedFull) {
-          reportedFull = true;
-          LOGGER.warn(
-              "The store of DAX attribute lists is full. Clients that write items with new sets of"
-                  + " attribute names must be restarted after this server restarts");
-        }
-        return false;
-      }
-      byte[] after = new FieldWriter().integer(COUNT, count).integer(BYTES, bytes).toRecord();
-      if (replace(USAGE, after, before)) {
-        return true;
-      }
+  private boolean reserve(int size) throws IOException {
+    boolean reserved = usage.update(USAGE, present -> add(present, size)).changed();
+    if (!reserved && !reportedFull) {
+      reportedFull = true;
+      LOGGER.warn(
+          "The store of DAX attribute lists is full. Clients that write items with new sets of"
+              + " attribute names must be restarted after this server restarts");
     }
+    return reserved;
   }
 
-  /** Returns false if another node wrote first. */
-  private boolean replace(String key, byte[] content, byte @Nullable [] expected) {
-    try {
-      await(records.replace(KIND, new Kept(key, content), 0, expected));
-      return true;
-    } catch (CompletionException failed) {
-      if (failed.getCause() instanceof ApiException refused
-          && refused.error().type() == ErrorType.CONDITIONAL_CHECK_FAILED) {
-        return false;
-      }
-      throw failed;
-    }
-  }
-
-  private static <T> T await(CompletableFuture<T> result) {
-    return result.orTimeout(WAIT_SECONDS_MAX, TimeUnit.SECONDS).join();
+  private Decision<Usage> add(@Nullable Usage present, int size) {
+    Usage next =
+        present == null ? new Usage(1, size) : new Usage(present.count + 1, present.bytes + size);
+    return next.count > listsMax || next.bytes > bytesMax ? Decision.keep() : Decision.write(next);
   }
 }

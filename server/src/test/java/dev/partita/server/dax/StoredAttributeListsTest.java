@@ -11,6 +11,7 @@ import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.ErrorType;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,13 +21,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StoredAttributeListsTest {
-  private final SystemTable records = new MemoryRecords();
+  private final MemoryRecords records = new MemoryRecords();
 
   private static final class MemoryRecords extends SystemTable {
     private final Map<String, byte[]> contents = new HashMap<>();
 
     MemoryRecords() {
-      super(null, null, null);
+      super(null, null, null, /* consistent= */ true);
     }
 
     @Override
@@ -65,6 +66,18 @@ class StoredAttributeListsTest {
     assertEquals(Optional.empty(), lists.get(3).join());
     assertEquals(list(4), lists.putIfAbsent(4, list(4)).join());
     assertEquals(Optional.of(list(4)), lists.get(4).join());
+  }
+
+  @Test
+  void recordsKeepTheReleasedBytes() {
+    HexFormat hex = HexFormat.of();
+    records.contents.put("usage", hex.parseHex("01010101020106a335c53a"));
+    records.contents.put("2", new byte[6]);
+    StoredAttributeLists lists = new StoredAttributeLists(records, 100, 10);
+    assertEquals(Optional.of(list(6)), lists.get(2).join());
+    assertEquals(list(2), lists.putIfAbsent(3, list(2)).join());
+    assertEquals("0000", hex.formatHex(records.contents.get("3")));
+    assertEquals("010101020201086d6ff324", hex.formatHex(records.contents.get("usage")));
   }
 
   @Test

@@ -1,15 +1,13 @@
 package dev.partita.backup.job;
 
-import dev.partita.engine.feed.Blocking;
+import dev.partita.engine.records.Decision;
+import dev.partita.engine.records.RecordCodec;
+import dev.partita.engine.records.RecordStore;
 import dev.partita.engine.system.SystemTable;
-import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
-import dev.partita.model.api.ErrorType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -18,21 +16,29 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Typed records of one kind in the system table. Strongly consistent; every method blocks. */
+/** A {@link RecordStore} of Java records as JSON. Strongly consistent; every method blocks. */
 public final class Records<T> {
   private static final Logger LOGGER = LoggerFactory.getLogger(Records.class);
-  private static final int READY_POLLS_MAX = 1_000;
-  private static final long READY_POLL_MILLIS = 10;
 
   /** Computes the next version of a record. It is called again after a concurrent update. */
   public interface Change<T> {
     T apply(T present) throws IOException;
   }
 
-  private final SystemTable table;
+  private record Json<T>(Class<T> type) implements RecordCodec<T> {
+    @Override
+    public byte[] encode(T record) throws IOException {
+      return RecordJson.write(record);
+    }
+
+    @Override
+    public T decode(byte[] content) throws IOException {
+      return RecordJson.read(content, type);
+    }
+  }
+
   private final String kind;
-  private final Class<T> type;
-  private final ToLongFunction<T> expirySecond;
+  private final RecordStore<T> store;
 
   /**
    * The records of a kind.
@@ -40,34 +46,23 @@ public final class Records<T> {
    * @param expirySecond when a record is deleted, in seconds since 1970; 0 for never
    */
   public Records(SystemTable table, String kind, Class<T> type, ToLongFunction<T> expirySecond) {
-    this.table = table;
     this.kind = kind;
-    this.type = type;
-    this.expirySecond = expirySecond;
+    this.store = new RecordStore<>(table, kind, new Json<>(type), expirySecond);
   }
 
   /** The record with a key; null if there is none. */
   public @Nullable T find(String key) throws IOException {
-    byte[] content = content(key);
-    return content == null ? null : RecordJson.read(content, type);
-  }
-
-  private byte @Nullable [] content(String key) throws IOException {
-    List<SystemTable.Kept> found = Blocking.await(() -> table.read(kind, key, key));
-    return found.isEmpty() ? null : found.getFirst().content();
+    return store.find(key);
   }
 
   /** Visits all records in key order, in bounded memory. Unreadable ones are logged and skipped. */
   public void forEach(Consumer<T> visitor) throws IOException {
     try {
-      table.stream(kind, " ", "~")
-          .forEach(kept -> {
-            try {
-              visitor.accept(RecordJson.read(kept.content(), type));
-            } catch (IOException malformed) {
-              LOGGER.error("Failed to read {} record {}", kind, kept.key(), malformed);
-            }
-          });
+      store.stream(
+              " ",
+              "~",
+              (key, malformed) -> LOGGER.error("Failed to read {} record {}", kind, key, malformed))
+          .forEach(entry -> visitor.accept(entry.getValue()));
     } catch (CompletionException unavailable) {
       throw new IOException("failed to read the system table", unavailable.getCause());
     }
@@ -86,49 +81,30 @@ public final class Records<T> {
 
   /** Stores a new record; false if the key is taken. */
   public boolean insert(String key, T record) throws IOException {
-    for (int polls = 0; !table.isReady(); polls++) {
-      if (polls == READY_POLLS_MAX) {
-        throw new IOException("the system table is not ready");
-      }
-      Blocking.pause(READY_POLL_MILLIS);
-    }
-    return replace(key, record, null);
+    return store.insert(key, record);
   }
 
   /** Changes an existing record atomically, and returns its new version. */
   public T update(String key, Change<T> change) throws IOException {
-    while (true) {
-      byte[] present = content(key);
-      if (present == null) {
-        throw new IOException(kind + " " + key + " no longer exists");
-      }
-      T next = change.apply(RecordJson.read(present, type));
-      if (replace(key, next, present)) {
-        return next;
-      }
+    T next =
+        store
+            .update(
+                key,
+                present ->
+                    present == null ? Decision.keep() : Decision.write(change.apply(present)))
+            .after();
+    if (next == null) {
+      throw new IOException(kind + " " + key + " no longer exists");
     }
-  }
-
-  private boolean replace(String key, T record, byte @Nullable [] expected) throws IOException {
-    SystemTable.Kept kept = new SystemTable.Kept(key, RecordJson.write(record));
-    try {
-      Blocking.await(() -> table.replace(kind, kept, expirySecond.applyAsLong(record), expected));
-      return true;
-    } catch (ApiException rejected) {
-      if (rejected.error().type() == ErrorType.CONDITIONAL_CHECK_FAILED) {
-        return false;
-      }
-      throw rejected;
-    }
+    return next;
   }
 
   /** Deletes a record if it exists. */
   public void delete(String key) throws IOException {
-    CompletableFuture<Optional<ApiError>> done = new CompletableFuture<>();
-    table.delete(kind, key, error -> done.complete(Optional.ofNullable(error)));
-    Optional<ApiError> error = Blocking.await(() -> done);
-    if (error.isPresent()) {
-      throw new IOException(error.get().message());
+    try {
+      store.delete(key);
+    } catch (ApiException rejected) {
+      throw new IOException(rejected.error().message(), rejected);
     }
   }
 }
