@@ -1,6 +1,8 @@
 package dev.partita.monitoring.alarm;
 
 import dev.partita.base.Clock;
+import dev.partita.engine.records.Decision;
+import dev.partita.engine.records.Update;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.monitoring.alarm.Alarm.State;
 import dev.partita.monitoring.documents.Documents;
@@ -16,12 +18,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The alarms of the account. All methods wait. */
+/**
+ * The alarms of the account. All methods block.
+ *
+ * <p>Every node changes alarms, by compare-and-set. History items and notifications follow only the
+ * write that won.
+ */
 public final class Alarms {
   private static final Logger LOGGER = LoggerFactory.getLogger(Alarms.class);
   private static final String KIND = "alarm";
@@ -71,33 +79,51 @@ public final class Alarms {
 
   /** An alarm; null if there is none of this name. */
   public @Nullable Alarm find(String name) {
-    Parameters found = documents.find(KIND, name);
-    return found == null ? null : Alarm.read(found);
+    return read(documents.find(KIND, name));
   }
 
   /** PutMetricAlarm. As on AWS, an update keeps the state and the tags. */
-  public synchronized void put(Parameters asked) {
+  public void put(Parameters asked) {
     String name = asked.text("AlarmName");
-    Alarm before = find(name);
-    Alarm after = Alarm.of(asked, before, arn(name), now());
-    if (before != null) {
-      update(before, after);
+    // A deletion that failed halfway must not pass its tags on to this alarm.
+    removeOrphanedTags(name);
+    Update<Alarm> update = change(name, present -> Alarm.of(asked, present, arn(name), now()));
+    Alarm after = Objects.requireNonNull(update.after());
+    if (update.before() != null) {
+      recordUpdate(update.before(), after);
       return;
-    }
-    keep(after);
-    if (asked.has("Tags")) {
-      changeTags(name, asked.structures("Tags"), List.of());
     }
     addToHistory(
         name, "created", Map.of("type", "Create", "createdAlarm", AlarmJson.configuration(after)));
+    if (asked.has("Tags")) {
+      changeTags(name, asked.structures("Tags"), List.of());
+    }
   }
 
-  private void keep(Alarm alarm) {
-    documents.put(KIND, alarm.name(), alarm.members());
+  private interface Change {
+    /** The next version of an alarm; null to write nothing. Runs again after a conflict. */
+    @Nullable Alarm apply(@Nullable Alarm present);
   }
 
-  private void update(Alarm before, Alarm after) {
-    keep(after);
+  private Update<Alarm> change(String name, Change change) {
+    Update<Parameters> update =
+        documents.update(
+            KIND,
+            name,
+            present -> {
+              Alarm next = change.apply(read(present));
+              return next == null ? Decision.keep() : Decision.write(next.parameters());
+            });
+    Parameters after = update.after();
+    return new Update<>(
+        read(update.before()), after == null ? null : new Alarm(after.members()), update.changed());
+  }
+
+  private static @Nullable Alarm read(@Nullable Parameters document) {
+    return document == null ? null : Alarm.read(document);
+  }
+
+  private void recordUpdate(Alarm before, Alarm after) {
     addToHistory(
         after.name(),
         "updated",
@@ -124,30 +150,46 @@ public final class Alarms {
   }
 
   /** DeleteAlarms. */
-  public synchronized void delete(List<String> names) {
+  public void delete(List<String> names) {
     for (String name : names) {
-      Alarm alarm;
-      try {
-        alarm = find(name);
-      } catch (ServiceException unreadable) {
-        alarm = new Alarm(Map.of("AlarmName", name));
-      }
-      documents.delete(KIND, name);
-      documents.delete(TAGS, name);
-      if (alarm != null) {
+      Parameters deleted = documents.remove(KIND, name);
+      if (deleted != null) {
         addToHistory(
             name,
             "deleted",
-            Map.of("type", "Delete", "deletedAlarm", AlarmJson.configuration(alarm)));
+            Map.of("type", "Delete", "deletedAlarm", configuration(name, deleted)));
       }
+      removeOrphanedTags(name);
     }
   }
 
-  private synchronized void enableActions(List<String> names, boolean isEnabled) {
+  /** The configuration of a deleted alarm; only its name if it was damaged. */
+  private static Map<String, Object> configuration(String name, Parameters deleted) {
+    Alarm alarm;
+    try {
+      alarm = Alarm.read(deleted);
+    } catch (ServiceException unreadable) {
+      alarm = new Alarm(Map.of());
+    }
+    return AlarmJson.configuration(alarm.with("AlarmName", name));
+  }
+
+  private void removeOrphanedTags(String name) {
+    documents.removeIf(TAGS, name, () -> !documents.exists(KIND, name));
+  }
+
+  private void enableActions(List<String> names, boolean isEnabled) {
     for (String name : names) {
-      Alarm alarm = find(name);
-      if (alarm != null && alarm.parameters().flag("ActionsEnabled", true) != isEnabled) {
-        update(alarm, alarm.with("ActionsEnabled", isEnabled));
+      Update<Alarm> update =
+          change(
+              name,
+              alarm ->
+                  alarm == null || alarm.parameters().flag("ActionsEnabled", true) == isEnabled
+                      ? null
+                      : alarm.with("ActionsEnabled", isEnabled));
+      if (update.changed()) {
+        recordUpdate(
+            Objects.requireNonNull(update.before()), Objects.requireNonNull(update.after()));
       }
     }
   }
@@ -202,48 +244,60 @@ public final class Alarms {
     return name;
   }
 
-  private Map<String, Object> tags(String name) {
-    Parameters tags = documents.find(TAGS, name);
-    return tags == null ? new LinkedHashMap<>() : tags.members();
+  private static Map<String, Object> tags(@Nullable Parameters document) {
+    return document == null ? new LinkedHashMap<>() : document.members();
   }
 
   private Map<String, ?> listTags(String name) {
     return Map.of(
         "Tags",
-        tags(name).entrySet().stream()
+        tags(documents.find(TAGS, name)).entrySet().stream()
             .map(tag -> Map.of("Key", tag.getKey(), "Value", tag.getValue()))
             .toList());
   }
 
   private Map<String, ?> changeTags(String name, List<Parameters> added, List<String> removed) {
-    Map<String, Object> tags = tags(name);
-    added.forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
-    removed.forEach(tags::remove);
-    if (!added.isEmpty() && tags.size() > TAGS_MAX) {
-      throw new ServiceException(Kind.INVALID_VALUE, "An alarm can have " + TAGS_MAX + " tags");
-    }
-    documents.put(TAGS, name, tags);
+    documents.update(
+        TAGS,
+        name,
+        present -> {
+          Map<String, Object> tags = tags(present);
+          added.forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
+          removed.forEach(tags::remove);
+          if (!added.isEmpty() && tags.size() > TAGS_MAX) {
+            throw new ServiceException(
+                Kind.INVALID_VALUE, "An alarm can have " + TAGS_MAX + " tags");
+          }
+          return Decision.write(new Parameters(tags));
+        });
+    // A concurrent deletion may have looked for tags before they were written.
+    removeOrphanedTags(name);
     return Map.of();
   }
 
-  private synchronized void setState(Parameters asked) {
-    Alarm alarm = find(asked.text("AlarmName"));
-    if (alarm == null) {
-      throw new ServiceException(Kind.NOT_FOUND, "Alarm not found");
-    }
-    String data = asked.optionalText("StateReasonData");
-    if (data != null && !data.isEmpty() && !AlarmJson.isJson(data)) {
-      // AWS sends no message.
-      throw new ServiceException(Kind.INVALID_FORMAT, "");
-    }
-    State state = State.valueOf(asked.text("StateValue"));
-    changeState(alarm, alarm.in(state, asked.text("StateReason"), data, now()));
+  private void setState(Parameters asked) {
+    changeState(
+        asked.text("AlarmName"),
+        alarm -> {
+          if (alarm == null) {
+            throw new ServiceException(Kind.NOT_FOUND, "Alarm not found");
+          }
+          String data = asked.optionalText("StateReasonData");
+          if (data != null && !data.isEmpty() && !AlarmJson.isJson(data)) {
+            // AWS sends no message.
+            throw new ServiceException(Kind.INVALID_FORMAT, "");
+          }
+          State state = State.valueOf(asked.text("StateValue"));
+          return alarm.in(state, asked.text("StateReason"), data, now());
+        });
   }
 
   /** Stores a state, and records and announces it if it differs from the previous one. */
-  private void changeState(Alarm before, Alarm after) {
-    keep(after);
-    if (after.state() == before.state()) {
+  private void changeState(String name, Change change) {
+    Update<Alarm> update = change(name, change);
+    Alarm before = update.before();
+    Alarm after = update.after();
+    if (before == null || after == null || after.state() == before.state()) {
       return;
     }
     history.add(
@@ -260,7 +314,6 @@ public final class Alarms {
             .filter(action -> !action.contains(":scalingPolicy:"))
             .toList();
     if (!actions.isEmpty() && after.parameters().flag("ActionsEnabled", true)) {
-      String name = after.name();
       notifications.send(
           AlarmJson.notification(before, after, identity),
           failure -> recordActions(name, actions, failure));
@@ -287,7 +340,13 @@ public final class Alarms {
 
   /** Looks at all alarms, and keeps those whose state has changed. */
   public void check(SeriesReader reader) {
+    check(reader, () -> false);
+  }
+
+  /** Like {@link #check(SeriesReader)}, but stops between two alarms once {@code isOver}. */
+  public void check(SeriesReader reader, BooleanSupplier isOver) {
     documents.stream(KIND, "")
+        .takeWhile(_ -> !isOver.getAsBoolean())
         .forEach(document ->
             failures.isolate(
                 "alarm " + document.optionalText("AlarmName"),
@@ -311,9 +370,7 @@ public final class Alarms {
   }
 
   /** An evaluation must not undo an update or a deletion that happened meanwhile. */
-  private synchronized void changeStateIfCurrent(Alarm before, Alarm after) {
-    if (before.equals(find(before.name()))) {
-      changeState(before, after);
-    }
+  private void changeStateIfCurrent(Alarm before, Alarm after) {
+    changeState(before.name(), present -> before.equals(present) ? after : null);
   }
 }

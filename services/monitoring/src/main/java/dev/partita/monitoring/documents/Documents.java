@@ -1,7 +1,11 @@
 package dev.partita.monitoring.documents;
 
+import dev.partita.engine.records.Decision;
+import dev.partita.engine.records.RecordCodec;
+import dev.partita.engine.records.RecordStore;
+import dev.partita.engine.records.Update;
 import dev.partita.engine.system.SystemTable;
-import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiException;
 import dev.partita.monitoring.history.InternalTable;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
@@ -9,27 +13,53 @@ import dev.partita.monitoring.wire.ServiceException.Kind;
 import dev.partita.monitoring.wire.TreeCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Structures by kind and name. All methods wait, so they need a thread that may.
+ * Structures by kind and name, as JSON in a {@link RecordStore}. All methods block.
  *
- * <p>They throw a {@link ServiceException} of the kind INTERNAL if the data cannot be reached.
+ * <p>They throw a {@link ServiceException} of the kind INTERNAL if the data cannot be reached. A
+ * write may then have been applied.
  */
 public final class Documents {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final long PAUSE_MILLIS = 50;
   private static final int KEY_BYTES_MAX = 1_024;
 
   /** Greater than all characters of names. */
   private static final String END = Character.toString(Character.MAX_CODE_POINT);
+
+  private static class Json implements RecordCodec<Parameters> {
+    @Override
+    public byte[] encode(Parameters document) {
+      return TreeCodec.JSON.write(document.members());
+    }
+
+    @Override
+    public Parameters decode(byte[] content) throws IOException {
+      return new Parameters(TreeCodec.JSON.read(content));
+    }
+  }
+
+  /** Reads a damaged document as one without members, so that it can be deleted. */
+  private static final class LenientJson extends Json {
+    @Override
+    public Parameters decode(byte[] content) {
+      try {
+        return super.decode(content);
+      } catch (IOException damaged) {
+        return new Parameters(Map.of());
+      }
+    }
+  }
+
+  private interface Access<T> {
+    T run() throws IOException;
+  }
 
   private final InternalTable records;
   private final RecordFailures failures = new RecordFailures();
@@ -39,7 +69,25 @@ public final class Documents {
     this.records = records;
   }
 
-  /** Keeps a document, in place of one with the same name. */
+  private RecordStore<Parameters> store(String kind) {
+    return new RecordStore<>(records, kind, new Json(), _ -> 0);
+  }
+
+  private RecordStore<Parameters> lenientStore(String kind) {
+    return new RecordStore<>(records, kind, new LenientJson(), _ -> 0);
+  }
+
+  private static <T> T access(Access<T> access) {
+    try {
+      return access.run();
+    } catch (IOException | ApiException failure) {
+      Throwable reason = failure.getCause() instanceof ApiException cause ? cause : failure;
+      throw new ServiceException(
+          Kind.INTERNAL, "Failed to access a record: " + reason.getMessage());
+    }
+  }
+
+  /** Overwrites a document. A document that is derived from a read needs {@link #update}. */
   public void put(String kind, String name, Map<String, ?> members) {
     put(kind, name, members, 0);
   }
@@ -50,37 +98,51 @@ public final class Documents {
    * @param expires seconds since 1970; 0 for never
    */
   public void put(String kind, String name, Map<String, ?> members, long expires) {
-    awaitTable();
-    SystemTable.Kept kept = new SystemTable.Kept(name, TreeCodec.JSON.write(members));
-    await(end -> records.put(kind, kept, expires, end));
+    access(() -> {
+      new RecordStore<>(records, kind, new Json(), _ -> expires).put(name, new Parameters(members));
+      return true;
+    });
   }
 
-  private void awaitTable() {
-    for (long waited = 0; !records.isReady(); waited += PAUSE_MILLIS) {
-      if (waited >= PATIENCE.toMillis()) {
-        throw new ServiceException(Kind.INTERNAL, "Nothing can be kept now: try again");
-      }
-      try {
-        Thread.sleep(PAUSE_MILLIS);
-      } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt();
-        throw new ServiceException(Kind.INTERNAL, "The server is stopping");
-      }
-    }
+  /** Changes a document by compare-and-set; see {@link RecordStore#update}. */
+  public Update<Parameters> update(
+      String kind, String name, RecordStore.Change<Parameters> change) {
+    return access(() -> store(kind).update(name, change));
   }
 
-  private static void await(Consumer<Consumer<@Nullable ApiError>> change) {
-    CompletableFuture<String> outcome = new CompletableFuture<>();
-    change.accept(error -> outcome.complete(error == null ? "" : error.message()));
-    if (!outcome.join().isEmpty()) {
-      throw new ServiceException(Kind.INTERNAL, outcome.join());
-    }
+  /** Undoes the creation of {@code document}; false if another writer has changed it since. */
+  public boolean retract(String kind, String name, Parameters document) {
+    return access(() -> store(kind).retract(name, document));
+  }
+
+  /**
+   * Deletes a document. Of concurrent callers only one gets it, and the others get null. A damaged
+   * document is returned without members.
+   */
+  public @Nullable Parameters remove(String kind, String name) {
+    return removeIf(kind, name, () -> true);
+  }
+
+  /**
+   * Like {@link #remove}, if {@code condition} holds after the document was read. A different
+   * document that is written after that check is spared.
+   */
+  public @Nullable Parameters removeIf(String kind, String name, BooleanSupplier condition) {
+    RecordStore.Change<Parameters> change =
+        present ->
+            present != null && condition.getAsBoolean() ? Decision.delete() : Decision.keep();
+    Update<Parameters> update = access(() -> lenientStore(kind).update(name, change));
+    return update.changed() ? update.before() : null;
+  }
+
+  /** Whether a document exists, damaged or not. */
+  public boolean exists(String kind, String name) {
+    return access(() -> lenientStore(kind).find(name) != null);
   }
 
   /** A document; null if there is none with this name. */
   public @Nullable Parameters find(String kind, String name) {
-    List<SystemTable.Kept> found = records.read(kind, name, name).join();
-    return found.isEmpty() ? null : read(found.getFirst());
+    return access(() -> Optional.ofNullable(store(kind).find(name))).orElse(null);
   }
 
   /**
@@ -103,19 +165,17 @@ public final class Documents {
     boolean isInRange =
         after.startsWith(prefix) && !after.contains(END) && start.length <= KEY_BYTES_MAX;
     String first = isInRange ? after : prefix;
-    return records.stream(kind, first.isEmpty() ? "\0" : first, prefix + END)
-        .filter(
-            kept -> Arrays.compareUnsigned(kept.key().getBytes(StandardCharsets.UTF_8), start) > 0)
-        .mapMulti((kept, next) -> {
-          Parameters document;
-          try {
-            document = read(kept);
-          } catch (ServiceException unreadable) {
-            failures.add(kind + " " + kept.key(), unreadable);
-            return;
-          }
-          next.accept(document);
-        });
+    return store(kind).stream(
+            first.isEmpty() ? "\0" : first,
+            prefix + END,
+            (name, _) -> failures.add(kind + " " + name, damaged(name)))
+        .filter(entry ->
+            Arrays.compareUnsigned(entry.getKey().getBytes(StandardCharsets.UTF_8), start) > 0)
+        .map(Map.Entry::getValue);
+  }
+
+  private static ServiceException damaged(String name) {
+    return new ServiceException(Kind.INTERNAL, name + " cannot be read");
   }
 
   /**
@@ -125,14 +185,17 @@ public final class Documents {
    */
   public static Parameters read(SystemTable.Kept kept) {
     try {
-      return new Parameters(TreeCodec.JSON.read(kept.content()));
+      return new Json().decode(kept.content());
     } catch (IOException damaged) {
-      throw new ServiceException(Kind.INTERNAL, kept.key() + " cannot be read");
+      throw damaged(kept.key());
     }
   }
 
   /** Forgets a document, if it is there. */
   public void delete(String kind, String name) {
-    await(end -> records.delete(kind, name, end));
+    access(() -> {
+      store(kind).delete(name);
+      return true;
+    });
   }
 }

@@ -88,6 +88,10 @@ public final class ReplicaScaling implements Replicas.Scaling {
       return TreeCodec.JSON.write(
           Map.of("Settings", encode(carryOut(table, action, decode(asked)))));
     } catch (ApiException | ServiceException refused) {
+      if (refused instanceof ServiceException failure && failure.isServerFault()) {
+        // The other region reports an Error member as a ValidationException, which nobody retries.
+        throw failure;
+      }
       return TreeCodec.JSON.write(Map.of("Error", String.valueOf(refused.getMessage())));
     }
   }

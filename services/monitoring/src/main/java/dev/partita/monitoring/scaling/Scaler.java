@@ -5,6 +5,8 @@ import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.records.Decision;
+import dev.partita.engine.records.Update;
 import dev.partita.monitoring.alarm.Alarm.State;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.documents.Documents;
@@ -19,16 +21,23 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Changes provisioned units as targets, policies and scheduled actions want it.
+ *
+ * <p>Requests to any node can change a target while UpdateTable runs. The scaler therefore changes
+ * only its own members of the current target, and checks the bounds again afterwards.
  *
  * <p>Source: AWS, "How target tracking scaling works"; answers of AWS, October 2026.
  */
@@ -43,16 +52,25 @@ public final class Scaler {
   /** Actions that were due while no node looked are made up for, if that was not long ago. */
   private static final long MISSED_SECONDS_MAX = 24 * 60 * MINUTE;
 
+  /** How often one call follows bounds that keep changing. */
+  private static final int BOUND_CHANGES_MAX = 10;
+
+  private static final String BOUNDS_CHANGED = "minimum or maximum capacity was changed";
+
   private final TableCatalog catalog;
   private final Documents documents;
   private final Alarms alarms;
   private final Activities activities;
+  private final ScalableTargets targets;
   private final ProvisionedUnits.TableUpdater updater;
   private final Clock clock;
   private final RecordFailures failures = new RecordFailures();
 
   /** The alarms that hold targets at a bound, so that this is recorded once and not each minute. */
   private final Map<ScalableResource, AlarmKind> atBound = new HashMap<>();
+
+  /** Resources whose new bounds could not be applied yet, because their table was not active. */
+  private final Set<ScalableResource> unsettled = new HashSet<>();
 
   /** The last minute that was looked at, in seconds since 1970; 0 for none. */
   private long lastMinute;
@@ -72,6 +90,7 @@ public final class Scaler {
     this.documents = documents;
     this.alarms = alarms;
     this.activities = new Activities(documents);
+    this.targets = new ScalableTargets(documents, alarms);
     this.updater = updater;
     this.clock = clock;
   }
@@ -89,18 +108,50 @@ public final class Scaler {
 
   /** Brings the units between the bounds of a target that was registered or changed. */
   void keepInRange(ScalableResource resource, Parameters target) {
-    keepInRange(resource, target, "minimum or maximum capacity was changed");
+    keepInRange(resource, target, BOUNDS_CHANGED);
   }
 
-  private void keepInRange(ScalableResource resource, Parameters target, String cause) {
-    ProvisionedUnits units = ProvisionedUnits.of(catalog, resource);
-    if (units != null) {
-      long present = units.of(resource.access());
-      long wanted = within(present, target);
-      if (wanted != present) {
-        change(resource, units, wanted, cause);
+  /** Returns false if the units may still be out of range. */
+  private boolean keepInRange(ScalableResource resource, Parameters target, String cause) {
+    Parameters bounds = target;
+    for (int changes = 0; changes < BOUND_CHANGES_MAX; changes++) {
+      ProvisionedUnits units = ProvisionedUnits.of(catalog, resource);
+      if (units == null) {
+        return false;
       }
+      long present = units.of(resource.access());
+      long wanted = within(present, bounds);
+      if (wanted == present) {
+        return true;
+      }
+      change(resource, units, wanted, changes == 0 ? cause : BOUNDS_CHANGED);
+      Parameters current = targets.find(resource);
+      if (current == null || haveSameBounds(current, bounds)) {
+        return true;
+      }
+      bounds = current;
     }
+    return false;
+  }
+
+  /** Like {@link #keepInRange}, and tries again in the next run if that was not possible. */
+  private void settle(ScalableResource resource, Parameters target, String cause) {
+    if (keepInRange(resource, target, cause)) {
+      unsettled.remove(resource);
+    } else {
+      unsettled.add(resource);
+    }
+  }
+
+  private static boolean haveSameBounds(Parameters one, Parameters other) {
+    return one.integer("MinCapacity") == other.integer("MinCapacity")
+        && one.integer("MaxCapacity") == other.integer("MaxCapacity");
+  }
+
+  /** A target that was deregistered and registered again has another ARN. */
+  private static boolean isSameTarget(Parameters one, Parameters other) {
+    return Objects.equals(
+        one.optionalText("ScalableTargetARN"), other.optionalText("ScalableTargetARN"));
   }
 
   private static long within(long units, Parameters target) {
@@ -112,6 +163,14 @@ public final class Scaler {
    * Looks at all targets. To be called once a minute, on one node, after the alarms were checked.
    */
   public void run(SeriesReader reader) {
+    run(reader, () -> false);
+  }
+
+  /** Like {@link #run(SeriesReader)}, but stops between two targets once {@code isOver}. */
+  public void run(SeriesReader reader, BooleanSupplier isOver) {
+    if (isOver.getAsBoolean()) {
+      return;
+    }
     long minute = reader.now() / MINUTE * MINUTE;
     long first =
         lastMinute == 0 || lastMinute >= minute
@@ -119,20 +178,30 @@ public final class Scaler {
             : Math.max(lastMinute + MINUTE, minute - MISSED_SECONDS_MAX);
     lastMinute = minute;
     atBound.keySet().removeIf(resource -> catalog.find(resource.table()) == null);
+    unsettled.removeIf(resource -> catalog.find(resource.table()) == null);
     documents.stream(ScalingService.TARGET, "")
+        .takeWhile(_ -> !isOver.getAsBoolean())
         .forEach(target ->
             failures.isolate(
                 "scalable target "
                     + target.optionalText("ResourceId")
                     + " "
                     + target.optionalText("ScalableDimension"),
-                () -> scale(target, first, minute, reader)));
+                () -> scale(ScalableResource.of(target), first, minute, reader)));
   }
 
-  private void scale(Parameters target, long first, long last, SeriesReader reader) {
-    ScalableResource resource = ScalableResource.of(target);
-    if (catalog.find(resource.table()) != null) {
-      track(resource, runActions(resource, target, first, last), reader);
+  private void scale(ScalableResource resource, long first, long last, SeriesReader reader) {
+    if (catalog.find(resource.table()) == null) {
+      return;
+    }
+    runActions(resource, first, last);
+    // The listed target is as old as the work on all targets before it.
+    Parameters target = targets.find(resource);
+    if (target != null) {
+      if (unsettled.contains(resource)) {
+        settle(resource, target, BOUNDS_CHANGED);
+      }
+      track(resource, target, reader);
     }
   }
 
@@ -153,47 +222,67 @@ public final class Scaler {
    *
    * @param first the first minute that nobody has looked at, in seconds since 1970
    * @param last the present minute
-   * @return the target as it is then
    */
-  private Parameters runActions(
-      ScalableResource resource, Parameters target, long first, long last) {
+  private void runActions(ScalableResource resource, long first, long last) {
     List<ScheduledAction> actions =
         load(ScalingService.ACTION, "ScheduledActionName", resource, ScheduledAction::of);
-    Parameters present = target;
-    if (target.structure("SuspendedState").flag("ScheduledScalingSuspended", false)) {
-      return present;
-    }
     for (long second = first; second <= last && !actions.isEmpty(); second += MINUTE) {
+      Instant minute = Instant.ofEpochSecond(second);
       for (ScheduledAction action : actions) {
-        if (action.isDue(Instant.ofEpochSecond(second))) {
-          present = runAction(resource, present, action);
+        if (action.isDue(minute)) {
+          runIfStillDue(resource, action.name(), minute);
         }
       }
     }
-    return present;
   }
 
-  /** Returns the new target. An action with one bound fails if that conflicts with the other. */
-  private Parameters runAction(
-      ScalableResource resource, Parameters target, ScheduledAction action) {
-    Map<String, Object> members = target.members();
-    members.putAll(action.bounds());
-    Parameters changed = new Parameters(members);
+  /** A request may have changed or deleted the action while earlier ones ran. */
+  private void runIfStillDue(ScalableResource resource, String name, Instant minute) {
+    Parameters current = documents.find(ScalingService.ACTION, ScalableTargets.key(resource, name));
+    ScheduledAction action = current == null ? null : ScheduledAction.of(current);
+    if (action != null && action.isDue(minute)) {
+      runAction(resource, action);
+    }
+  }
+
+  /** An action with one bound fails if that conflicts with the other. */
+  private void runAction(ScalableResource resource, ScheduledAction action) {
     String cause = "scheduled action name " + action.name() + " was triggered";
+    Update<Parameters> update;
     try {
-      ScalingService.checkBounds(changed.integer("MinCapacity"), changed.integer("MaxCapacity"));
+      update =
+          documents.update(ScalingService.TARGET, resource.key(), target -> apply(action, target));
     } catch (ServiceException conflict) {
+      if (conflict.isServerFault()) {
+        throw conflict;
+      }
       activities.add(
           resource,
           Collections.min(action.bounds().values()),
           cause,
           RecordFailures.message(conflict),
           Instant.ofEpochMilli(clock.wallMillis()));
-      return target;
+      return;
     }
-    documents.put(ScalingService.TARGET, resource.key(), members);
-    keepInRange(resource, changed, cause);
-    return changed;
+    if (update.changed()) {
+      settle(resource, Objects.requireNonNull(update.after()), cause);
+    }
+  }
+
+  private static Decision<Parameters> apply(ScheduledAction action, @Nullable Parameters target) {
+    if (target == null
+        || target.structure("SuspendedState").flag("ScheduledScalingSuspended", false)) {
+      return Decision.keep();
+    }
+    Parameters changed = with(target, action.bounds());
+    ScalingService.checkBounds(changed.integer("MinCapacity"), changed.integer("MaxCapacity"));
+    return Decision.write(changed);
+  }
+
+  private static Parameters with(Parameters target, Map<String, Long> changes) {
+    Map<String, Object> members = target.members();
+    members.putAll(changes);
+    return new Parameters(members);
   }
 
   /** What a policy asks for. */
@@ -240,20 +329,38 @@ public final class Scaler {
     recordBound(resource, most, present, target);
     if (most != null && mayChange(most, present, wishes, policies.size(), target, reader.now())) {
       change(resource, units, most.units, most.cause());
-      Map<String, Object> changed = target.members();
+      Map<String, Long> changed = new LinkedHashMap<>();
       if (most.units > present) {
         changed.put(LAST_OUT, reader.now());
         changed.put(LAST_OUT_UNITS, most.units);
       } else {
         changed.put(LAST_IN, reader.now());
       }
-      documents.put(ScalingService.TARGET, resource.key(), changed);
+      recordScaling(resource, target, changed);
       units = ProvisionedUnits.of(catalog, resource);
     }
     if (units != null) {
       for (ScalingPolicy policy : policies) {
-        policy.setAlarms(alarms, units.of(resource.access()));
+        targets.setAlarms(policy, units.of(resource.access()));
       }
+    }
+  }
+
+  /** Starts the cooldown, and corrects the units if the bounds have changed since {@code used}. */
+  private void recordScaling(
+      ScalableResource resource, Parameters used, Map<String, Long> cooldown) {
+    Parameters current =
+        documents
+            .update(
+                ScalingService.TARGET,
+                resource.key(),
+                target ->
+                    target != null && isSameTarget(target, used)
+                        ? Decision.write(with(target, cooldown))
+                        : Decision.keep())
+            .after();
+    if (current != null && !haveSameBounds(current, used)) {
+      settle(resource, current, BOUNDS_CHANGED);
     }
   }
 

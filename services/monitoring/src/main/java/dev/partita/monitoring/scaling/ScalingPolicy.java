@@ -128,16 +128,19 @@ record ScalingPolicy(ScalableResource resource, Parameters document) {
     };
   }
 
-  /** Makes the alarms, or gives them other thresholds, if they are not right for these units. */
-  void setAlarms(Alarms alarms, long units) {
+  /** Creates the alarms, or adapts their thresholds to these units; false if all were right. */
+  boolean setAlarms(Alarms alarms, long units) {
+    boolean changed = false;
     for (AlarmKind kind : AlarmKind.values()) {
       Alarm present = alarms.find(alarmName(kind));
       // Thresholds are products of percents.
       double threshold = Math.round(threshold(kind, units) * PERCENT) / PERCENT;
       if (present == null || present.parameters().number("Threshold") != threshold) {
         alarms.put(new Parameters(alarm(kind, threshold)));
+        changed = true;
       }
     }
+    return changed;
   }
 
   private Map<String, Object> alarm(AlarmKind kind, double threshold) {

@@ -4,10 +4,12 @@ import dev.partita.base.Clock;
 import dev.partita.engine.metadata.GlobalIndex;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.records.Decision;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.api.BillingMode;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.documents.Documents;
+import dev.partita.monitoring.scaling.ScalableTargets.Part;
 import dev.partita.monitoring.validation.ServiceModel;
 import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +28,8 @@ public final class ScalingService implements ServiceHandler.Service {
   static final String TARGET = "scaling-target";
   static final String POLICY = "scaling-policy";
   static final String ACTION = "scaling-action";
-  private static final String TAGS = "scaling-tags";
   private static final double TARGET_LEAST = 10;
   private static final double TARGET_MOST = 90;
-  private static final int TAGS_MAX = 50;
-  private static final int ACTIONS_MAX = 200;
   private static final int POLICY_PAGE_MAX = 10;
 
   /** Nodes of older formats skip policies with targets below 20, and cron with L, W or #. */
@@ -41,6 +41,7 @@ public final class ScalingService implements ServiceHandler.Service {
   private final Documents documents;
   private final Alarms alarms;
   private final Activities activities;
+  private final ScalableTargets targets;
   private final Scaler scaler;
   private final ServerIdentity identity;
   private final Clock clock;
@@ -58,6 +59,7 @@ public final class ScalingService implements ServiceHandler.Service {
     this.documents = documents;
     this.alarms = alarms;
     this.activities = new Activities(documents);
+    this.targets = new ScalableTargets(documents, alarms);
     this.scaler = scaler;
     this.identity = identity;
     this.clock = clock;
@@ -88,7 +90,7 @@ public final class ScalingService implements ServiceHandler.Service {
               asked);
       case "DeleteScheduledAction" -> deleteAction(asked);
       case "DescribeScalingActivities" -> activities.describe(asked);
-      case "ListTagsForResource" -> Map.of("Tags", tags(asked.text("ResourceARN")));
+      case "ListTagsForResource" -> Map.of("Tags", targets.tags(asked.text("ResourceARN")));
       case "TagResource" -> changeTags(asked, asked.structure("Tags").members(), List.of());
       case "UntagResource" -> changeTags(asked, Map.of(), asked.texts("TagKeys"));
       default -> throw new IllegalStateException("no implementation of " + operation);
@@ -97,15 +99,11 @@ public final class ScalingService implements ServiceHandler.Service {
 
   /** The same settings as DynamoDB's own operations have them. */
   ScalingSettings settings() {
-    return new ScalingSettings(documents, this);
+    return new ScalingSettings(documents, targets, this);
   }
 
   private Instant now() {
     return Instant.ofEpochMilli(clock.wallMillis());
-  }
-
-  private static String name(Parameters asked, String member) {
-    return ScalableResource.of(asked).key() + "|" + asked.text(member);
   }
 
   private String arn(String service, String rest) {
@@ -184,15 +182,36 @@ public final class ScalingService implements ServiceHandler.Service {
   /** Creates or updates the target of an existing resource. */
   Map<String, ?> register(Parameters asked) {
     ScalableResource resource = ScalableResource.of(asked);
-    Parameters before = documents.find(TARGET, resource.key());
     Map<String, Object> tags = asked.has("Tags") ? asked.structure("Tags").members() : Map.of();
+    Parameters target =
+        Objects.requireNonNull(
+            documents
+                .update(
+                    TARGET,
+                    resource.key(),
+                    before -> Decision.write(target(resource, asked, tags, before)))
+                .after());
+    String arn = target.text("ScalableTargetARN");
+    if (!tags.isEmpty()) {
+      targets.changeTags(arn, tags, List.of());
+    }
+    scaler.keepInRange(resource, target);
+    return Map.of("ScalableTargetARN", arn);
+  }
+
+  /** The target that a request makes of {@code before}. */
+  private Parameters target(
+      ScalableResource resource,
+      Parameters asked,
+      Map<String, Object> tags,
+      @Nullable Parameters before) {
     if (before != null && !tags.isEmpty()) {
       throw new ServiceException(
           Kind.VALIDATION,
           "The scalable target that you tried to tag already exists. To update tags on an existing"
               + " scalable target, use the TagResource API.");
     }
-    checkTagCount(tags, Kind.VALIDATION);
+    ScalableTargets.checkTagCount(tags, Kind.VALIDATION);
     Map<String, Object> target = before == null ? resource.members() : before.members();
     for (String member : List.of("MinCapacity", "MaxCapacity")) {
       if (asked.has(member)) {
@@ -226,13 +245,7 @@ public final class ScalingService implements ServiceHandler.Service {
               : before != null && before.structure("SuspendedState").flag(member, false));
     }
     target.put("SuspendedState", suspended);
-    documents.put(TARGET, resource.key(), target);
-    String arn = String.valueOf(target.get("ScalableTargetARN"));
-    if (!tags.isEmpty()) {
-      documents.put(TAGS, arn, tags);
-    }
-    scaler.keepInRange(resource, bounds);
-    return Map.of("ScalableTargetARN", arn);
+    return new Parameters(target);
   }
 
   private Map<String, ?> describeTargets(Parameters asked) {
@@ -252,31 +265,16 @@ public final class ScalingService implements ServiceHandler.Service {
         asked);
   }
 
-  private Parameters target(ScalableResource resource) {
-    Parameters target = documents.find(TARGET, resource.key());
-    if (target == null) {
-      throw new ServiceException(
-          Kind.OBJECT_NOT_FOUND, "No scalable target registered for " + resource.text());
-    }
-    return target;
-  }
-
   private Map<String, ?> deregister(ScalableResource resource) {
-    Parameters target = target(resource);
-    for (Parameters policy : documents.list(POLICY, resource.key() + "|")) {
-      delete(ScalingPolicy.of(policy));
+    if (!targets.deregister(resource)) {
+      throw ScalableTargets.notRegistered(resource);
     }
-    for (Parameters action : documents.list(ACTION, resource.key() + "|")) {
-      documents.delete(ACTION, name(action, "ScheduledActionName"));
-    }
-    documents.delete(TAGS, target.text("ScalableTargetARN"));
-    documents.delete(TARGET, resource.key());
     return Map.of();
   }
 
   private Map<String, ?> putPolicy(Parameters asked) {
     ScalableResource resource = ScalableResource.of(asked);
-    target(resource);
+    targets.require(resource);
     String type = asked.has("PolicyType") ? asked.text("PolicyType") : "StepScaling";
     if (!type.equals("TargetTrackingScaling")) {
       throw new ServiceException(
@@ -295,16 +293,29 @@ public final class ScalingService implements ServiceHandler.Service {
     }
     checkNewTarget(resource, configuration.number("TargetValue"));
     String name = asked.text("PolicyName");
-    String key = name(asked, "PolicyName");
-    Parameters before = documents.find(POLICY, key);
-    if (before == null && !documents.list(POLICY, resource.key() + "|").isEmpty()) {
-      throw new ServiceException(
-          Kind.VALIDATION,
-          "Only one TargetTrackingScaling policy for a given metric specification is allowed.");
-    }
+    ScalingPolicy put =
+        ScalingPolicy.of(
+            targets.put(
+                Part.POLICY,
+                resource,
+                name,
+                before -> policy(resource, name, configuration, before)));
+    ProvisionedUnits units = ProvisionedUnits.of(catalog, resource);
+    targets.setAlarms(put, units == null ? 1 : units.of(resource.access()));
+    Map<String, Object> answer = new LinkedHashMap<>();
+    answer.put("PolicyARN", put.document().text("PolicyARN"));
+    answer.put("Alarms", put.describe(alarms).get("Alarms"));
+    return answer;
+  }
+
+  private Parameters policy(
+      ScalableResource resource,
+      String name,
+      Parameters configuration,
+      @Nullable Parameters before) {
     Map<String, Object> policy = resource.members();
     policy.put("PolicyName", name);
-    policy.put("PolicyType", type);
+    policy.put("PolicyType", "TargetTrackingScaling");
     policy.put(
         "PolicyARN",
         before != null
@@ -315,14 +326,7 @@ public final class ScalingService implements ServiceHandler.Service {
                     .formatted(UUID.randomUUID(), resource.id(), name)));
     policy.put("TargetTrackingScalingPolicyConfiguration", configuration.members());
     policy.put("CreationTime", before == null ? now() : before.time("CreationTime"));
-    documents.put(POLICY, key, policy);
-    ScalingPolicy put = ScalingPolicy.of(new Parameters(policy));
-    ProvisionedUnits units = ProvisionedUnits.of(catalog, resource);
-    put.setAlarms(alarms, units == null ? 1 : units.of(resource.access()));
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("PolicyARN", policy.get("PolicyARN"));
-    answer.put("Alarms", put.describe(alarms).get("Alarms"));
-    return answer;
+    return new Parameters(policy);
   }
 
   private Map<String, ?> describePolicies(Parameters asked) {
@@ -337,34 +341,27 @@ public final class ScalingService implements ServiceHandler.Service {
   }
 
   private Map<String, ?> deletePolicy(Parameters asked) {
-    Parameters policy = documents.find(POLICY, name(asked, "PolicyName"));
-    if (policy == null) {
+    if (!targets.deletePolicy(ScalableResource.of(asked), asked.text("PolicyName"))) {
       throw new ServiceException(
           Kind.OBJECT_NOT_FOUND,
           "No scaling policy found for %s, policy name: %s"
               .formatted(ScalableResource.of(asked).text(), asked.text("PolicyName")));
     }
-    delete(ScalingPolicy.of(policy));
     return Map.of();
-  }
-
-  private void delete(ScalingPolicy policy) {
-    alarms.delete(policy.alarmNames());
-    documents.delete(POLICY, policy.resource().key() + "|" + policy.name());
   }
 
   private Map<String, ?> putAction(Parameters asked) {
     ScalableResource resource = ScalableResource.of(asked);
-    target(resource);
+    targets.require(resource);
     String name = asked.text("ScheduledActionName");
-    Map<String, Object> action = resource.members();
-    Parameters before = documents.find(ACTION, name(asked, "ScheduledActionName"));
-    if (before != null) {
-      action = before.members();
-    } else if (documents.stream(ACTION, resource.key() + "|").count() >= ACTIONS_MAX) {
-      throw new ServiceException(
-          Kind.LIMIT_EXCEEDED, "A scalable target can have " + ACTIONS_MAX + " scheduled actions");
-    }
+    targets.put(Part.ACTION, resource, name, before -> action(resource, name, asked, before));
+    return Map.of();
+  }
+
+  /** The action that a request makes of {@code before}. */
+  private Parameters action(
+      ScalableResource resource, String name, Parameters asked, @Nullable Parameters before) {
+    Map<String, Object> action = before == null ? resource.members() : before.members();
     action.put("ScheduledActionName", name);
     action.putIfAbsent(
         "ScheduledActionARN",
@@ -396,19 +393,17 @@ public final class ScalingService implements ServiceHandler.Service {
       requireWiderSettings("A cron expression with L, W or #");
     }
     action.put("ScalableTargetAction", parsed.bounds());
-    documents.put(ACTION, name(asked, "ScheduledActionName"), action);
-    return Map.of();
+    return new Parameters(action);
   }
 
   private Map<String, ?> deleteAction(Parameters asked) {
-    String key = name(asked, "ScheduledActionName");
-    if (documents.find(ACTION, key) == null) {
+    String key = ScalableTargets.key(ScalableResource.of(asked), asked.text("ScheduledActionName"));
+    if (documents.remove(ACTION, key) == null) {
       throw new ServiceException(
           Kind.OBJECT_NOT_FOUND,
           "No scheduled action found for %s, scheduled action name: %s"
               .formatted(ScalableResource.of(asked).text(), asked.text("ScheduledActionName")));
     }
-    documents.delete(ACTION, key);
     return Map.of();
   }
 
@@ -426,34 +421,11 @@ public final class ScalingService implements ServiceHandler.Service {
     return members;
   }
 
-  private Map<String, Object> tags(String arn) {
-    boolean isKnown =
-        documents.list(TARGET, "").stream()
-            .anyMatch(target -> target.text("ScalableTargetARN").equals(arn));
-    if (!isKnown) {
-      throw new ServiceException(
-          Kind.RESOURCE_NOT_FOUND, "The specified resource " + arn + " was not found");
-    }
-    @Nullable Parameters tags = documents.find(TAGS, arn);
-    return tags == null ? new LinkedHashMap<>() : tags.members();
-  }
-
   private Map<String, ?> changeTags(
       Parameters asked, Map<String, Object> added, List<String> removed) {
     String arn = asked.text("ResourceARN");
-    Map<String, Object> tags = tags(arn);
-    tags.putAll(added);
-    removed.forEach(tags::remove);
-    if (!added.isEmpty()) {
-      checkTagCount(tags, Kind.TOO_MANY_TAGS);
-    }
-    documents.put(TAGS, arn, tags);
+    targets.requireArn(arn);
+    targets.changeTags(arn, added, removed);
     return Map.of();
-  }
-
-  private static void checkTagCount(Map<String, Object> tags, Kind error) {
-    if (tags.size() > TAGS_MAX) {
-      throw new ServiceException(error, "A scalable target can have " + TAGS_MAX + " tags");
-    }
   }
 }

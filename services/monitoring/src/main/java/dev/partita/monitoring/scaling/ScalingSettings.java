@@ -22,9 +22,11 @@ final class ScalingSettings {
   private static final String CONFIGURATION = "TargetTrackingScalingPolicyConfiguration";
 
   private final Documents documents;
+  private final ScalableTargets targets;
   private final ScalingService service;
 
-  ScalingSettings(Documents documents, ScalingService service) {
+  ScalingSettings(Documents documents, ScalableTargets targets, ScalingService service) {
+    this.targets = targets;
     this.documents = documents;
     this.service = service;
   }
@@ -125,9 +127,7 @@ final class ScalingSettings {
   /** Carries out a change that was checked. Waits. */
   void change(ScalableResource resource, Change change) {
     if (change.isDisabled) {
-      if (documents.find(ScalingService.TARGET, resource.key()) != null) {
-        service.execute("DeregisterScalableTarget", new Parameters(resource.members()));
-      }
+      targets.deregister(resource);
       return;
     }
     if (change.least != null || change.most != null) {
@@ -146,7 +146,7 @@ final class ScalingSettings {
     String name = policy.name == null ? metric + ":" + resource.id() : policy.name;
     for (Parameters present : documents.list(ScalingService.POLICY, resource.key() + "|")) {
       if (!present.text("PolicyName").equals(name)) {
-        service.execute("DeleteScalingPolicy", present);
+        targets.deletePolicy(resource, present.text("PolicyName"));
       }
     }
     Map<String, Object> tracking = new LinkedHashMap<>();

@@ -98,7 +98,9 @@ public final class TableReplicaAutoScaling {
           callback.failed(refused.error());
           return;
         } catch (ServiceException refused) {
-          callback.failed(new ApiError(ErrorType.VALIDATION, String.valueOf(refused.getMessage())));
+          ErrorType type =
+              refused.isServerFault() ? ErrorType.INTERNAL_SERVER_ERROR : ErrorType.VALIDATION;
+          callback.failed(new ApiError(type, String.valueOf(refused.getMessage())));
           return;
         } catch (RuntimeException failed) {
           LOGGER.warn("{} failed: {}", name, failed.toString());

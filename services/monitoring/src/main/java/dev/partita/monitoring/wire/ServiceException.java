@@ -60,6 +60,11 @@ public final class ServiceException extends RuntimeException {
     this.kind = kind;
   }
 
+  /** Whether the server is at fault, so that the same request may succeed later. */
+  public boolean isServerFault() {
+    return kind == Kind.INTERNAL;
+  }
+
   Kind kind() {
     return kind;
   }
