@@ -9,24 +9,42 @@ import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.BalancePause;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.task.TaskContext;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The balancer's rounds on the metadata leader: survey, plan, start steps. During a pause, and on a
- * single server, it only empties draining groups. Thread-safe.
+ * The balancer's rounds in one leadership of the metadata group: survey, plan, start steps. During
+ * a pause, and on a single server, it only empties draining groups. Thread-safe.
  */
 final class BalanceLoop {
-  private static final BalanceStatus NO_REPORTS =
-      new BalanceStatus(State.WAITING, "no reports yet");
+  static final BalanceStatus NO_REPORTS = new BalanceStatus(State.WAITING, "no reports yet");
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(BalanceLoop.class);
+  private static final BalanceStatus FAILED =
+      new BalanceStatus(State.WAITING, "an internal error; see the metadata leader's log");
+
+  private static final long LOOK_MILLIS_MAX = 1_000;
+  private static final int LOOKS_PER_PERIOD = 4;
+
+  /**
+   * What all leaderships of a node share.
+   *
+   * @param started counts the steps that were started; thread-safe
+   */
+  record Parts(
+      NodeId here,
+      TableCatalog catalog,
+      LoadSource source,
+      ClusterChanges changes,
+      Clock clock,
+      BalanceSettings settings,
+      Map<Step.Kind, Long> started) {}
 
   private final NodeId here;
   private final TableCatalog catalog;
@@ -41,7 +59,7 @@ final class BalanceLoop {
   /** Null if none is being taken. */
   private @Nullable CompletableFuture<Survey> survey;
 
-  private boolean isInRound;
+  private boolean isFirstLook = true;
   private long roundMillis;
 
   /** Whether the next round should not wait for the period. */
@@ -52,35 +70,20 @@ final class BalanceLoop {
 
   private volatile BalanceStatus status = NO_REPORTS;
 
-  BalanceLoop(
-      NodeId here,
-      TableCatalog catalog,
-      LoadSource source,
-      ClusterChanges changes,
-      Clock clock,
-      BalanceSettings settings) {
-    this.here = here;
-    this.catalog = catalog;
-    this.source = source;
-    this.changes = changes;
-    this.clock = clock;
-    this.settings = settings;
+  BalanceLoop(Parts parts, BooleanSupplier isOver) {
+    this.here = parts.here;
+    this.catalog = parts.catalog;
+    this.source = parts.source;
+    this.changes = parts.changes;
+    this.clock = parts.clock;
+    this.settings = parts.settings;
     this.backoffs = new Backoffs(clock, settings.after().toMillis());
-    this.runner =
-        new StepRunner(catalog, changes, source, backoffs, clock, settings.bytesPerSecond());
+    this.runner = new StepRunner(parts, backoffs, isOver);
     this.persistence = new Persistence(settings);
   }
 
   BalanceStatus status() {
     return status;
-  }
-
-  long periodMillis() {
-    return settings.periodMillis();
-  }
-
-  long started(Step.Kind kind) {
-    return runner.started(kind);
   }
 
   private long nowMillis() {
@@ -91,36 +94,45 @@ final class BalanceLoop {
     return catalog.membership().nodes().isEmpty();
   }
 
-  /** Begins a round if one is due. */
-  synchronized void look() {
-    if (!catalog.isLed() || catalog.format() < BalancePause.FORMAT) {
-      status = NO_REPORTS;
-      return;
+  /** One step of the balancer's task: a round, if one is due. */
+  synchronized long look(TaskContext context) {
+    long lookMillis = Math.min(LOOK_MILLIS_MAX, settings.periodMillis() / LOOKS_PER_PERIOD);
+    if (isFirstLook) {
+      // Right after a start or an election, nodes may be unable to report for a moment.
+      isFirstLook = false;
+      return lookMillis;
     }
-    if (isAlone()
-        && catalog.membership().statuses().values().stream()
-            .noneMatch(group -> group.state() == GroupStatus.State.DRAINING)) {
-      return;
+    if (catalog.format() < BalancePause.FORMAT || (isAlone() && !hasDrainingGroup())) {
+      return lookMillis;
     }
     isHurried |= runner.noteEndings();
-    if (isInRound || !(isHurried || nowMillis() - roundMillis >= settings.periodMillis())) {
-      return;
+    if (!isHurried && nowMillis() - roundMillis < settings.periodMillis()) {
+      return lookMillis;
     }
-    isInRound = true;
     isHurried = false;
     roundMillis = nowMillis();
     boolean hadPending = runner.hasPending();
-    var _ =
-        survey()
-            .thenAccept(taken -> act(taken, hadPending))
-            .whenComplete((_, defect) -> endRound(defect));
+    CompletableFuture<Survey> taking = survey();
+    // A failed survey also continues here, so that the status reports it.
+    return context.await(
+        taking.handle((_, _) -> true),
+        _ -> {
+          endRound(taking, hadPending);
+          return lookMillis;
+        });
   }
 
-  private synchronized void endRound(@Nullable Throwable defect) {
-    isInRound = false;
-    if (defect != null) {
-      LOGGER.error("A round of the balancer failed", defect);
-      status = new BalanceStatus(State.WAITING, "an internal error; see the metadata leader's log");
+  private boolean hasDrainingGroup() {
+    return catalog.membership().statuses().values().stream()
+        .anyMatch(group -> group.state() == GroupStatus.State.DRAINING);
+  }
+
+  private void endRound(CompletableFuture<Survey> taken, boolean hadPending) {
+    try {
+      act(taken.join(), hadPending);
+    } catch (RuntimeException defect) {
+      status = FAILED;
+      throw defect;
     }
   }
 
@@ -149,7 +161,7 @@ final class BalanceLoop {
   }
 
   private synchronized void act(Survey taken, boolean hadPending) {
-    if (hadPending || !catalog.isLed()) {
+    if (hadPending) {
       return; // The survey has kept the samples of the nodes regular.
     }
     String problem = problem(taken);

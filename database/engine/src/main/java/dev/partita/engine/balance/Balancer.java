@@ -3,13 +3,17 @@ package dev.partita.engine.balance;
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
+import dev.partita.base.retry.Backoff;
 import dev.partita.engine.metadata.BalancePause;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskRunner;
+import dev.partita.engine.task.TaskSettings;
 import dev.partita.replication.AppendOutcome;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The balancer of a cluster. Every node has one; that of the metadata leader acts. On a single
@@ -17,17 +21,19 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class Balancer {
-  private static final Logger LOGGER = LoggerFactory.getLogger(Balancer.class);
-
   private static final String NOT_FINALIZED =
       "the balancer needs format 6: upgrade all nodes and run 'partita cluster finalize'";
 
-  private static final long LOOK_MILLIS_MAX = 1_000;
-  private static final int LOOKS_PER_PERIOD = 4;
-
   private final TableCatalog catalog;
-  private final Scheduler scheduler;
-  private final BalanceLoop loop;
+  private final BalanceLoop.Parts parts;
+  private final TaskRunner<Rounds> runner;
+
+  private record Rounds(BalanceLoop loop, TaskContext context) implements Task {
+    @Override
+    public long step() {
+      return loop.look(context);
+    }
+  }
 
   /** Creates the balancer of node {@code here}; {@link #start} begins its work. */
   public Balancer(
@@ -38,28 +44,27 @@ public final class Balancer {
       Scheduler scheduler,
       Clock clock,
       BalanceSettings settings) {
-    this(catalog, scheduler, new BalanceLoop(here, catalog, exchange, changes, clock, settings));
+    this(
+        scheduler,
+        new BalanceLoop.Parts(
+            here, catalog, exchange, changes, clock, settings, new ConcurrentHashMap<>()));
   }
 
-  Balancer(TableCatalog catalog, Scheduler scheduler, BalanceLoop loop) {
-    this.catalog = catalog;
-    this.scheduler = scheduler;
-    this.loop = loop;
+  Balancer(Scheduler scheduler, BalanceLoop.Parts parts) {
+    this.catalog = parts.catalog();
+    this.parts = parts;
+    long periodMillis = parts.settings().periodMillis();
+    this.runner =
+        new TaskRunner<>(
+            TaskSettings.of("balancer", scheduler)
+                .withBackoff(new Backoff(periodMillis, periodMillis)),
+            catalog.taskOwner(),
+            (_, context) -> new Rounds(new BalanceLoop(parts, context::isOver), context));
   }
 
   /** From now on, works whenever this node leads the metadata group. */
   public void start() {
-    scheduler.schedule(
-        this::look, Math.min(LOOK_MILLIS_MAX, loop.periodMillis() / LOOKS_PER_PERIOD));
-  }
-
-  private void look() {
-    try {
-      loop.look();
-    } catch (RuntimeException defect) {
-      LOGGER.error("The balancer failed to begin a round", defect);
-    }
-    start();
+    runner.start();
   }
 
   /**
@@ -83,7 +88,12 @@ public final class Balancer {
   /** Plans one round from new reports and changes nothing. Works during a pause. */
   public CompletableFuture<Proposal> dryRun() {
     BalanceRejectedException rejection = rejection();
-    return rejection != null ? CompletableFuture.failedFuture(rejection) : loop.dryRun();
+    if (rejection != null) {
+      return CompletableFuture.failedFuture(rejection);
+    }
+    Rounds rounds = runner.current();
+    // Before the task of a leadership exists, there is no history to take into account.
+    return (rounds == null ? new BalanceLoop(parts, () -> true) : rounds.loop).dryRun();
   }
 
   /** What the balancer does; meaningful on the metadata leader. */
@@ -91,14 +101,16 @@ public final class Balancer {
     if (isPaused()) {
       return new BalanceStatus(BalanceStatus.State.PAUSED, "");
     }
-    return catalog.format() < BalancePause.FORMAT
-        ? new BalanceStatus(BalanceStatus.State.WAITING, NOT_FINALIZED)
-        : loop.status();
+    if (catalog.format() < BalancePause.FORMAT) {
+      return new BalanceStatus(BalanceStatus.State.WAITING, NOT_FINALIZED);
+    }
+    Rounds rounds = runner.current();
+    return rounds == null ? BalanceLoop.NO_REPORTS : rounds.loop.status();
   }
 
   /** How many steps of a kind this node has started. */
   public long started(Step.Kind kind) {
-    return loop.started(kind);
+    return parts.started().getOrDefault(kind, 0L);
   }
 
   private @Nullable BalanceRejectedException rejection() {

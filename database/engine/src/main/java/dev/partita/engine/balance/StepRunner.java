@@ -17,16 +17,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Starts as many steps of a round as the bandwidth allows; the next round proposes the others
- * again. Used by one thread at a time, except for {@link #started}.
+ * again. Serves one leadership, and one thread at a time.
  */
 final class StepRunner {
   private static final Logger LOGGER = LoggerFactory.getLogger(StepRunner.class);
@@ -42,35 +43,33 @@ final class StepRunner {
   private final Backoffs backoffs;
   private final Clock clock;
   private final long bytesPerSecond;
-  private final Map<Step.Kind, Long> started = new ConcurrentHashMap<>();
+  private final Map<Step.Kind, Long> started;
+  private final BooleanSupplier isOver;
 
   /** Requests whose effect the catalog may not show yet. */
   private final AtomicInteger pending = new AtomicInteger();
 
   /** The endings that were looked at, by the ids of their moves. */
-  private Set<Long> seenEndings = Set.of();
+  private Set<Long> seenEndings;
 
   /** Replicas are copied at their own speed. Nothing else is copied until the budget has paid. */
   private volatile long paidNanos;
 
-  StepRunner(
-      TableCatalog catalog,
-      ClusterChanges changes,
-      LoadSource source,
-      Backoffs backoffs,
-      Clock clock,
-      long bytesPerSecond) {
-    this.catalog = catalog;
-    this.changes = changes;
-    this.source = source;
+  StepRunner(BalanceLoop.Parts parts, Backoffs backoffs, BooleanSupplier isOver) {
+    this.catalog = parts.catalog();
+    this.changes = parts.changes();
+    this.source = parts.source();
     this.backoffs = backoffs;
-    this.clock = clock;
-    this.bytesPerSecond = bytesPerSecond;
+    this.clock = parts.clock();
+    this.bytesPerSecond = parts.settings().bytesPerSecond();
+    this.started = parts.started();
+    this.isOver = isOver;
     this.paidNanos = clock.monotonicNanos();
-  }
-
-  long started(Step.Kind kind) {
-    return started.getOrDefault(kind, 0L);
+    // The node still lists the moves that ended in its earlier leaderships.
+    this.seenEndings =
+        changes.endings().stream()
+            .map(ending -> ending.move().child().value())
+            .collect(Collectors.toSet());
   }
 
   boolean hasPending() {
@@ -101,7 +100,11 @@ final class StepRunner {
   /** Starts steps that were planned from {@code survey}, and returns the groups they involve. */
   Set<Integer> start(List<Step> steps, Survey survey) {
     Round round = new Round(survey);
-    steps.forEach(round::start);
+    for (Step step : steps) {
+      if (!isOver.getAsBoolean()) {
+        round.start(step);
+      }
+    }
     if (!round.placements.isEmpty()) {
       place(round.placements, survey.membership);
     }
@@ -181,10 +184,14 @@ final class StepRunner {
           split,
           source
               .cut(leader, split.group(), partition.id(), split.isByLoad())
-              .thenAccept(cut ->
-                  changes.split(
-                      partition,
-                      cut.orElseThrow(() -> new IllegalStateException("no key divides it")))),
+              .thenAccept(cut -> {
+                if (isOver.getAsBoolean()) {
+                  throw new IllegalStateException("the metadata leader has changed");
+                }
+                changes.split(
+                    partition,
+                    cut.orElseThrow(() -> new IllegalStateException("no key divides it")));
+              }),
           () -> {});
     }
   }
@@ -219,7 +226,7 @@ final class StepRunner {
     pending.incrementAndGet();
     catalog.changeMembership(
         latest -> {
-          isCurrent.set(latest.equals(planned));
+          isCurrent.set(!isOver.getAsBoolean() && latest.equals(planned));
           return isCurrent.get() ? next : latest;
         },
         outcome -> {

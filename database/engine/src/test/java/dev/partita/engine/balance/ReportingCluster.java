@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -41,6 +42,9 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   ToDoubleFunction<PartitionPlacement> load = _ -> 0;
   ToLongFunction<PartitionPlacement> bytes = _ -> 0;
   Runnable beforeReport = () -> {};
+  CompletableFuture<Boolean> reporting = CompletableFuture.completedFuture(true);
+  CompletableFuture<Optional<byte[]>> cut =
+      CompletableFuture.completedFuture(Optional.of(new byte[1]));
   int reportsAsked;
   Balancer balancer;
 
@@ -70,10 +74,15 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
 
   Balancer newBalancer() {
     return new Balancer(
-        catalog(),
         node.scheduler,
-        new BalanceLoop(
-            new NodeId("n0"), catalog(), this, this, node.clock, BalanceSettings.DEFAULT));
+        new BalanceLoop.Parts(
+            new NodeId("n0"),
+            catalog(),
+            this,
+            this,
+            node.clock,
+            BalanceSettings.DEFAULT,
+            new ConcurrentHashMap<>()));
   }
 
   TableCatalog catalog() {
@@ -118,8 +127,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
     NodeReport report =
         new NodeReport(
             8, full.contains(id), wanted.stream().map(group -> replica(id, group)).toList());
-    return CompletableFuture.completedFuture(
-        silent.contains(id) ? Optional.empty() : Optional.of(report));
+    return reporting.thenApply(_ -> silent.contains(id) ? Optional.empty() : Optional.of(report));
   }
 
   private Replica replica(NodeId id, int group) {
@@ -146,7 +154,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   @Override
   public CompletableFuture<Optional<byte[]>> cut(
       NodeId leader, int group, long partition, boolean isByLoad) {
-    return CompletableFuture.completedFuture(Optional.of(new byte[1]));
+    return cut;
   }
 
   @Override
