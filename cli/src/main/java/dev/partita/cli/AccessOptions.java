@@ -1,26 +1,14 @@
 package dev.partita.cli;
 
 import dev.partita.access.identity.AuthMode;
-import dev.partita.server.access.AccessSettings;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
-/** The settings of access control, and what a starting server says about it. */
+/** What a starting server says about access control. */
 final class AccessOptions {
   private AccessOptions() {}
-
-  /** The settings; calls {@code wrongMode} if {@code mode} is neither empty nor a mode. */
-  static AccessSettings read(String mode, @Nullable Path keyFile, Runnable wrongMode) {
-    AuthMode given = mode.isEmpty() ? null : AuthMode.of(mode.toLowerCase(Locale.ROOT));
-    if (given == null && !mode.isEmpty()) {
-      wrongMode.run();
-    }
-    return new AccessSettings(given, keyFile);
-  }
 
   /** Says who can use the server. */
   static void greet(PrintWriter out, NodeStarter.RunningNode node) {

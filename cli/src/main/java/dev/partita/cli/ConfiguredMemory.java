@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import dev.partita.server.setting.Settings;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
@@ -13,8 +14,7 @@ public final class ConfiguredMemory {
   /** Takes the file's name. Prints nothing if the file is invalid: the server reports that. */
   public static void main(String[] arguments) {
     try {
-      FileValue memory =
-          ConfigurationFile.read(Path.of(arguments[0])).get(Setting.MEMORY.fileKey());
+      FileValue memory = ConfigurationFile.read(Path.of(arguments[0])).get(Settings.MEMORY_KEY);
       System.out.println(memory == null ? "" : memory.text());
     } catch (ConfigurationException | InvalidPathException | FileValue.AmbiguousException invalid) {
       System.out.println();

@@ -5,6 +5,8 @@ import dev.partita.cli.SettingValues.Value;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.region.LinkSettings;
 import dev.partita.server.region.RegionSettings;
+import dev.partita.server.setting.Setting;
+import dev.partita.server.setting.Settings;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -24,14 +26,14 @@ final class RegionOptions {
    * region is the default region if it is listed, so that existing data keeps its ARNs, or else the
    * first.
    */
-  static void apply(Map<Setting, Value> values, NodeConfiguration.Builder builder)
+  static void apply(Map<Setting<?>, Value> values, NodeConfiguration.Builder builder)
       throws ConfigurationException {
-    List<String> regions = list(value(values, Setting.REGIONS).text());
+    List<String> regions = list(value(values, Settings.REGIONS).text());
     LinkSettings links = links(values);
     if (regions.isEmpty() && links == null) {
       return;
     }
-    Value home = value(values, Setting.REGION);
+    Value home = value(values, Settings.REGION);
     if (home.source() == Source.DEFAULT && !regions.isEmpty() && !regions.contains(home.text())) {
       builder.region(regions.getFirst());
     }
@@ -41,11 +43,11 @@ final class RegionOptions {
     }
   }
 
-  private static @Nullable LinkSettings links(Map<Setting, Value> values)
+  private static @Nullable LinkSettings links(Map<Setting<?>, Value> values)
       throws ConfigurationException {
-    Value links = value(values, Setting.LINKS);
-    Value listen = value(values, Setting.LINK_LISTEN);
-    Value certificates = value(values, Setting.LINK_CERTIFICATES);
+    Value links = value(values, Settings.LINKS);
+    Value listen = value(values, Settings.LINK_LISTEN);
+    Value certificates = value(values, Settings.LINK_CERTIFICATES);
     if (links.text().isEmpty()) {
       for (Value part : List.of(listen, certificates)) {
         if (!part.text().isEmpty() && part.source().compareTo(links.source()) >= 0) {
@@ -61,7 +63,7 @@ final class RegionOptions {
     return new LinkSettings(
         listen.text().isEmpty()
             ? InetSocketAddress.createUnresolved(
-                value(values, Setting.HOST).text(), LinkSettings.PORT_DEFAULT)
+                value(values, Settings.HOST).text(), LinkSettings.PORT_DEFAULT)
             : parse(listen, LinkSettings::parseAddress),
         parse(links, text -> list(text).stream().map(LinkSettings.Address::parse).toList()),
         parse(certificates, text -> Path.of(text)));
@@ -82,7 +84,7 @@ final class RegionOptions {
         : Arrays.stream(text.split(",", -1)).map(String::strip).toList();
   }
 
-  private static Value value(Map<Setting, Value> values, Setting setting) {
+  private static Value value(Map<Setting<?>, Value> values, Setting<?> setting) {
     return Objects.requireNonNull(values.get(setting));
   }
 

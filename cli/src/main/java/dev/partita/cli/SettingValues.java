@@ -1,10 +1,11 @@
 package dev.partita.cli;
 
+import dev.partita.server.setting.Setting;
+import dev.partita.server.setting.Settings;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the text of each setting from options, environment, file and defaults, in this order. */
 final class SettingValues {
-  private final Map<Setting, String> options;
+  private final Map<Setting<?>, String> options;
   private final Map<String, String> environment;
   private final Optional<Path> file;
   private final List<String> errors;
@@ -36,7 +37,7 @@ final class SettingValues {
 
   /** Errors are added to {@code errors}. */
   SettingValues(
-      Map<Setting, String> options,
+      Map<Setting<?>, String> options,
       Map<String, String> environment,
       Optional<Path> file,
       List<String> errors) {
@@ -47,10 +48,10 @@ final class SettingValues {
   }
 
   /** Returns a value for every setting; the default if the given one is ambiguous. */
-  Map<Setting, Value> choose() {
+  Map<Setting<?>, Value> choose() {
     Map<String, FileValue> inFile = file.map(this::read).orElse(Map.of());
-    Map<Setting, Value> values = new EnumMap<>(Setting.class);
-    for (Setting setting : Setting.values()) {
+    Map<Setting<?>, Value> values = new HashMap<>();
+    for (Setting<?> setting : Settings.all()) {
       values.put(setting, choose(setting, inFile.get(setting.fileKey())));
     }
     return values;
@@ -69,7 +70,7 @@ final class SettingValues {
       errors.addAll(e.errors());
       return Map.of();
     }
-    List<String> known = Arrays.stream(Setting.values()).map(Setting::fileKey).toList();
+    List<String> known = Settings.all().stream().map(Setting::fileKey).toList();
     for (String key : new TreeSet<>(inFile.keySet())) {
       if (!known.contains(key)) {
         errors.add(path + ": unknown key " + key + "; known are " + String.join(", ", known));
@@ -78,16 +79,16 @@ final class SettingValues {
     return inFile;
   }
 
-  private Value choose(Setting setting, @Nullable FileValue inFile) {
+  private Value choose(Setting<?> setting, @Nullable FileValue inFile) {
     String option = options.get(setting);
     if (option != null) {
-      return resolve(setting, new Value(Source.OPTION, setting.option(), option.strip()), null);
+      return resolve(
+          setting, new Value(Source.OPTION, "--" + setting.fileKey(), option.strip()), null);
     }
     String name = setting.environmentVariable();
     String variable = environment.get(name);
     // Kubernetes sets PARTITA_PORT=tcp://10.0.0.1:8000 for a service named partita.
-    boolean isPort = setting == Setting.PORT || setting == Setting.DAX_PORT;
-    if (variable != null && !(isPort && variable.startsWith("tcp://"))) {
+    if (variable != null && !(setting.parser().isPort() && variable.startsWith("tcp://"))) {
       return resolve(setting, new Value(Source.ENVIRONMENT, name, variable.strip()), null);
     }
     if (inFile != null) {
@@ -97,25 +98,25 @@ final class SettingValues {
     return byDefault(setting);
   }
 
-  private static Value byDefault(Setting setting) {
-    return new Value(Source.DEFAULT, setting.option(), setting.defaultValue());
+  private static Value byDefault(Setting<?> setting) {
+    return new Value(Source.DEFAULT, "--" + setting.fileKey(), setting.defaultText());
   }
 
   /**
    * Interprets quotes, comments and {@code ~}. Earlier releases took them literally, so a directory
    * of that literal name wins if it has content.
    */
-  private Value resolve(Setting setting, Value literal, @Nullable FileValue inFile) {
+  private Value resolve(Setting<?> setting, Value literal, @Nullable FileValue inFile) {
     String text;
     String error = "";
     try {
       text = inFile == null ? literal.text : inFile.text();
-      text = setting.isPath() ? withHome(text) : text;
+      text = setting.parser().isPath() ? withHome(text) : text;
     } catch (FileValue.AmbiguousException e) {
       text = null;
       error = "'" + (inFile == null ? literal.text : inFile.raw()) + "' " + e.getMessage();
     }
-    if (setting.isPath() && !literal.text.equals(text) && hasContent(literal.text)) {
+    if (setting.parser().isPath() && !literal.text.equals(text) && hasContent(literal.text)) {
       warnings.add(
           "%s: using the existing directory %s, which has the value's literal name; move it and"
                   .formatted(literal.name, Path.of(literal.text).toAbsolutePath())

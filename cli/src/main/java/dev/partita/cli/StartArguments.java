@@ -1,7 +1,8 @@
 package dev.partita.cli;
 
+import dev.partita.server.setting.Setting;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +21,7 @@ record StartArguments(Map<StartOption, String> values, List<String> remarks) {
    * @throws ConfigurationException with a line for each invalid argument
    */
   static StartArguments parse(List<String> words) throws ConfigurationException {
-    Map<StartOption, String> values = new EnumMap<>(StartOption.class);
+    Map<StartOption, String> values = new HashMap<>();
     List<String> errors = new ArrayList<>();
     List<String> remarks = new ArrayList<>();
     int next = 0;
@@ -71,10 +72,14 @@ record StartArguments(Map<StartOption, String> values, List<String> remarks) {
   }
 
   /** The values of the options that are settings. */
-  Map<Setting, String> settings() {
-    Map<Setting, String> settings = new EnumMap<>(Setting.class);
-    values.forEach(
-        (option, value) -> option.setting().ifPresent(setting -> settings.put(setting, value)));
+  Map<Setting<?>, String> settings() {
+    Map<Setting<?>, String> settings = new HashMap<>();
+    for (Map.Entry<StartOption, String> given : values.entrySet()) {
+      Setting<?> setting = given.getKey().setting();
+      if (setting != null) {
+        settings.put(setting, given.getValue());
+      }
+    }
     return settings;
   }
 }

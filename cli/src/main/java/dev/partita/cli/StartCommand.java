@@ -71,11 +71,11 @@ final class StartCommand {
       ConfigurationReader reader = reader(arguments);
       configuration = reader.read();
       init = reader.initDirectory();
-      reader.warnings().forEach(this::report);
+      report(reader.warnings());
       warnOfVariables();
-      arguments.remarks().forEach(this::report);
+      report(arguments.remarks());
     } catch (ConfigurationException e) {
-      e.errors().forEach(this::report);
+      report(e.errors());
       return 2;
     }
     try {
@@ -129,6 +129,12 @@ final class StartCommand {
     return 0;
   }
 
+  private void report(List<String> lines) {
+    for (String line : lines) {
+      report(line);
+    }
+  }
+
   private void report(String line) {
     err.println("partita: " + Printable.line(line));
   }
@@ -146,10 +152,9 @@ final class StartCommand {
   }
 
   private ConfigurationReader reader(StartArguments arguments) {
-    Optional<Path> file =
-        Optional.ofNullable(arguments.values().get(StartOption.CONFIG))
-            .or(() -> Optional.ofNullable(environment.get("PARTITA_CONFIG")))
-            .map(Path::of);
+    String name =
+        arguments.values().getOrDefault(StartOption.CONFIG, environment.get("PARTITA_CONFIG"));
+    Optional<Path> file = name == null ? Optional.empty() : Optional.of(Path.of(name));
     boolean delayed = arguments.has(StartOption.DELAY_TRANSIENT_STATUSES);
     return new ConfigurationReader(
         arguments.settings(), environment, file, delayed ? TRANSITION_DELAY : Duration.ZERO);

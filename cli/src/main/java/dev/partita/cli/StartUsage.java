@@ -24,8 +24,8 @@ final class StartUsage {
             "",
             "Exit code: 0 after SIGTERM or Ctrl-C, 1 if the server cannot start, 2 for wrong",
             "options.");
-    for (StartOption option : StartOption.values()) {
-      boolean help = option == StartOption.HELP;
+    for (StartOption option : StartOption.ALL) {
+      boolean help = option.equals(StartOption.HELP);
       OptionSpec.Builder builder =
           OptionSpec.builder(option.names().toArray(String[]::new))
               .description(option.description())

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.engine.balance.BalanceSettings;
 import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
+import dev.partita.server.setting.Setting;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.Durability;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +37,7 @@ class ConfigurationReaderTest {
   }
 
   private NodeConfiguration read(
-      Map<Setting, String> options, Map<String, String> environment, String... lines)
+      Map<Setting<?>, String> options, Map<String, String> environment, String... lines)
       throws Exception {
     return new ConfigurationReader(options, environment, written(lines), Duration.ZERO).read();
   }
@@ -55,6 +59,20 @@ class ConfigurationReaderTest {
     assertEquals(Durability.SYNC, configuration.durability());
     assertEquals("us-east-1", configuration.region());
     assertEquals(List.of(), configuration.errors());
+    assertEquals(NodeConfiguration.builder().build(), configuration, "an embedded node's defaults");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3,3", "9,8"})
+  void aClusterHasAGroupPerFoundingNodeUpToEight(int nodes, int groups) throws Exception {
+    String members =
+        IntStream.range(0, nodes)
+            .mapToObj(node -> "n" + node + "=127.0.0.1:" + (9000 + 2 * node))
+            .collect(Collectors.joining(","));
+    assertEquals(
+        groups,
+        read(Map.of(), Map.of(), "cluster=shop", "node=n0", "nodes=" + members)
+            .replicationGroups());
   }
 
   @Test
@@ -123,7 +141,7 @@ class ConfigurationReaderTest {
   void optionsWinOverEnvironmentOverFile() throws Exception {
     String[] lines = {"port = 1", "region = file-1", "host = h1", "durability = async"};
     Map<String, String> environment = Map.of("PARTITA_PORT", "2", "PARTITA_REGION", "env-1");
-    NodeConfiguration configuration = read(Map.of(Setting.PORT, "3"), environment, lines);
+    NodeConfiguration configuration = read(Map.of(Settings.PORT, "3"), environment, lines);
     assertEquals(3, configuration.port());
     assertEquals("env-1", configuration.region());
     assertEquals("h1", configuration.host());
@@ -137,28 +155,17 @@ class ConfigurationReaderTest {
 
   @Test
   void everyErrorIsFoundAtOnceAndNamesWhereItStands() {
-    Map<Setting, String> options = Map.of(Setting.PORT, "70000", Setting.HOST, "a b");
+    Map<Setting<?>, String> options = Map.of(Settings.PORT, "70000", Settings.HOST, "a b");
     Map<String, String> environment =
         Map.of("PARTITA_REGION", "Mars!", "PARTITA_IN_MEMORY", "perhaps");
     ConfigurationException thrown =
         assertThrows(
             ConfigurationException.class,
             () -> read(options, environment, "durability = often", "colour = blue"));
+    List<String> keys = Settings.all().stream().map(Setting::fileKey).toList();
     assertEquals(
         List.of(
-            file
-                + ": unknown key colour; known are host, port, data, in-memory, init,"
-                + " durability, region, regions, links, link-listen, link-certificates,"
-                + " replication-groups, memory, time-to-live-interval,"
-                + " auth, auth-key-file, tls-cert, tls-key, audit-log, audit-log-size,"
-                + " cors, like-aws,"
-                + " capacity, partition-limit, alarm-webhook, alarm-command,"
-                + " log-requests, test-controls,"
-                + " object-store, archive-bucket, kinesis-endpoint, change-backlog-max,"
-                + " dax, dax-port, dax-advertise, dax-item-ttl, dax-query-ttl, dax-certificate,"
-                + " dax-key, cluster, node, nodes,"
-                + " staleness-max, replace-after, balance-after, balance-bandwidth,"
-                + " balance-min-size, balance-min-load, certificates",
+            file + ": unknown key colour; known are " + String.join(", ", keys),
             "--host: 'a b' is not an address or a host name",
             "--port: '70000' is not a port (0 to 65535)",
             "PARTITA_IN_MEMORY: 'perhaps' is neither true nor false",
@@ -169,13 +176,13 @@ class ConfigurationReaderTest {
 
   @Test
   void aNumberOfReplicationGroupsIsTakenAndAutoLeavesItToTheServer() throws Exception {
-    Map<Setting, String> four = Map.of(Setting.REPLICATION_GROUPS, "4");
+    Map<Setting<?>, String> four = Map.of(Settings.REPLICATION_GROUPS, "4");
     assertEquals(4, read(four, Map.of()).replicationGroups());
-    assertEquals(9, read(Map.of(Setting.REPLICATION_GROUPS, "9"), Map.of()).replicationGroups());
+    assertEquals(9, read(Map.of(Settings.REPLICATION_GROUPS, "9"), Map.of()).replicationGroups());
     ConfigurationException tooMany =
         assertThrows(
             ConfigurationException.class,
-            () -> read(Map.of(Setting.REPLICATION_GROUPS, "5000"), Map.of()));
+            () -> read(Map.of(Settings.REPLICATION_GROUPS, "5000"), Map.of()));
     assertTrue(
         tooMany
             .errors()
@@ -184,7 +191,7 @@ class ConfigurationReaderTest {
         tooMany.errors()::toString);
     assertEquals(
         read(Map.of(), Map.of()).replicationGroups(),
-        read(Map.of(Setting.REPLICATION_GROUPS, "auto"), Map.of()).replicationGroups());
+        read(Map.of(Settings.REPLICATION_GROUPS, "auto"), Map.of()).replicationGroups());
     ConfigurationException thrown =
         assertThrows(
             ConfigurationException.class,
@@ -199,7 +206,7 @@ class ConfigurationReaderTest {
   @ParameterizedTest
   @CsvSource({"256M,268435456", "512m,536870912", "1.5G,1610612736", "2g,2147483648"})
   void memoryIsASize(String size, long bytes) throws Exception {
-    assertEquals(bytes, read(Map.of(Setting.MEMORY, size), Map.of()).memoryBytes());
+    assertEquals(bytes, read(Map.of(Settings.MEMORY, size), Map.of()).memoryBytes());
   }
 
   @ParameterizedTest
@@ -207,7 +214,7 @@ class ConfigurationReaderTest {
   void whatIsNoSizeIsRefused(String size) {
     ConfigurationException thrown =
         assertThrows(
-            ConfigurationException.class, () -> read(Map.of(Setting.MEMORY, size), Map.of()));
+            ConfigurationException.class, () -> read(Map.of(Settings.MEMORY, size), Map.of()));
     assertEquals(
         List.of("--memory: '" + size + "' is not a size such as 512M or 1.5G"), thrown.errors());
   }
@@ -224,12 +231,12 @@ class ConfigurationReaderTest {
   @Test
   void timeToLiveMayChangeOnceAnHourUnlessSaidOtherwise() throws Exception {
     assertEquals(Duration.ofHours(1), read(Map.of(), Map.of()).timeToLiveInterval());
-    Map<Setting, String> none = Map.of(Setting.TIME_TO_LIVE_INTERVAL, "0");
+    Map<Setting<?>, String> none = Map.of(Settings.TIME_TO_LIVE_INTERVAL, "0");
     assertEquals(Duration.ZERO, read(none, Map.of()).timeToLiveInterval());
     ConfigurationException thrown =
         assertThrows(
             ConfigurationException.class,
-            () -> read(Map.of(Setting.TIME_TO_LIVE_INTERVAL, "1h"), Map.of()));
+            () -> read(Map.of(Settings.TIME_TO_LIVE_INTERVAL, "1h"), Map.of()));
     assertEquals(
         List.of("--time-to-live-interval: '1h' is not a number of seconds"), thrown.errors());
   }
@@ -237,7 +244,7 @@ class ConfigurationReaderTest {
   @Test
   void originsOfWebPagesAreAListOrAStar() throws Exception {
     assertEquals(List.of(), read(Map.of(), Map.of()).allowedOrigins());
-    assertEquals(List.of("*"), read(Map.of(Setting.CORS, "*"), Map.of()).allowedOrigins());
+    assertEquals(List.of("*"), read(Map.of(Settings.CORS, "*"), Map.of()).allowedOrigins());
     assertEquals(
         List.of("https://app.example", "http://other.example:3000"),
         read(Map.of(), Map.of("PARTITA_CORS", "https://app.example, http://other.example:3000"))
@@ -246,7 +253,7 @@ class ConfigurationReaderTest {
       ConfigurationException thrown =
           assertThrows(
               ConfigurationException.class,
-              () -> read(Map.of(Setting.CORS, wrong), Map.of()),
+              () -> read(Map.of(Settings.CORS, wrong), Map.of()),
               wrong);
       assertEquals(
           List.of(
@@ -270,16 +277,16 @@ class ConfigurationReaderTest {
 
   @Test
   void ofDataAndInMemoryTheHigherSourceCounts() throws Exception {
-    assertNull(read(Map.of(Setting.IN_MEMORY, "true"), Map.of()).dataDirectory());
+    assertNull(read(Map.of(Settings.IN_MEMORY, "true"), Map.of()).dataDirectory());
     assertNull(
-        read(Map.of(Setting.IN_MEMORY, "true"), Map.of("PARTITA_DATA", "d")).dataDirectory());
+        read(Map.of(Settings.IN_MEMORY, "true"), Map.of("PARTITA_DATA", "d")).dataDirectory());
     assertEquals(
         Path.of("d"),
-        read(Map.of(Setting.DATA, "d"), Map.of("PARTITA_IN_MEMORY", "true")).dataDirectory());
+        read(Map.of(Settings.DATA, "d"), Map.of("PARTITA_IN_MEMORY", "true")).dataDirectory());
     ConfigurationException thrown =
         assertThrows(
             ConfigurationException.class,
-            () -> read(Map.of(Setting.DATA, "d", Setting.IN_MEMORY, "true"), Map.of()));
+            () -> read(Map.of(Settings.DATA, "d", Settings.IN_MEMORY, "true"), Map.of()));
     assertEquals(List.of("--data and --in-memory exclude each other"), thrown.errors());
   }
 }

@@ -1,7 +1,6 @@
 package dev.partita.cli;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,35 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Checks the manual against the settings and the command-line parser, without running anything. */
+/** Checks the manual against the command-line parser, without running anything. */
 class ManualTest {
   private static final Path DOCS = Path.of("..", "docs");
-  private static final Pattern SETTING =
-      Pattern.compile("(?m)^\\| `([a-z][a-z-]*)` \\| `?([^`| ]*)");
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^ *```sh.*?^ *```$");
   private static final String QUOTED = "'[^']*'|\"[^\"]*\"";
   private static final Pattern COMMAND =
       Pattern.compile("(?m)^ *(?:\\./)?partita ((?:" + QUOTED + "|[^#&|<>\n])+)");
   private static final Pattern WORD = Pattern.compile(QUOTED + "|\\S+");
-
-  @Test
-  void theConfigurationReferenceListsEverySettingWithItsDefault() throws IOException {
-    String page = Files.readString(DOCS.resolve("reference/configuration.md"));
-    Map<String, String> documented = new TreeMap<>();
-    SETTING.matcher(page).results().forEach(row -> documented.put(row.group(1), row.group(2)));
-    Map<String, String> actual = new TreeMap<>();
-    for (Setting setting : Setting.values()) {
-      actual.put(setting.fileKey(), setting.defaultValue());
-    }
-    assertEquals(actual, documented);
-  }
 
   @Test
   void everyDocumentedCommandParses() throws IOException {

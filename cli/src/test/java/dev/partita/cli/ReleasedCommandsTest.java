@@ -3,6 +3,8 @@ package dev.partita.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.partita.server.setting.Setting;
+import dev.partita.server.setting.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -33,13 +35,13 @@ class ReleasedCommandsTest {
     Set<String> lines = new TreeSet<>();
     addCommand("", lines);
     addCommand(" train", lines); // hidden from the help
-    for (StartOption option : StartOption.values()) {
+    for (StartOption option : StartOption.ALL) {
       option.names().forEach(name -> lines.add("partita start " + name));
     }
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Settings.all()) {
       lines.add(
           "setting %s %s default=%s"
-              .formatted(setting.fileKey(), setting.environmentVariable(), setting.defaultValue()));
+              .formatted(setting.fileKey(), setting.environmentVariable(), setting.defaultText()));
     }
     return lines;
   }

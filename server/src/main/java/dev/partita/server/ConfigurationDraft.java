@@ -13,13 +13,16 @@ import dev.partita.server.access.AccessSettings;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxSettings;
 import dev.partita.server.region.RegionSettings;
+import dev.partita.server.setting.Setting;
+import dev.partita.server.setting.SettingMap;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a {@link NodeConfiguration.Builder}, with the default of each setting. */
+/** The values of a {@link NodeConfiguration.Builder}, with their defaults and setters. */
 abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
@@ -27,26 +30,18 @@ abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
   /** The memory that one read may use: the largest response, and the items for it. */
   private static final long READ_BYTES_MAX = 32 << 20;
 
-  String host = "127.0.0.1";
-  int port = 8000;
-  @Nullable Path dataDirectory = Path.of("partita-data");
-  Durability durability = Durability.SYNC;
-  String region = "us-east-1";
+  @Nullable Path dataDirectory = Settings.DATA.defaultValue().orElseThrow();
   String accountId = "000000000000";
   int replicationGroups = Math.clamp(PROCESSORS / 8, 1, NodeConfiguration.REPLICATION_GROUPS_MAX);
   Duration transitionDelay = Duration.ZERO;
-  Duration timeToLiveInterval = Duration.ofHours(1);
   Duration expiryPollInterval = ExpirySettings.DEFAULT.pollInterval();
   Duration shardLifetime = UpkeepSettings.DEFAULT.shardLifetime();
-  boolean testControls;
   @Nullable AwsHabits likeAws;
   Capacities.Settings capacity = Capacities.Settings.OBSERVED;
-  boolean logRequests;
   NotificationSettings notifications = NotificationSettings.NONE;
   long memoryBytes = Math.max(NodeConfiguration.MEMORY_BYTES_MIN, 2 * HEAP_BYTES);
   int readThreads = Math.max(4, Math.min(2 * PROCESSORS, (int) (HEAP_BYTES / READ_BYTES_MAX)));
   int eventLoops = Math.max(1, PROCESSORS / 2);
-  List<String> allowedOrigins = List.of();
   long openFilesMax = OpenFiles.ofProcess().max();
   Formats formats = Formats.CURRENT;
   @Nullable ClusterConfiguration cluster;
@@ -56,29 +51,178 @@ abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
   @Nullable TlsFiles tls;
   @Nullable AuditSettings audit;
   @Nullable RegionSettings regions;
-  BalanceSettings balance = BalanceSettings.DEFAULT;
+  SettingMap settings = SettingMap.DEFAULT;
+
+  /**
+   * Changes the value of a setting.
+   *
+   * @throws IllegalArgumentException if it is {@linkplain Setting#isCombined part of a component}
+   */
+  public <T> NodeConfiguration.Builder set(Setting<T> setting, T value) {
+    settings = settings.with(setting, value);
+    return self();
+  }
+
+  public NodeConfiguration.Builder host(String value) {
+    return set(Settings.HOST, value);
+  }
+
+  public NodeConfiguration.Builder port(int value) {
+    return set(Settings.PORT, value);
+  }
+
+  /** Null keeps the data only while the process runs. */
+  public NodeConfiguration.Builder dataDirectory(@Nullable Path value) {
+    dataDirectory = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder durability(Durability value) {
+    return set(Settings.DURABILITY, value);
+  }
+
+  public NodeConfiguration.Builder region(String value) {
+    return set(Settings.REGION, value);
+  }
+
+  public NodeConfiguration.Builder accountId(String value) {
+    accountId = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder replicationGroups(int value) {
+    replicationGroups = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder transitionDelay(Duration value) {
+    transitionDelay = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder timeToLiveInterval(Duration value) {
+    return set(Settings.TIME_TO_LIVE_INTERVAL, value);
+  }
+
+  public NodeConfiguration.Builder expiryPollInterval(Duration value) {
+    expiryPollInterval = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder shardLifetime(Duration value) {
+    shardLifetime = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder testControls(boolean value) {
+    return set(Settings.TEST_CONTROLS, value);
+  }
+
+  public NodeConfiguration.Builder likeAws(@Nullable AwsHabits value) {
+    likeAws = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder capacity(Capacities.Settings value) {
+    capacity = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder logRequests(boolean value) {
+    return set(Settings.LOG_REQUESTS, value);
+  }
+
+  public NodeConfiguration.Builder notifications(NotificationSettings value) {
+    notifications = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder memoryBytes(long value) {
+    memoryBytes = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder readThreads(int value) {
+    readThreads = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder eventLoops(int value) {
+    eventLoops = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder allowedOrigins(List<String> value) {
+    return set(Settings.CORS, List.copyOf(value));
+  }
+
+  public NodeConfiguration.Builder openFilesMax(long value) {
+    openFilesMax = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder formats(Formats value) {
+    formats = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder cluster(@Nullable ClusterConfiguration value) {
+    cluster = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder backup(BackupSettings value) {
+    backup = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder dax(@Nullable DaxSettings value) {
+    dax = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder regions(@Nullable RegionSettings value) {
+    regions = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder tls(@Nullable TlsFiles value) {
+    tls = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder audit(@Nullable AuditSettings value) {
+    audit = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder access(AccessSettings value) {
+    access = value;
+    return self();
+  }
+
+  public NodeConfiguration.Builder balance(BalanceSettings value) {
+    settings = NodeConfiguration.withBalance(settings, value);
+    return self();
+  }
+
+  private NodeConfiguration.Builder self() {
+    return (NodeConfiguration.Builder) this;
+  }
 
   final NodeConfiguration toConfiguration() {
     return new NodeConfiguration(
-        host,
-        port,
         dataDirectory,
-        durability,
-        region,
         accountId,
         replicationGroups,
         transitionDelay,
-        timeToLiveInterval,
         expiryPollInterval,
         shardLifetime,
-        testControls,
         likeAws,
         capacity,
-        logRequests,
         memoryBytes,
         readThreads,
         eventLoops,
-        allowedOrigins,
         openFilesMax,
         formats,
         cluster,
@@ -89,6 +233,6 @@ abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
         tls,
         audit,
         regions,
-        balance);
+        settings);
   }
 }

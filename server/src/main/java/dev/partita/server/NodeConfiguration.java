@@ -11,6 +11,10 @@ import dev.partita.server.access.AccessSettings;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxSettings;
 import dev.partita.server.region.RegionSettings;
+import dev.partita.server.setting.ClusterSettings;
+import dev.partita.server.setting.Setting;
+import dev.partita.server.setting.SettingMap;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,35 +25,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a node. Created with {@link #builder()}; every setting has a default.
  *
- * @param host the only address to listen on; default 127.0.0.1
- * @param port 0 to 65535; 0 lets the system choose; default 8000
+ * <p>Do not add components: each costs another constructor. Define a new setting in {@link
+ * Settings} and read it with {@link #get}.
+ *
  * @param dataDirectory the data directory; null keeps the data only while the process runs; default
  *     ./partita-data
- * @param durability SYNC forces every write to disk before it is acknowledged; no effect without a
- *     data directory; default SYNC
- * @param region the region name of this server; default us-east-1
  * @param accountId twelve digits, part of ARNs; default 000000000000
  * @param replicationGroups the number of data groups in a new data directory, as many as the memory
  *     allows; an existing directory keeps its groups; default one for every 8 processors
  * @param transitionDelay how long tables stay CREATING, UPDATING and DELETING; default none
- * @param timeToLiveInterval the minimum time between two changes to a table's time to live; default
- *     an hour, as on AWS
  * @param expiryPollInterval how often to look for expired items; default a second
  * @param shardLifetime the age at which a stream's shard is closed and a child shard continues;
  *     default 4 hours, as on AWS
- * @param testControls whether tests may make the server behave badly; default no
  * @param likeAws which tables imitate AWS's behaviour where a single process behaves differently;
  *     null for none; default none
  * @param capacity whether throughput limits are enforced, and what a partition gives; default AWS's
  *     limits, only observed
- * @param logRequests whether to log every request; default no
  * @param memoryBytes the total memory of the process, at least 256 MiB; the heap is set before the
  *     program starts and is part of it; default twice the heap
  * @param readThreads threads for reads that may touch the disk; default twice the processors, but
  *     at most one for each 32 MiB of heap, and at least 4
  * @param eventLoops network threads; default half the processors, at least 1
- * @param allowedOrigins origins whose web pages may call the server besides those of this machine,
- *     such as {@code https://app.example}; {@code *} for every page; default none
  * @param openFilesMax how many files this process may open, including connections; default the
  *     system's limit
  * @param formats the formats that this program reads; default those of this version. Tests of
@@ -62,28 +58,20 @@ import org.jspecify.annotations.Nullable;
  * @param tls the certificate for clients; null for plain HTTP; default null
  * @param audit the audit log; null for none; default null
  * @param regions the other regions, in this process or linked; null for none; default null
- * @param balance when the balancer acts, and the bandwidth of partition moves
+ * @param settings the values that {@link #get} returns
  */
 public record NodeConfiguration(
-    String host,
-    int port,
     @Nullable Path dataDirectory,
-    Durability durability,
-    String region,
     String accountId,
     int replicationGroups,
     Duration transitionDelay,
-    Duration timeToLiveInterval,
     Duration expiryPollInterval,
     Duration shardLifetime,
-    boolean testControls,
     @Nullable AwsHabits likeAws,
     Capacities.Settings capacity,
-    boolean logRequests,
     long memoryBytes,
     int readThreads,
     int eventLoops,
-    List<String> allowedOrigins,
     long openFilesMax,
     Formats formats,
     @Nullable ClusterConfiguration cluster,
@@ -94,7 +82,7 @@ public record NodeConfiguration(
     @Nullable TlsFiles tls,
     @Nullable AuditSettings audit,
     @Nullable RegionSettings regions,
-    BalanceSettings balance) {
+    SettingMap settings) {
   /** The minimum memory of a node. */
   public static final long MEMORY_BYTES_MIN = 256L << 20;
 
@@ -278,6 +266,137 @@ public record NodeConfiguration(
         BalanceSettings.DEFAULT);
   }
 
+  /** A configuration with the defaults of all settings that have no parameter. */
+  public NodeConfiguration(
+      String host,
+      int port,
+      @Nullable Path dataDirectory,
+      Durability durability,
+      String region,
+      String accountId,
+      int replicationGroups,
+      Duration transitionDelay,
+      Duration timeToLiveInterval,
+      Duration expiryPollInterval,
+      Duration shardLifetime,
+      boolean testControls,
+      @Nullable AwsHabits likeAws,
+      Capacities.Settings capacity,
+      boolean logRequests,
+      long memoryBytes,
+      int readThreads,
+      int eventLoops,
+      List<String> allowedOrigins,
+      long openFilesMax,
+      Formats formats,
+      @Nullable ClusterConfiguration cluster,
+      BackupSettings backup,
+      @Nullable DaxSettings dax,
+      NotificationSettings notifications,
+      AccessSettings access,
+      @Nullable TlsFiles tls,
+      @Nullable AuditSettings audit,
+      @Nullable RegionSettings regions,
+      BalanceSettings balance) {
+    this(
+        dataDirectory,
+        accountId,
+        replicationGroups,
+        transitionDelay,
+        expiryPollInterval,
+        shardLifetime,
+        likeAws,
+        capacity,
+        memoryBytes,
+        readThreads,
+        eventLoops,
+        openFilesMax,
+        formats,
+        cluster,
+        backup,
+        dax,
+        notifications,
+        access,
+        tls,
+        audit,
+        regions,
+        withBalance(SettingMap.DEFAULT, balance)
+            .with(Settings.HOST, host)
+            .with(Settings.PORT, port)
+            .with(Settings.DURABILITY, durability)
+            .with(Settings.REGION, region)
+            .with(Settings.TIME_TO_LIVE_INTERVAL, timeToLiveInterval)
+            .with(Settings.TEST_CONTROLS, testControls)
+            .with(Settings.LOG_REQUESTS, logRequests)
+            .with(Settings.CORS, allowedOrigins));
+  }
+
+  /**
+   * The value of a setting.
+   *
+   * @throws IllegalArgumentException if it is {@linkplain Setting#isCombined part of a component}
+   */
+  public <T> T get(Setting<T> setting) {
+    return settings.get(setting);
+  }
+
+  /** The only address to listen on. */
+  public String host() {
+    return get(Settings.HOST);
+  }
+
+  /** 0 to 65535; 0 lets the system choose. */
+  public int port() {
+    return get(Settings.PORT);
+  }
+
+  /** SYNC forces every write to disk before it is acknowledged, if there is a data directory. */
+  public Durability durability() {
+    return get(Settings.DURABILITY);
+  }
+
+  /** The region name of this server. */
+  public String region() {
+    return get(Settings.REGION);
+  }
+
+  /** The minimum time between two changes to a table's time to live. */
+  public Duration timeToLiveInterval() {
+    return get(Settings.TIME_TO_LIVE_INTERVAL);
+  }
+
+  /** Whether tests may make the server behave badly. */
+  public boolean testControls() {
+    return get(Settings.TEST_CONTROLS);
+  }
+
+  /** Whether to log every request. */
+  public boolean logRequests() {
+    return get(Settings.LOG_REQUESTS);
+  }
+
+  /** Origins whose web pages may call the server besides those of this machine; * for all. */
+  public List<String> allowedOrigins() {
+    return get(Settings.CORS);
+  }
+
+  /** When the balancer acts, and the bandwidth of partition moves. */
+  public BalanceSettings balance() {
+    return new BalanceSettings(
+        get(ClusterSettings.BALANCE_AFTER),
+        get(ClusterSettings.BALANCE_BANDWIDTH),
+        get(ClusterSettings.BALANCE_MIN_SIZE),
+        get(ClusterSettings.BALANCE_MIN_LOAD));
+  }
+
+  static SettingMap withBalance(SettingMap settings, BalanceSettings balance) {
+    return settings
+        .with(ClusterSettings.BALANCE_AFTER, balance.after())
+        .with(ClusterSettings.BALANCE_BANDWIDTH, balance.bytesPerSecond())
+        .with(ClusterSettings.BALANCE_MIN_SIZE, balance.bytesMin())
+        .with(ClusterSettings.BALANCE_MIN_LOAD, balance.loadMin());
+  }
+
   /** Whether {@code text} is an origin as browsers write it, or *. */
   public static boolean isOrigin(String text) {
     return ORIGIN.matcher(text).matches();
@@ -321,157 +440,6 @@ public record NodeConfiguration(
   /** Collects the settings that differ from the defaults. */
   public static final class Builder extends ConfigurationDraft {
     private Builder() {}
-
-    public Builder host(String value) {
-      host = value;
-      return this;
-    }
-
-    public Builder port(int value) {
-      port = value;
-      return this;
-    }
-
-    /** Null keeps the data only while the process runs. */
-    public Builder dataDirectory(@Nullable Path value) {
-      dataDirectory = value;
-      return this;
-    }
-
-    public Builder durability(Durability value) {
-      durability = value;
-      return this;
-    }
-
-    public Builder region(String value) {
-      region = value;
-      return this;
-    }
-
-    public Builder accountId(String value) {
-      accountId = value;
-      return this;
-    }
-
-    public Builder replicationGroups(int value) {
-      replicationGroups = value;
-      return this;
-    }
-
-    public Builder transitionDelay(Duration value) {
-      transitionDelay = value;
-      return this;
-    }
-
-    public Builder timeToLiveInterval(Duration value) {
-      timeToLiveInterval = value;
-      return this;
-    }
-
-    public Builder expiryPollInterval(Duration value) {
-      expiryPollInterval = value;
-      return this;
-    }
-
-    public Builder shardLifetime(Duration value) {
-      shardLifetime = value;
-      return this;
-    }
-
-    public Builder testControls(boolean value) {
-      testControls = value;
-      return this;
-    }
-
-    public Builder likeAws(@Nullable AwsHabits value) {
-      likeAws = value;
-      return this;
-    }
-
-    public Builder capacity(Capacities.Settings value) {
-      capacity = value;
-      return this;
-    }
-
-    public Builder logRequests(boolean value) {
-      logRequests = value;
-      return this;
-    }
-
-    public Builder notifications(NotificationSettings value) {
-      notifications = value;
-      return this;
-    }
-
-    public Builder memoryBytes(long value) {
-      memoryBytes = value;
-      return this;
-    }
-
-    public Builder readThreads(int value) {
-      readThreads = value;
-      return this;
-    }
-
-    public Builder eventLoops(int value) {
-      eventLoops = value;
-      return this;
-    }
-
-    public Builder allowedOrigins(List<String> value) {
-      allowedOrigins = List.copyOf(value);
-      return this;
-    }
-
-    public Builder openFilesMax(long value) {
-      openFilesMax = value;
-      return this;
-    }
-
-    public Builder formats(Formats value) {
-      formats = value;
-      return this;
-    }
-
-    public Builder cluster(@Nullable ClusterConfiguration value) {
-      cluster = value;
-      return this;
-    }
-
-    public Builder backup(BackupSettings value) {
-      backup = value;
-      return this;
-    }
-
-    public Builder dax(@Nullable DaxSettings value) {
-      dax = value;
-      return this;
-    }
-
-    public Builder regions(@Nullable RegionSettings value) {
-      regions = value;
-      return this;
-    }
-
-    public Builder tls(@Nullable TlsFiles value) {
-      tls = value;
-      return this;
-    }
-
-    public Builder audit(@Nullable AuditSettings value) {
-      audit = value;
-      return this;
-    }
-
-    public Builder access(AccessSettings value) {
-      access = value;
-      return this;
-    }
-
-    public Builder balance(BalanceSettings value) {
-      balance = value;
-      return this;
-    }
 
     /** Returns the settings without checking them: see {@link NodeConfiguration#errors()}. */
     public NodeConfiguration build() {

@@ -1,0 +1,89 @@
+package dev.partita.server.setting;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The settings of clusters and the balancer, in the order of the reference. They have no options.
+ */
+public final class ClusterSettings {
+  private static final String POSITIVE = "[1-9][0-9]{0,8}";
+
+  /** Only changed while the class is initialized. */
+  private static final List<Setting<?>> DEFINED = new ArrayList<>();
+
+  public static final Setting<String> CLUSTER =
+      define("cluster", Parser.TEXT, "").combined().reference("name of the cluster");
+
+  public static final Setting<String> NODE =
+      define("node", Parser.TEXT, "").combined().reference("name of this node");
+
+  public static final Setting<String> NODES =
+      define("nodes", Parser.TEXT, "")
+          .combined()
+          .reference(
+              "comma-separated `NAME/ZONE=HOST:PORT`, including this node; the zone is"
+                  + " optional. A node listens for peers on that port and the next");
+
+  public static final Setting<Long> STALENESS_MAX =
+      define(
+              "staleness-max",
+              Parser.number("[0-9]{1,7}", "is not a number of milliseconds"),
+              "1000")
+          .combined()
+          .reference(
+              "milliseconds that a replica may lag and still serve eventually consistent"
+                  + " reads; with 0 the leader serves all");
+
+  public static final Setting<Duration> REPLACE_AFTER =
+      define("replace-after", Parser.SECONDS, "600")
+          .combined()
+          .reference(
+              "seconds after which the replicas of an unreachable node are rebuilt on other"
+                  + " nodes");
+
+  public static final Setting<Duration> BALANCE_AFTER =
+      define(
+              "balance-after",
+              Parser.seconds(POSITIVE, "is not a positive number of seconds"),
+              "120")
+          .reference("seconds that an imbalance must last before the balancer acts");
+
+  public static final Setting<Long> BALANCE_BANDWIDTH =
+      define("balance-bandwidth", Parser.size("1M"), "32M")
+          .reference(
+              "bytes per second for all partition moves together, including manual ones,"
+                  + " also on a single server; at least `1M`. The balancer's replica moves count"
+                  + " against it");
+
+  public static final Setting<Long> BALANCE_MIN_SIZE =
+      define("balance-min-size", Parser.size("0.1M"), "1G")
+          .reference("sizes are balanced only if some node holds this many bytes of items");
+
+  public static final Setting<Long> BALANCE_MIN_LOAD =
+      define(
+              "balance-min-load",
+              Parser.number(POSITIVE, "is not a positive number of capacity units"),
+              "200")
+          .reference(
+              "loads are balanced only if some node leads this many capacity units per"
+                  + " second; three read units count as one");
+
+  public static final Setting<String> CERTIFICATES =
+      define("certificates", Parser.PATH_TEXT, "")
+          .combined()
+          .reference(
+              "directory with `authority.pem`, `NODE.pem` and `NODE.key`; required unless"
+                  + " all peers use loopback addresses");
+
+  private ClusterSettings() {}
+
+  static List<Setting<?>> all() {
+    return List.copyOf(DEFINED);
+  }
+
+  private static <T> Setting.Builder<T> define(String name, Parser<T> parser, String defaultText) {
+    return new Setting.Builder<>(DEFINED, name, parser, defaultText);
+  }
+}

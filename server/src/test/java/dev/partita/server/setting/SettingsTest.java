@@ -1,0 +1,119 @@
+package dev.partita.server.setting;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.engine.balance.BalanceSettings;
+import dev.partita.server.NodeConfiguration;
+import dev.partita.storage.Durability;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Parameter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class SettingsTest {
+  private static final long SEED = Long.getLong("partita.seed", 1);
+
+  @Test
+  void namesAreUniqueAndDefaultsAreValid() {
+    Set<String> names = new HashSet<>();
+    for (Setting<?> setting : Settings.all()) {
+      assertTrue(setting.fileKey().matches("[a-z]+(-[a-z]+)*"), setting::toString);
+      assertTrue(names.add(setting.fileKey()), setting::toString);
+      setting.optionNames().forEach(name -> assertTrue(names.add(name), name));
+      if (!setting.equals(Settings.MEMORY)) {
+        assertDoesNotThrow(setting::defaultValue, setting::toString);
+      }
+    }
+  }
+
+  @Test
+  void theHelpShowsTheDefault() {
+    assertEquals("Default: 8000; 0 lets the system choose.", Settings.PORT.help());
+    assertEquals("Where data is kept. Default: partita-data.", Settings.DATA.help());
+    assertEquals("Log every request on one line.", Settings.LOG_REQUESTS.help());
+    assertEquals("Its private key in PEM.", Settings.TLS_KEY.help());
+  }
+
+  @Test
+  void parsersAcceptOrExplainAnyText() {
+    Random random = new Random(SEED);
+    String[] pieces = {"", "0", "1", "999999", "99999999999", "-", ".", "M", "g", ",", " ", "\0"};
+    for (int round = 0; round < 300; round++) {
+      StringBuilder text = new StringBuilder();
+      random.ints(random.nextInt(5), 0, pieces.length).forEach(at -> text.append(pieces[at]));
+      for (Setting<?> setting : Settings.all()) {
+        try {
+          var _ = setting.parser().parse(text.toString());
+        } catch (IllegalArgumentException invalid) {
+          // The habits of like-aws have messages of their own.
+          assertTrue(
+              setting.equals(Settings.LIKE_AWS)
+                  || invalid.getMessage().startsWith("'" + text + "' is "),
+              "seed " + SEED + ", " + setting + ": " + invalid);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aConfigurationCarriesSettingsWithoutComponents() {
+    NodeConfiguration.Builder builder = NodeConfiguration.builder();
+    NodeConfiguration defaults = builder.build();
+    NodeConfiguration changed = builder.set(ClusterSettings.BALANCE_MIN_LOAD, 7L).build();
+    assertEquals(200, defaults.get(ClusterSettings.BALANCE_MIN_LOAD));
+    assertEquals(7, changed.get(ClusterSettings.BALANCE_MIN_LOAD));
+    assertEquals(7, changed.balance().loadMin());
+    assertNotEquals(defaults, changed);
+    assertEquals(defaults, builder.balance(BalanceSettings.DEFAULT).build());
+  }
+
+  @Test
+  void aCombinedSettingIsRejectedRatherThanIgnored() {
+    NodeConfiguration.Builder builder = NodeConfiguration.builder();
+    assertThrows(IllegalArgumentException.class, () -> builder.set(Settings.DAX, true));
+    NodeConfiguration configuration = builder.build();
+    assertThrows(IllegalArgumentException.class, () -> configuration.get(Settings.DAX));
+  }
+
+  @Test
+  void releasedConstructorsKeepEveryArgumentAndNoneIsAdded() throws Exception {
+    NodeConfiguration original =
+        NodeConfiguration.builder()
+            .host("::1")
+            .port(1)
+            .durability(Durability.ASYNC)
+            .region("eu-west-1")
+            .timeToLiveInterval(Duration.ofSeconds(2))
+            .testControls(true)
+            .allowedOrigins(List.of("*"))
+            .balance(new BalanceSettings(Duration.ofSeconds(3), 4, 5, 6))
+            .build();
+    List<Integer> lengths = new ArrayList<>();
+    for (Constructor<?> constructor : NodeConfiguration.class.getConstructors()) {
+      List<Object> arguments = arguments(constructor, original);
+      assertEquals(arguments, arguments(constructor, constructor.newInstance(arguments.toArray())));
+      lengths.add(constructor.getParameterCount());
+    }
+    // The canonical constructor, and the four released ones.
+    assertEquals(List.of(22, 22, 25, 29, 30), lengths.stream().sorted().toList());
+  }
+
+  /** The results of the accessors that have the names of the constructor's parameters. */
+  private static List<Object> arguments(Constructor<?> constructor, Object configuration)
+      throws ReflectiveOperationException {
+    List<Object> arguments = new ArrayList<>();
+    for (Parameter parameter : constructor.getParameters()) {
+      arguments.add(NodeConfiguration.class.getMethod(parameter.getName()).invoke(configuration));
+    }
+    return arguments;
+  }
+}
