@@ -40,7 +40,10 @@ final class ConfigurationFile {
     Map<String, FileValue> values = new HashMap<>();
     for (String key : properties.stringPropertyNames()) {
       String raw = properties.getProperty(key, "").replace(MASK, "\\");
-      values.put(key.replace(MASK, "\\"), new FileValue(raw));
+      // A key that would replace another keeps its no-break spaces, and is reported as unknown.
+      String trimmed = FileValue.trim(key);
+      String name = properties.containsKey(trimmed) ? key : trimmed;
+      values.put(name.replace(MASK, "\\"), new FileValue(raw));
     }
     return values;
   }

@@ -26,7 +26,9 @@ record FileValue(String raw) {
 
   /** The value without its quotes and trailing comment. Quoted text has no escapes. */
   String text() throws AmbiguousException {
-    return raw.startsWith("\"") || raw.startsWith("'") ? quoted() : unquoted();
+    // Properties does not skip the no-break spaces of text that was copied from a web page.
+    String value = raw.replaceFirst("^\\h+(?:[=:]\\h*)?", "");
+    return value.startsWith("\"") || value.startsWith("'") ? quoted(value) : unquoted(value);
   }
 
   /** The value as {@link Properties} reads it, which is how earlier releases read it. */
@@ -34,33 +36,49 @@ record FileValue(String raw) {
     return unescape(raw);
   }
 
-  private String quoted() throws AmbiguousException {
+  private static String quoted(String raw) throws AmbiguousException {
     int end = raw.indexOf(raw.charAt(0), 1);
     if (end < 0) {
       throw new AmbiguousException("has no closing quote");
     }
-    String rest = raw.substring(end + 1).strip();
+    String rest = trim(raw.substring(end + 1));
     if (!rest.isEmpty() && !rest.startsWith("#")) {
       throw new AmbiguousException("continues after its closing quote");
     }
     return raw.substring(1, end);
   }
 
-  private String unquoted() throws AmbiguousException {
+  private static String unquoted(String raw) throws AmbiguousException {
     int end = 0;
-    while (end < raw.length() && !isCommentAt(end)) {
+    while (end < raw.length() && !isCommentAt(raw, end)) {
       if (raw.charAt(end++) == '\\') {
         if (end == raw.length() || ESCAPABLE.indexOf(raw.charAt(end++)) < 0) {
           throw ambiguousBackslash();
         }
       }
     }
-    return unescape(raw.substring(0, end)).orElseThrow(FileValue::ambiguousBackslash);
+    return unescape(trim(raw.substring(0, end))).orElseThrow(FileValue::ambiguousBackslash);
   }
 
-  private boolean isCommentAt(int index) {
-    return raw.charAt(index) == '#'
-        && (index == 0 || Character.isWhitespace(raw.charAt(index - 1)));
+  private static boolean isCommentAt(String raw, int index) {
+    return raw.charAt(index) == '#' && (index == 0 || isSpace(raw.charAt(index - 1)));
+  }
+
+  /** Like {@link String#strip}, but also removes no-break spaces. */
+  static String trim(String text) {
+    int start = 0;
+    int end = text.length();
+    while (start < end && isSpace(text.charAt(start))) {
+      start++;
+    }
+    while (start < end && isSpace(text.charAt(end - 1))) {
+      end--;
+    }
+    return text.substring(start, end);
+  }
+
+  private static boolean isSpace(char character) {
+    return Character.isWhitespace(character) || Character.isSpaceChar(character);
   }
 
   private static AmbiguousException ambiguousBackslash() {

@@ -99,6 +99,25 @@ class ConfigurationFileTest {
     assertEquals(1, configuration.port());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "data =_a_b",
+        "data = a_b_",
+        "data_=_'a_b'_# c",
+        "__data = a_b_# c",
+        "data _= a_b"
+      })
+  void noBreakSpacesFromAWebPageSeparateLikeSpaces(String line) throws Exception {
+    assertEquals(
+        "a\u00A0b", text(line.replace('_', '\u00A0')), "only the one within the value remains");
+  }
+
+  private String text(String line) throws Exception {
+    Path file = Files.writeString(directory.resolve("conf"), line);
+    return Objects.requireNonNull(ConfigurationFile.read(file).get("data"), "no key data").text();
+  }
+
   @Test
   void namesTheLineOfUndecodableBytes() throws Exception {
     ConfigurationReader reader = reader("port=1\n# Größe\n", StandardCharsets.ISO_8859_1);
