@@ -39,10 +39,13 @@ final class AccessOptions {
     out.println(rule);
   }
 
-  /** The credentials of the example command, as a shell assignment. */
+  /** The beginning of the example command, which sets its credentials; indented. */
   static String exampleCredentials(NodeStarter.RunningNode node) {
     return node.authMode() == AuthMode.OPEN
-        ? "AWS_ACCESS_KEY_ID=partita AWS_SECRET_ACCESS_KEY=partita"
-        : "AWS_SHARED_CREDENTIALS_FILE=" + node.credentialsFile();
+        ? "      AWS_ACCESS_KEY_ID=partita AWS_SECRET_ACCESS_KEY=partita"
+        // Exported keys, such as those of the tutorial, would override the file.
+        : "      unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN\n"
+            + "      AWS_SHARED_CREDENTIALS_FILE="
+            + node.credentialsFile();
   }
 }

@@ -249,7 +249,7 @@ final class StartCommand {
       out.println("dax   " + node.daxUrl());
     }
     out.println("try   the console at " + url + "/console/, or");
-    out.println("      " + AccessOptions.exampleCredentials(node) + " \\");
+    out.println(AccessOptions.exampleCredentials(node) + " \\");
     out.println(
         "      aws dynamodb list-tables --endpoint-url "
             + url

@@ -196,8 +196,12 @@ public final class AdminClient {
     try {
       Map<String, Object> members = AdminJson.read(body);
       if (members.get("Error") instanceof String error) {
-        boolean isUnsigned = credentials.isEmpty() && members.get("Type") != null;
-        return isUnsigned ? ApiAnswer.UNSIGNED : Printable.line(error);
+        if (!(members.get("Type") instanceof String type)) {
+          return Printable.line(error);
+        }
+        return credentials.isEmpty()
+            ? ApiAnswer.UNSIGNED
+            : Printable.line(ApiAnswer.withKeySource(type, error, credentials.get().source()));
       }
     } catch (AdminException isNone) {
       // The response of another program.

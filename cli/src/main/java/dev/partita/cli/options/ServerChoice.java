@@ -53,16 +53,19 @@ record ServerChoice(
     if (named.isEmpty() && !isTls) {
       return new Signing(region(Optional.empty()), keys, Optional.empty());
     }
+    String name = named.orElse("default");
     boolean needsKeys = !unsigned && keys.isEmpty();
     try {
-      Optional<AwsProfile> found = AwsProfile.find(named.orElse("default"), environment);
+      Optional<AwsProfile> found = AwsProfile.find(name, environment);
       if (found.isEmpty() && named.isPresent()) {
         throw new IOException("there is no AWS profile " + named.get());
       }
       String chosen = region(found);
       return new Signing(
           chosen,
-          needsKeys && found.isPresent() ? Optional.of(found.get().credentials(chosen)) : keys,
+          needsKeys && found.isPresent()
+              ? Optional.of(found.get().credentials(chosen).withSource("the AWS profile " + name))
+              : keys,
           profile == null
               ? Optional.empty()
               : found.flatMap(settings -> settings.setting("endpoint_url")));
@@ -98,7 +101,8 @@ record ServerChoice(
       throw new IOException(file + " has no profile [" + name + "]");
     }
     String chosen = region(found);
-    return new Signing(chosen, Optional.of(found.get().credentials(chosen)), Optional.empty());
+    Credentials keys = found.get().credentials(chosen).withSource("[" + name + "] in " + file);
+    return new Signing(chosen, Optional.of(keys), Optional.empty());
   }
 
   /** The authorities to trust; empty for the platform's. */
@@ -127,7 +131,10 @@ record ServerChoice(
     return variable("AWS_ACCESS_KEY_ID")
         .flatMap(id ->
             variable("AWS_SECRET_ACCESS_KEY")
-                .map(secret -> new Credentials(id, secret, variable("AWS_SESSION_TOKEN"))));
+                .map(secret -> new Credentials(id, secret, variable("AWS_SESSION_TOKEN"))))
+        .map(keys ->
+            keys.withSource(
+                "AWS_ACCESS_KEY_ID; unset it, or use --credentials FILE or --profile NAME"));
   }
 
   private Optional<String> variable(String name) {

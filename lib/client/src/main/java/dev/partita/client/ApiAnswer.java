@@ -2,6 +2,7 @@ package dev.partita.client;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /**
  * The response to a request.
@@ -9,14 +10,29 @@ import java.nio.charset.StandardCharsets;
  * @param operation the operation that was requested
  * @param status the HTTP status
  * @param body the body as received
+ * @param keySource the {@link Credentials#source} of the request's key; may be empty
  */
-public record ApiAnswer(String operation, int status, byte[] body) {
+public record ApiAnswer(String operation, int status, byte[] body, String keySource) {
   /** The message if a server refuses a request that was sent without keys. */
   public static final String UNSIGNED =
       "the server requires signed requests; use --credentials FILE, --profile NAME, or"
           + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
 
   private static final int TEXT_MAX = 500;
+  private static final Set<String> KEY_ERRORS =
+      Set.of("UnrecognizedClientException", "InvalidSignatureException", "ExpiredTokenException");
+
+  /** The response to a request without a key, or with one of unknown source. */
+  public ApiAnswer(String operation, int status, byte[] body) {
+    this(operation, status, body, "");
+  }
+
+  /** Adds the source of the key to the message of an error, if the server rejected the key. */
+  public static String withKeySource(String errorType, String message, String keySource) {
+    return !keySource.isEmpty() && KEY_ERRORS.contains(errorType)
+        ? message.stripTrailing() + " (the key is from " + keySource + ")"
+        : message;
+  }
 
   /** Whether the operation succeeded. */
   public boolean ok() {
@@ -69,6 +85,7 @@ public record ApiAnswer(String operation, int status, byte[] body) {
         || message.startsWith("Signature not yet current: " + RequestSigner.Unsigned.TIME)) {
       message = UNSIGNED;
     }
-    return new ApiException(status, errorType(), message);
+    String type = errorType();
+    return new ApiException(status, type, withKeySource(type, message, keySource));
   }
 }

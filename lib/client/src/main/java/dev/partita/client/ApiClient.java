@@ -23,6 +23,7 @@ public final class ApiClient {
   private final Endpoint endpoint;
   private final Service service;
   private final RequestSigner signer;
+  private final String keySource;
   private final Duration timeout;
   private final @Nullable Transport transport;
 
@@ -58,6 +59,7 @@ public final class ApiClient {
     this.endpoint = endpoint;
     this.service = service;
     this.signer = RequestSigner.of(endpoint);
+    this.keySource = endpoint.credentials().map(Credentials::source).orElse("");
     this.timeout = timeout;
   }
 
@@ -99,7 +101,8 @@ public final class ApiClient {
       }
       int status = request.getResponseCode();
       try (InputStream in = status < 400 ? request.getInputStream() : request.getErrorStream()) {
-        return new ApiAnswer(operation, status, in == null ? new byte[0] : in.readAllBytes());
+        return new ApiAnswer(
+            operation, status, in == null ? new byte[0] : in.readAllBytes(), keySource);
       }
     } catch (IOException e) {
       throw Unreachable.explain(endpoint.address(), e);
