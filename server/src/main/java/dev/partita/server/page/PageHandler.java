@@ -27,6 +27,7 @@ public final class PageHandler implements RequestHandler {
   private static final Logger LOGGER = LoggerFactory.getLogger(PageHandler.class);
   private static final int TABLES_MAX = 500;
   private static final String DOCUMENTED_URL = "http://127.0.0.1:8000";
+  private static final String DOCUMENTED_PROGRAM = "./partita";
 
   private final TableCatalog catalog;
   private final RequestRouter router;
@@ -111,6 +112,16 @@ public final class PageHandler implements RequestHandler {
     return html.replace(DOCUMENTED_URL, Html.escaped(url));
   }
 
+  /**
+   * The program's name in a checkout or in the distribution. Not the command itself, whose path is
+   * not for unauthenticated visitors.
+   *
+   * @param command how the launcher was called; the launcher of a checkout always sets it
+   */
+  static String program(@Nullable String command) {
+    return command == null || command.endsWith("bin/partita") ? "bin/partita" : DOCUMENTED_PROGRAM;
+  }
+
   private String startPage(String url, List<TableDescriptor> tables, @Nullable TableCounts counts) {
     Html page = new Html();
     page.markup("<p>This is a database that speaks Amazon DynamoDB's API. Point any AWS SDK or the")
@@ -125,9 +136,11 @@ public final class PageHandler implements RequestHandler {
     tables(page, tables, counts);
     String tour = documents.find(Documents.START);
     if (tour != null) {
+      String section =
+          Documents.section(tour, "Five minutes")
+              .replace(DOCUMENTED_PROGRAM, program(System.getenv("PARTITA_COMMAND")));
       page.markup("<h2>Five minutes</h2>")
-          .markup(
-              here(documents.html(Documents.section(tour, "Five minutes"), Documents.START), url));
+          .markup(here(documents.html(section, Documents.START), url));
     }
     page.markup("<h2>Documentation</h2><ul>");
     for (String path : Documents.SHOWN) {

@@ -79,6 +79,13 @@ class PagesTest {
   }
 
   @Test
+  void outsideACheckoutTheStartPageNamesTheProgramOfTheDistribution() throws Exception {
+    String page = page("/").body();
+    assertTrue(page.contains("bin/partita demo"), page);
+    assertFalse(page.contains("./partita"), page);
+  }
+
+  @Test
   void everyDocumentIsThereAndItsLinksToOthersWork() throws Exception {
     Set<URI> seen = new HashSet<>();
     Deque<URI> next = new ArrayDeque<>(List.of(server.address().resolve("/")));
