@@ -47,6 +47,7 @@
     <maven.compiler.target>25</maven.compiler.target>
     <distribution>${project.build.directory}/partita-${project.version}</distribution>
     <natives>${project.build.directory}/natives</natives>
+    <jar-main>${project.build.directory}/jar-main</jar-main>
   </properties>
 
   <build>
@@ -63,6 +64,35 @@
             <arg>-Xlint:-options</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <!-- The main class of partita.jar once more, for Java 8. Not an execution of the compiler
+           plugin, which would make its output directory the module's artifact. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jar-main</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${build.java}</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>--module=jdk.compiler/com.sun.tools.javac.Main</argument>
+                <argument>--release=8</argument>
+                <argument>-Xlint:-options</argument>
+                <argument>-proc:none</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>-d</argument>
+                <argument>${jar-main}</argument>
+                <argument>${project.build.sourceDirectory}/dev/partita/cli/JarMain.java</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- The distribution: jars without native libraries in lib, the native libraries of the
            platforms that are served unpacked beside them, so that a start unpacks nothing. -->
@@ -117,15 +147,15 @@
                 <copy todir="${distribution}/lib/native/windows-x86_64" preservelastmodified="true">
                   <fileset dir="${natives}" includes="librocksdbjni-win64.dll"/>
                 </copy>
-                <!-- For `java -jar partita.jar`: a manifest and nothing else. RocksDB finds its
+                <!-- For `java -jar partita.jar`: a manifest and the main class. RocksDB finds its
                      library as a resource of one of the native directories. -->
                 <pathconvert property="jars" pathsep=" ">
                   <fileset dir="${distribution}/lib" includes="*.jar"/>
                   <map from="${distribution}/" to=""/>
                 </pathconvert>
-                <jar destfile="${distribution}/partita.jar">
+                <jar destfile="${distribution}/partita.jar" basedir="${jar-main}">
                   <manifest>
-                    <attribute name="Main-Class" value="dev.partita.cli.PartitaCommand"/>
+                    <attribute name="Main-Class" value="dev.partita.cli.JarMain"/>
                     <attribute name="Enable-Native-Access" value="ALL-UNNAMED"/>
                     <attribute name="Class-Path"
                         value="${jars} lib/native/linux-x86_64/ lib/native/linux-aarch_64/ lib/native/macos-aarch_64/ lib/native/windows-x86_64/"/>
