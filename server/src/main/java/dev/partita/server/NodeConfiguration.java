@@ -12,6 +12,7 @@ import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxSettings;
 import dev.partita.server.region.RegionSettings;
 import dev.partita.server.setting.ClusterSettings;
+import dev.partita.server.setting.Parser;
 import dev.partita.server.setting.Setting;
 import dev.partita.server.setting.SettingMap;
 import dev.partita.server.setting.Settings;
@@ -19,7 +20,6 @@ import dev.partita.storage.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,12 +84,10 @@ public record NodeConfiguration(
     @Nullable RegionSettings regions,
     SettingMap settings) {
   /** The minimum memory of a node. */
-  public static final long MEMORY_BYTES_MIN = 256L << 20;
+  public static final long MEMORY_BYTES_MIN = Settings.MEMORY_BYTES_MIN;
 
   /** The most data groups that a default chooses, and that every node can carry. */
   public static final int REPLICATION_GROUPS_MAX = 8;
-
-  private static final Pattern ORIGIN = Pattern.compile("\\*|(?i)[a-z][a-z0-9+.-]*://[^/,\\s]+");
 
   /** A configuration with the default backup settings, without DAX and alarm notifications. */
   public NodeConfiguration(
@@ -399,7 +397,7 @@ public record NodeConfiguration(
 
   /** Whether {@code text} is an origin as browsers write it, or *. */
   public static boolean isOrigin(String text) {
-    return ORIGIN.matcher(text).matches();
+    return Parser.isOrigin(text);
   }
 
   /** The maximum number of connections: 20,000, or fewer if {@code openFilesMax} requires it. */

@@ -1,7 +1,6 @@
 package dev.partita.server.setting;
 
 import dev.partita.engine.testcontrol.AwsHabits;
-import dev.partita.server.NodeConfiguration;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +18,8 @@ import java.util.regex.Pattern;
 public final class Parser<T> {
   /** The launcher, {@code lib/memory.sh}, accepts the same sizes. */
   private static final Pattern SIZE = Pattern.compile("(0|[1-9][0-9]{0,5})(?:\\.([0-9]))?([MmGg])");
+
+  private static final Pattern ORIGIN = Pattern.compile("\\*|(?i)[a-z][a-z0-9+.-]*://[^/,\\s]+");
 
   /** Any text. */
   static final Parser<String> TEXT = new Parser<>(Function.identity());
@@ -68,6 +69,11 @@ public final class Parser<T> {
   /** Whether the value is a port number. */
   public boolean isPort() {
     return equals(PORT);
+  }
+
+  /** Whether {@code text} is an origin as browsers write it, or *. */
+  public static boolean isOrigin(String text) {
+    return ORIGIN.matcher(text).matches();
   }
 
   /** Text that matches {@code regex}. Every {@code error} continues after the quoted text. */
@@ -148,7 +154,7 @@ public final class Parser<T> {
       if (origin.isBlank()) {
         continue;
       }
-      if (!NodeConfiguration.isOrigin(origin.strip())) {
+      if (!isOrigin(origin.strip())) {
         throw invalid(
             text, "is not a list of origins (scheme://host or scheme://host:port), nor *");
       }

@@ -1,7 +1,6 @@
 package dev.partita.server.setting;
 
 import dev.partita.engine.testcontrol.AwsHabits;
-import dev.partita.server.NodeConfiguration;
 import dev.partita.storage.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +17,9 @@ import java.util.OptionalInt;
 public final class Settings {
   /** The name of {@link #MEMORY}, for a program that must start without loading this class. */
   public static final String MEMORY_KEY = "memory";
+
+  /** The minimum of {@link #MEMORY}. */
+  public static final long MEMORY_BYTES_MIN = 256L << 20;
 
   /** Only changed while the class is initialized. */
   private static final List<Setting<?>> DEFINED = new ArrayList<>();
@@ -127,7 +129,7 @@ public final class Settings {
 
   /** Has no default value: unless it is given, it follows from the heap size. */
   public static final Setting<Long> MEMORY =
-      define(MEMORY_KEY, Parser.size((NodeConfiguration.MEMORY_BYTES_MIN >> 20) + "M"), "")
+      define(MEMORY_KEY, Parser.size((MEMORY_BYTES_MIN >> 20) + "M"), "")
           .combined()
           .option(
               "SIZE",
