@@ -2,6 +2,7 @@ package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
+import dev.partita.server.admin.response.Activity;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -38,18 +39,19 @@ final class BalanceCommand extends GrowthSubcommand {
       print(ClusterStatus.parse(client.get("cluster/balance-plan")));
       return;
     }
-    Map<String, Object> state =
-        ClusterStatus.parse(
-            pauses || resumes
-                ? client.post(
-                    pauses ? "cluster/pause-balancer" : "cluster/resume-balancer", Map.of())
-                : client.get("cluster/moves"));
+    Activity state =
+        Activity.CODEC.fromTree(
+            ClusterStatus.parse(
+                pauses || resumes
+                    ? client.post(
+                        pauses ? "cluster/pause-balancer" : "cluster/resume-balancer", Map.of())
+                    : client.get("cluster/moves")));
     out()
         .println(
-            state.containsKey("Balancer")
+            state.balancer() != null
                 ? MoveText.balancer(state)
                 : "a single server has no balancer");
-    out().print(MoveText.table(ClusterStatus.objects(state.get("Moves"))));
+    out().print(MoveText.table(state.movesInProgress()));
     out().flush();
   }
 

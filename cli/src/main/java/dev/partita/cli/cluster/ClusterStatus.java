@@ -2,8 +2,14 @@ package dev.partita.cli.cluster;
 
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
+import dev.partita.json.JsonType;
 import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
+import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.ClusterReport;
+import dev.partita.server.admin.response.Move;
+import dev.partita.server.admin.response.NodeStatus;
+import dev.partita.server.admin.response.ReplicaStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,20 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What the nodes of a cluster say of themselves, put together. */
 final class ClusterStatus {
-  private final List<NodeStatus> nodes = new ArrayList<>();
-  private final long format;
-
-  /** Empty if the node that was asked is too old to give one. */
-  private final String verdict;
-
-  private final List<?> problems;
-  private final String nextStep;
-  private final List<Map<?, ?>> moves;
-
-  /** Null if the metadata leader does not report one. */
-  private final @Nullable Object balancer;
-
-  private final String balancerText;
+  private final List<NodeRow> nodes = new ArrayList<>();
+  private final ClusterReport report;
 
   /** By group; empty if the node that was asked is too old to report them. */
   private final Map<Long, String> states = new TreeMap<>();
@@ -47,7 +41,7 @@ final class ClusterStatus {
    * @param replicasMax how many replicas of data groups its memory allows; 0 if not known
    * @param replicas by group
    */
-  private record NodeStatus(
+  private record NodeRow(
       String name,
       String zone,
       String state,
@@ -72,20 +66,9 @@ final class ClusterStatus {
    * @throws IOException if it is something else
    */
   ClusterStatus(String answer) throws IOException {
-    Map<String, Object> cluster = parse(answer);
-    format = number(cluster.get("Format"));
-    verdict = Objects.toString(cluster.get("Verdict"), "");
-    problems = cluster.get("Problems") instanceof List<?> list ? list : List.of();
-    nextStep = Objects.toString(cluster.get("NextStep"), "");
-    moves = objects(cluster.get("Moves"));
-    balancer = cluster.get("Balancer");
-    balancerText = balancer == null ? "" : "\n" + MoveText.balancer(cluster) + "\n";
-    objects(cluster.get("Groups"))
-        .forEach(
-            group -> states.put(number(group.get("Group")), MoveText.word(group.get("State"))));
-    for (Map<?, ?> node : objects(cluster.get("Nodes"))) {
-      nodes.add(read(node));
-    }
+    report = ClusterReport.CODEC.fromTree(parse(answer));
+    report.groups().forEach(group -> states.put(group.group(), MoveText.word(group.state())));
+    report.nodes().forEach(node -> nodes.add(row(node)));
   }
 
   static Map<String, Object> parse(String answer) throws IOException {
@@ -96,32 +79,31 @@ final class ClusterStatus {
     }
   }
 
-  private static NodeStatus read(Map<?, ?> node) {
-    boolean isDraining = "DRAINING".equals(node.get("State"));
-    String name = String.valueOf(node.get("Node"));
-    String zone = String.valueOf(node.get("Zone"));
-    long replicasMax = number(node.get("ReplicasMax"));
-    if (!(node.get("Status") instanceof Map<?, ?> status)) {
-      return new NodeStatus(
-          name, zone, isDraining ? "away, draining" : "away", "", 0, replicasMax, Map.of());
+  private static NodeRow row(ClusterReport.Member node) {
+    boolean isDraining = node.state().equals("DRAINING");
+    NodeStatus status = node.status();
+    if (status == null) {
+      String state = isDraining ? "away, draining" : "away";
+      return new NodeRow(node.node(), node.zone(), state, "", 0, node.replicasMax(), Map.of());
     }
     Map<Long, Replica> replicas = new TreeMap<>();
-    for (Map<?, ?> group : objects(status.get("Groups"))) {
+    for (ReplicaStatus replica : status.groups()) {
+      ReplicaStatus.Replication replication = replica.replication();
       replicas.put(
-          number(group.get("Group")),
+          replica.group(),
           new Replica(
-              String.valueOf(group.get("Leader")),
-              number(group.get("Entry")),
-              number(group.get("Partitions")),
-              !Boolean.FALSE.equals(group.get("Votes"))));
+              Objects.requireNonNullElse(replication.leader(), ""),
+              Objects.requireNonNullElse(replication.entry(), 0L),
+              Objects.requireNonNullElse(replica.partitions(), 0L),
+              Objects.requireNonNullElse(replication.votes(), true)));
     }
-    return new NodeStatus(
-        name,
-        zone,
+    return new NodeRow(
+        node.node(),
+        node.zone(),
         isDraining ? "draining" : "up",
-        String.valueOf(status.get("Endpoint")),
-        number(status.get("NewestFormat")),
-        replicasMax,
+        Objects.requireNonNullElse(status.place().endpoint(), ""),
+        Objects.requireNonNullElse(status.place().newestFormat(), 0L),
+        node.replicasMax(),
         replicas);
   }
 
@@ -176,7 +158,7 @@ final class ClusterStatus {
 
   /** The exit code of {@code --check}. */
   int exitCode() throws IOException {
-    return switch (verdict) {
+    return switch (report.verdict()) {
       case "healthy" -> 0;
       case "degraded" -> 3;
       case "unavailable" -> 4;
@@ -185,13 +167,14 @@ final class ClusterStatus {
   }
 
   private String verdictText() {
-    StringBuilder text = new StringBuilder("\nverdict: " + verdict + "\n");
-    problems.forEach(
-        problem -> text.append("  ").append(Printable.line(problem.toString())).append('\n'));
-    return verdict.isEmpty() ? "" : text + "next step: " + nextStep + "\n";
+    StringBuilder text = new StringBuilder("\nverdict: " + report.verdict() + "\n");
+    for (String problem : report.problems()) {
+      text.append("  ").append(Printable.line(problem)).append('\n');
+    }
+    return report.verdict().isEmpty() ? "" : text + "next step: " + report.nextStep() + "\n";
   }
 
-  private long leads(NodeStatus node) {
+  private long leads(NodeRow node) {
     return ends().keySet().stream().filter(group -> leader(group).equals(node.name)).count();
   }
 
@@ -207,7 +190,7 @@ final class ClusterStatus {
             "leads",
             "address for clients",
             "data replicas at most"));
-    for (NodeStatus node : nodes) {
+    for (NodeRow node : nodes) {
       table.add(
           List.of(
               node.name,
@@ -238,28 +221,31 @@ final class ClusterStatus {
                   state(group)));
         });
     String text = Columns.of(table, Set.of()) + "\n" + Columns.of(groups, Set.of());
-    if (!moves.isEmpty()) {
-      text += "\n" + MoveText.table(moves);
+    Activity activity = report.activity();
+    if (!activity.movesInProgress().isEmpty()) {
+      text += "\n" + MoveText.table(activity.movesInProgress());
     }
-    text += balancerText;
-    if (finalizeTo() > format) {
+    if (activity.balancer() != null) {
+      text += "\n" + MoveText.balancer(activity) + "\n";
+    }
+    if (finalizeTo() > report.format()) {
       text +=
           "\nAll nodes read format %d, and the cluster uses %d: call partita cluster finalize\n"
-              .formatted(finalizeTo(), format);
+              .formatted(finalizeTo(), report.format());
     }
     return text + verdictText();
   }
 
   /** The newest format that all nodes read; 0 if some do not answer. */
   private long finalizeTo() {
-    return nodes.stream().mapToLong(NodeStatus::newestFormat).min().orElse(0);
+    return nodes.stream().mapToLong(NodeRow::newestFormat).min().orElse(0);
   }
 
-  private static String name(NodeStatus node, long group) {
+  private static String name(NodeRow node, long group) {
     return votes(node, group) ? node.name : "(" + node.name + ")";
   }
 
-  private static boolean votes(NodeStatus node, long group) {
+  private static boolean votes(NodeRow node, long group) {
     Replica replica = node.replicas.get(group);
     return replica != null && replica.votes;
   }
@@ -273,12 +259,12 @@ final class ClusterStatus {
   }
 
   private List<String> voters(long group) {
-    return nodes.stream().filter(node -> votes(node, group)).map(NodeStatus::name).toList();
+    return nodes.stream().filter(node -> votes(node, group)).map(NodeRow::name).toList();
   }
 
   private String behind(long group, long end) {
     List<String> parts = new ArrayList<>();
-    for (NodeStatus node : nodes) {
+    for (NodeRow node : nodes) {
       Replica replica = node.replicas.get(group);
       if (replica != null && replica.entry < end) {
         parts.add(String.format(Locale.ROOT, "%s: %,d", node.name, end - replica.entry));
@@ -290,8 +276,8 @@ final class ClusterStatus {
   /** The same for programs. */
   String json() {
     Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("Format", format);
-    answer.put("FinalizeIsDue", finalizeTo() > format);
+    answer.put("Format", report.format());
+    answer.put("FinalizeIsDue", finalizeTo() > report.format());
     answer.put(
         "Nodes",
         nodes.stream()
@@ -326,13 +312,14 @@ final class ClusterStatus {
               return fields;
             })
             .toList());
-    answer.put("Moves", moves);
-    if (balancer != null) {
-      answer.put("Balancer", MoveText.word(balancer));
+    Activity activity = report.activity();
+    answer.put("Moves", JsonType.listOf(Move.CODEC).toTree(activity.movesInProgress()));
+    if (activity.balancer() != null) {
+      answer.put("Balancer", MoveText.word(activity.balancer()));
     }
-    answer.put("Verdict", verdict);
-    answer.put("Problems", problems);
-    answer.put("NextStep", nextStep);
+    answer.put("Verdict", report.verdict());
+    answer.put("Problems", report.problems());
+    answer.put("NextStep", report.nextStep());
     return new String(AdminJson.write(answer), StandardCharsets.UTF_8);
   }
 }

@@ -5,6 +5,8 @@ import static dev.partita.cli.cluster.ClusterStatus.objects;
 
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
+import dev.partita.server.admin.response.Move;
+import dev.partita.server.admin.response.MoveHistory;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -68,22 +70,23 @@ final class MoveCommand extends GrowthSubcommand {
       out().printf("partition %s is moving to group %s%n", partition, group);
       return;
     }
-    long successor = number(ClusterStatus.parse(response).get("NewPartition"));
+    long successor = Move.CODEC.fromTree(ClusterStatus.parse(response)).newPartition();
     await(client, successor);
     out().printf("partition %s is now partition %s in group %s%n", partition, successor, group);
-  }
-
-  /** A move is identified by the new partition that it creates. */
-  private static Optional<Map<?, ?>> find(@Nullable Object list, String member, long successor) {
-    return objects(list).stream().filter(each -> number(each.get(member)) == successor).findFirst();
   }
 
   private void await(AdminClient client, long successor) throws IOException, InterruptedException {
     long reported = System.nanoTime();
     while (true) {
-      Map<String, Object> moves = poll(client, "cluster/moves");
-      Optional<Map<?, ?>> ended = find(moves.get("Ended"), "NewPartition", successor);
-      Optional<Map<?, ?>> move = find(moves.get("Moves"), "NewPartition", successor);
+      MoveHistory history = MoveHistory.CODEC.fromTree(poll(client, "cluster/moves"));
+      Optional<MoveHistory.Ending> ended =
+          history.ended().stream()
+              .filter(each -> each.move().newPartition() == successor)
+              .findFirst();
+      Optional<Move> move =
+          history.activity().movesInProgress().stream()
+              .filter(each -> each.newPartition() == successor)
+              .findFirst();
       // An abandoned move stays listed until its target has deleted the copy.
       if (move.isEmpty() || ended.isPresent()) {
         requireCompleted(client, ended.orElse(null), successor);
@@ -91,27 +94,28 @@ final class MoveCommand extends GrowthSubcommand {
       }
       if (System.nanoTime() - reported >= REPORT_NANOS) {
         reported = System.nanoTime();
-        err()
-            .println(MoveText.word(move.get().get("Phase")) + ": " + MoveText.progress(move.get()));
+        err().println(MoveText.word(move.get().phase()) + ": " + MoveText.progress(move.get()));
         err().flush();
       }
     }
   }
 
   /** Only the metadata leader that ended a move knows how; after an election the map decides. */
-  private void requireCompleted(AdminClient client, @Nullable Map<?, ?> ended, long successor)
+  private void requireCompleted(
+      AdminClient client, MoveHistory.@Nullable Ending ended, long successor)
       throws IOException, InterruptedException {
     if (ended == null) {
       Object partitions = poll(client, PartitionsCommand.path(table)).get("Partitions");
-      if (find(partitions, "Partition", successor).isEmpty()) {
+      if (objects(partitions).stream()
+          .noneMatch(each -> number(each.get("Partition")) == successor)) {
         throw new IOException("the move has ended without completing; see the logs of the nodes");
       }
-    } else if (!"COMPLETED".equals(ended.get("Result"))) {
-      Object reason = ended.get("Reason");
+    } else if (!"COMPLETED".equals(ended.result())) {
+      String reason = ended.reason();
       throw new IOException(
           "the move was "
-              + MoveText.word(ended.get("Result"))
-              + (reason == null ? "" : ": " + Printable.line(reason.toString())));
+              + MoveText.word(ended.result())
+              + (reason == null ? "" : ": " + Printable.line(reason)));
     }
   }
 }

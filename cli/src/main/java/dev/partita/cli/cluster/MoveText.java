@@ -1,13 +1,13 @@
 package dev.partita.cli.cluster;
 
-import static dev.partita.cli.cluster.ClusterStatus.number;
-
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
+import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.Move;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,32 +18,32 @@ final class MoveText {
   private MoveText() {}
 
   /** A line for each move; empty if there is none. */
-  static String table(List<Map<?, ?>> moves) {
+  static String table(List<Move> moves) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("moving", "partition", "from group", "to group", "phase", "copied"));
-    for (Map<?, ?> move : moves) {
-      Object index = move.get("IndexName");
+    for (Move move : moves) {
+      String index = move.indexName();
       rows.add(
           List.of(
-              Printable.line(move.get("TableName") + (index == null ? "" : "/" + index)),
-              String.valueOf(number(move.get("Partition"))),
-              String.valueOf(number(move.get("Source"))),
-              String.valueOf(number(move.get("Target"))),
-              word(move.get("Phase")),
+              Printable.line(move.tableName() + (index == null ? "" : "/" + index)),
+              String.valueOf(move.partition()),
+              String.valueOf(move.source()),
+              String.valueOf(move.target()),
+              word(move.phase()),
               progress(move)));
     }
     return moves.isEmpty() ? "" : Columns.of(rows, Set.of());
   }
 
   /** A constant of the admin API in lower case. */
-  static String word(@Nullable Object constant) {
+  static String word(@Nullable String constant) {
     return Printable.line(String.valueOf(constant).toLowerCase(Locale.ROOT).replace('_', ' '));
   }
 
   /** The partition may grow during the copy, so the total is at least what was copied. */
-  static String progress(Map<?, ?> move) {
-    long copied = number(move.get("BytesCopied"));
-    long total = Math.max(copied, number(move.get("BytesTotal")));
+  static String progress(Move move) {
+    long copied = move.bytesCopied();
+    long total = Math.max(copied, move.bytesTotal());
     return total == 0
         ? size(0)
         : "%s of %s (%s%%)".formatted(size(copied), size(total), 100 * copied / total);
@@ -60,14 +60,13 @@ final class MoveText {
   }
 
   /** A line about the balancer, from a response that has its state. */
-  static String balancer(Map<String, Object> response) {
-    Object state = response.get("Balancer");
-    Object detail =
-        "PAUSED".equals(state)
+  static String balancer(Activity activity) {
+    String detail =
+        "PAUSED".equals(activity.balancer())
             ? "until partita cluster balance --resume"
-            : response.getOrDefault("BalancerDetail", "");
+            : Objects.requireNonNullElse(activity.balancerDetail(), "");
     return "balancer: "
-        + word(state)
-        + (detail.equals("") ? "" : " (" + Printable.line(detail.toString()) + ")");
+        + word(activity.balancer())
+        + (detail.isEmpty() ? "" : " (" + Printable.line(detail) + ")");
   }
 }

@@ -4,6 +4,7 @@ import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.scrub.IndexScrubber;
 import dev.partita.peer.PeerNetwork;
+import dev.partita.server.admin.response.Activity;
 import dev.partita.server.cluster.NodeControl;
 import dev.partita.server.dax.DaxNode;
 import java.util.LinkedHashMap;
@@ -138,9 +139,9 @@ public final class AdminCommands implements AutoCloseable {
     metrics.add(routes::writeMetrics);
   }
 
-  private Map<String, Object> activity() {
+  private Activity activity() {
     GrowthRoutes routes = growth;
-    return routes == null ? Map.of() : routes.activity();
+    return routes == null ? Activity.NONE : routes.activity();
   }
 
   /** Adds the metrics of TLS and the audit log. */

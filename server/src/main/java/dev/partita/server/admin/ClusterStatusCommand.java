@@ -2,102 +2,117 @@ package dev.partita.server.admin;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.ClusterReport;
+import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.cluster.NodeControl;
 import dev.partita.server.health.ClusterVerdict;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** {@code GET /_partita/cluster}: the nodes of the cluster, each with what it says of itself. */
 final class ClusterStatusCommand implements AdminCommand.Action {
-  /** In the status that the metadata leader sends: its moves and the balancer's state. */
-  private static final String ACTIVITY = "Activity";
+  private static final Logger LOGGER = LoggerFactory.getLogger(ClusterStatusCommand.class);
 
   private final NodeParts parts;
   private final StatusCommand status;
-  private final Supplier<Map<String, Object>> activity;
+  private final Supplier<Activity> activity;
   private final NodeControl control;
 
   ClusterStatusCommand(
-      NodeParts parts,
-      StatusCommand status,
-      Supplier<Map<String, Object>> activity,
-      NodeControl control) {
+      NodeParts parts, StatusCommand status, Supplier<Activity> activity, NodeControl control) {
     this.activity = activity;
     this.parts = parts;
     this.status = status;
     this.control = control;
-    control.answerWith(
-        () -> AdminJson.write(withActivity(status.status())),
-        () -> AdminJson.write(withActivity(status.brief())));
+    control.answerWith(() -> forPeer(status.status()), () -> forPeer(status.brief()));
   }
 
-  private Map<String, Object> withActivity(Map<String, Object> own) {
-    own.put(ACTIVITY, activity.get());
-    return own;
+  private byte[] forPeer(NodeStatus own) {
+    return AdminJson.write(NodeStatus.CODEC.toTree(own.withLeaderActivity(activity.get())));
   }
 
   @Override
   public void run(AdminParameters parameters, AdminReply reply) {
-    Collection<ClusterNode> members = parts.catalog().membership().members();
-    Map<NodeId, Map<String, Object>> answers = new TreeMap<>();
+    List<ClusterNode> members =
+        parts.catalog().membership().members().stream()
+            .sorted(Comparator.comparing(ClusterNode::id))
+            .toList();
+    Map<NodeId, NodeStatus> statuses = new ConcurrentHashMap<>();
     AtomicInteger missing = new AtomicInteger(members.size());
     for (ClusterNode node : members) {
-      Map<String, Object> answer = new LinkedHashMap<>();
-      answer.put("Node", node.id().text());
-      answer.put("Zone", node.zone());
-      answer.put("State", node.state());
-      answer.put("Address", node.host() + ":" + node.port());
-      answer.put("ReplicasMax", node.replicasMax());
-      answers.put(node.id(), answer);
-    }
-    for (Map.Entry<NodeId, Map<String, Object>> node : answers.entrySet()) {
-      Map<String, Object> answer = node.getValue();
-      if (parts.place() != null && node.getKey().text().equals(parts.place().node())) {
-        answer.put("Status", withActivity(status.status()));
-        end(missing, answers, reply);
-      } else {
-        control.ask(
-            node.getKey(),
-            json -> {
-              if (json != null) {
-                try {
-                  answer.put("Status", AdminJson.read(json));
-                } catch (AdminException malformed) {
-                  // Of another version: as if it did not answer.
-                }
-              }
-              end(missing, answers, reply);
-            });
-      }
+      ask(
+          node.id(),
+          reported -> {
+            if (reported != null) {
+              statuses.put(node.id(), reported);
+            }
+            if (missing.decrementAndGet() == 0) {
+              reply.done(ClusterReport.CODEC.toTree(report(members, statuses)));
+            }
+          });
     }
   }
 
-  private void end(
-      AtomicInteger missing, Map<NodeId, Map<String, Object>> answers, AdminReply reply) {
-    if (missing.decrementAndGet() == 0) {
-      Map<String, Object> answer = new LinkedHashMap<>();
-      answer.put("Format", parts.catalog().format());
-      answer.put("Nodes", answers.values());
-      answer.put("Groups", GrowthRoutes.groupStates(parts.catalog()));
-      Map<NodeId, Map<Integer, ClusterVerdict.Replica>> reports = new TreeMap<>();
-      answers.forEach((node, fields) -> {
-        if (fields.get("Status") instanceof Map<?, ?> reported) {
-          reports.put(node, ReplicaAdmin.replicasOf(reported));
-          if (reported.containsKey(ACTIVITY)
-              && reported.remove(ACTIVITY) instanceof Map<?, ?> led) {
-            led.forEach((name, value) -> answer.put(name.toString(), value));
-          }
-        }
-      });
-      ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), reports);
-      answer.put("Verdict", verdict.verdict());
-      answer.put("Problems", verdict.problems());
-      answer.put("NextStep", verdict.nextStep());
-      reply.done(answer);
+  private void ask(NodeId node, Consumer<@Nullable NodeStatus> end) {
+    if (parts.place() != null && node.text().equals(parts.place().node())) {
+      end.accept(status.status().withLeaderActivity(activity.get()));
+    } else {
+      control.ask(node, json -> end.accept(json == null ? null : read(node, json)));
     }
+  }
+
+  /** A node whose status is malformed is reported like one that does not respond. */
+  private static @Nullable NodeStatus read(NodeId node, byte[] json) {
+    try {
+      return NodeStatus.CODEC.fromTree(AdminJson.read(json));
+    } catch (AdminException | IOException malformed) {
+      LOGGER.warn("failed to read the status of node {}: {}", node.text(), malformed.getMessage());
+      return null;
+    }
+  }
+
+  private ClusterReport report(List<ClusterNode> members, Map<NodeId, NodeStatus> statuses) {
+    List<ClusterReport.Member> nodes = new ArrayList<>();
+    Map<NodeId, Map<Integer, ClusterVerdict.Replica>> replicas = new TreeMap<>();
+    Activity ofLeader = Activity.NONE;
+    for (ClusterNode node : members) {
+      NodeStatus reported = statuses.get(node.id());
+      if (reported != null) {
+        replicas.put(node.id(), ReplicaAdmin.replicasOf(reported));
+        Activity own = reported.leaderActivity();
+        if (own != null && own.moves() != null) {
+          ofLeader = own;
+        }
+      }
+      nodes.add(
+          new ClusterReport.Member(
+              node.id().text(),
+              node.zone(),
+              node.state().name(),
+              node.host() + ":" + node.port(),
+              node.replicasMax(),
+              reported == null ? null : reported.withLeaderActivity(null)));
+    }
+    ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), replicas);
+    return new ClusterReport(
+        parts.catalog().format(),
+        nodes,
+        GrowthRoutes.groupStates(parts.catalog()),
+        ofLeader,
+        verdict.verdict(),
+        verdict.problems(),
+        verdict.nextStep());
   }
 }

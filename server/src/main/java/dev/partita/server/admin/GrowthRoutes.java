@@ -19,6 +19,11 @@ import dev.partita.engine.move.PartitionMoves;
 import dev.partita.engine.placement.GroupChangeException;
 import dev.partita.engine.placement.GroupChanges;
 import dev.partita.engine.testcontrol.TestControls;
+import dev.partita.json.JsonType;
+import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.GroupState;
+import dev.partita.server.admin.response.Move;
+import dev.partita.server.admin.response.MoveHistory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,21 +80,21 @@ public final class GrowthRoutes {
     Map<String, AdminCommand> led = new LinkedHashMap<>();
     led.put(
         "cluster/partitions", new AdminCommand("GET", List.of(TABLE), new PartitionList(parts)));
-    led.put("cluster/moves", AdminCommand.get((_, reply) -> reply.done(movesAndEndings())));
+    led.put(
+        "cluster/moves",
+        AdminCommand.get((_, reply) -> reply.done(MoveHistory.CODEC.toTree(history()))));
     led.put("cluster/move", AdminCommand.post(this::move, TABLE, PARTITION, GROUP));
     led.put("cluster/cancel-move", AdminCommand.post(this::cancel, TABLE, PARTITION));
-    led.put(
-        "cluster/groups",
-        AdminCommand.get((_, reply) -> reply.done(Map.of("Groups", groupStates(catalog)))));
+    led.put("cluster/groups", AdminCommand.get(this::listGroups));
     led.put("cluster/add-group", AdminCommand.post(this::addGroup, "Leader"));
     led.put("cluster/retire-group", AdminCommand.post(this::retire, GROUP));
     led.put("cluster/keep-group", AdminCommand.post(this::keep, GROUP));
     led.put(
         "cluster/pause-balancer",
-        AdminCommand.post((_, reply) -> answer(balancer().pause(), reply, _ -> activity())));
+        AdminCommand.post((_, reply) -> answer(balancer().pause(), reply, _ -> activityTree())));
     led.put(
         "cluster/resume-balancer",
-        AdminCommand.post((_, reply) -> answer(balancer().resume(), reply, _ -> activity())));
+        AdminCommand.post((_, reply) -> answer(balancer().resume(), reply, _ -> activityTree())));
     led.put(
         "cluster/balance-plan",
         AdminCommand.get((_, reply) -> answer(balancer().dryRun(), reply, GrowthRoutes::of)));
@@ -97,39 +102,40 @@ public final class GrowthRoutes {
   }
 
   /** The data groups that are not retired. */
-  static List<Map<String, Object>> groupStates(TableCatalog catalog) {
+  static List<GroupState> groupStates(TableCatalog catalog) {
     Membership membership = catalog.membership();
     return membership.groups(catalog.groupCount()).stream()
-        .map(group -> {
-          Map<String, Object> fields = new LinkedHashMap<>();
-          fields.put(GROUP, group);
-          fields.put("State", membership.state(group));
-          return fields;
-        })
+        .map(group -> new GroupState(group, membership.state(group).name()))
         .toList();
   }
 
-  /** The moves in progress and the balancer's state; empty unless this node leads the metadata. */
-  Map<String, Object> activity() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    if (catalog.isLed()) {
-      fields.put("Moves", moves.progress().stream().map(GrowthRoutes::of).toList());
-      if (balancer != null) {
-        BalanceStatus status = balancer.status();
-        fields.put("Balancer", status.state());
-        fields.put("BalancerDetail", status.detail());
-      }
-    }
-    return fields;
+  private void listGroups(AdminParameters parameters, AdminReply reply) {
+    reply.done(Map.of("Groups", JsonType.listOf(GroupState.CODEC).toTree(groupStates(catalog))));
   }
 
-  private Map<String, Object> movesAndEndings() throws AdminException {
-    Map<String, Object> fields = activity();
-    if (fields.isEmpty() || !catalog.isLed()) {
+  /** The moves in progress and the balancer's state; empty unless this node leads the metadata. */
+  Activity activity() {
+    if (!catalog.isLed()) {
+      return Activity.NONE;
+    }
+    List<Move> running = moves.progress().stream().map(GrowthRoutes::of).toList();
+    if (balancer == null) {
+      return new Activity(running, null, null, Map.of());
+    }
+    BalanceStatus status = balancer.status();
+    return new Activity(running, status.state().name(), status.detail(), Map.of());
+  }
+
+  private Map<String, Object> activityTree() {
+    return Activity.CODEC.toTree(activity());
+  }
+
+  private MoveHistory history() throws AdminException {
+    Activity activity = activity();
+    if (activity.moves() == null || !catalog.isLed()) {
       throw LeaderCommands.notLeader();
     }
-    fields.put("Ended", moves.endings().stream().map(GrowthRoutes::of).toList());
-    return fields;
+    return new MoveHistory(activity, moves.endings().stream().map(GrowthRoutes::of).toList());
   }
 
   private void move(AdminParameters parameters, AdminReply reply) throws AdminException {
@@ -139,7 +145,7 @@ public final class GrowthRoutes {
     answer(
         moves.start(table.name(), PartitionList.mapOf(table, partition), partition, target),
         reply,
-        GrowthRoutes::of);
+        started -> Move.CODEC.toTree(of(started)));
   }
 
   private void cancel(AdminParameters parameters, AdminReply reply) throws AdminException {
@@ -222,29 +228,25 @@ public final class GrowthRoutes {
         : new AdminException(CONFLICT, String.valueOf(rejected.getMessage()));
   }
 
-  private static Map<String, Object> of(MoveProgress move) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put(TABLE, move.tableName());
-    if (move.indexName() != null) {
-      fields.put("IndexName", move.indexName());
-    }
-    fields.put(PARTITION, move.partition().value());
-    fields.put("NewPartition", move.child().value());
-    fields.put("Source", move.source().value());
-    fields.put("Target", move.target().value());
-    fields.put("Phase", move.phase());
-    fields.put("BytesCopied", move.bytesCopied());
-    fields.put("BytesTotal", move.bytesTotal());
-    return fields;
+  private static Move of(MoveProgress move) {
+    return new Move(
+        move.tableName(),
+        move.indexName(),
+        move.partition().value(),
+        move.child().value(),
+        move.source().value(),
+        move.target().value(),
+        move.phase().name(),
+        move.bytesCopied(),
+        move.bytesTotal(),
+        Map.of());
   }
 
-  private static Map<String, Object> of(MoveEnding ending) {
-    Map<String, Object> fields = of(ending.move());
-    fields.put("Result", ending.result());
-    if (!ending.reason().isEmpty()) {
-      fields.put("Reason", ending.reason());
-    }
-    return fields;
+  private static MoveHistory.Ending of(MoveEnding ending) {
+    return new MoveHistory.Ending(
+        of(ending.move()),
+        ending.result().name(),
+        ending.reason().isEmpty() ? null : ending.reason());
   }
 
   private static Map<String, Object> of(Proposal proposal) {

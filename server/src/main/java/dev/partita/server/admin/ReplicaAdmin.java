@@ -2,6 +2,8 @@ package dev.partita.server.admin;
 
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.ReplicaHealth;
+import dev.partita.server.admin.response.NodeStatus;
+import dev.partita.server.admin.response.ReplicaStatus;
 import dev.partita.server.health.ClusterVerdict;
 import dev.partita.server.recovery.QuorumRecovery;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** The admin commands, status fields and metrics for the repair of a cluster's replicas. */
 public final class ReplicaAdmin {
@@ -81,43 +84,27 @@ public final class ReplicaAdmin {
     return Map.of("Damage", damage);
   }
 
-  /** Adds the health of a replica to its status. */
-  void describe(int group, Map<String, Object> status) {
+  /** The health of a replica; null if this node has no log of the group. */
+  @Nullable ReplicaHealth health(int group) {
     RatisLog log = logs.get(group);
-    ReplicaHealth health = log == null ? null : log.health();
-    status.put("Votes", health != null && health.votes());
-    if (health != null) {
-      status.put("VoterCount", health.members().voters().size());
-      status.put("BehindMilliseconds", health.millisBehind());
-      status.put("Repairs", health.repairs());
-      if (health.fault() != null) {
-        status.put("Fault", health.fault());
-      }
-    }
+    return log == null ? null : log.health();
   }
 
   /** Reads the replicas from a node's status. A format 2 node reports neither lag nor faults. */
-  static Map<Integer, ClusterVerdict.Replica> replicasOf(Map<?, ?> status) {
+  static Map<Integer, ClusterVerdict.Replica> replicasOf(NodeStatus status) {
     Map<Integer, ClusterVerdict.Replica> replicas = new HashMap<>();
-    if (status.get("Groups") instanceof List<?> groups) {
-      for (Object element : groups) {
-        if (element instanceof Map<?, ?> group) {
-          replicas.put(
-              (int) number(group, "Group"),
-              new ClusterVerdict.Replica(
-                  Objects.equals(group.get("Leader"), status.get("Node")),
-                  Objects.equals(group.get("Votes"), true),
-                  (int) number(group, "VoterCount"),
-                  number(group, "BehindMilliseconds"),
-                  group.get("Fault") instanceof String fault ? fault : null));
-        }
-      }
+    for (ReplicaStatus replica : status.groups()) {
+      ReplicaStatus.Replication replication = replica.replication();
+      replicas.put(
+          (int) replica.group(),
+          new ClusterVerdict.Replica(
+              Objects.equals(replication.leader(), status.place().node()),
+              Objects.equals(replication.votes(), true),
+              Objects.requireNonNullElse(replication.voterCount(), 0L).intValue(),
+              Objects.requireNonNullElse(replication.behindMillis(), 0L),
+              replica.fault()));
     }
     return replicas;
-  }
-
-  private static long number(Map<?, ?> object, String name) {
-    return object.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
   void writeMetrics(MetricsText text) {

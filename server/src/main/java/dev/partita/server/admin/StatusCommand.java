@@ -3,6 +3,12 @@ package dev.partita.server.admin;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.replication.ratis.ReplicaHealth;
+import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.NodeStatus;
+import dev.partita.server.admin.response.ReplicaStatus;
+import dev.partita.server.admin.response.ReplicaStatus.Replication;
+import dev.partita.server.admin.response.TableSummary;
 import dev.partita.storage.DamagedFileException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,10 +24,9 @@ final class StatusCommand implements AdminCommand.Action {
 
   private final NodeParts parts;
   private final @Nullable ReplicaAdmin replicas;
-  private final Supplier<Map<String, Object>> activity;
+  private final Supplier<Activity> activity;
 
-  StatusCommand(
-      NodeParts parts, @Nullable ReplicaAdmin replicas, Supplier<Map<String, Object>> activity) {
+  StatusCommand(NodeParts parts, @Nullable ReplicaAdmin replicas, Supplier<Activity> activity) {
     this.activity = activity;
     this.replicas = replicas;
     this.parts = parts;
@@ -29,118 +34,128 @@ final class StatusCommand implements AdminCommand.Action {
 
   @Override
   public void run(AdminParameters parameters, AdminReply reply) {
-    reply.done(status());
+    reply.done(NodeStatus.CODEC.toTree(status()));
   }
 
   /** The state of this node. */
-  Map<String, Object> status() {
-    Map<String, Object> status = brief();
-    status.put(
-        "Tables",
-        ClosingReplicas.retry(
-            () -> parts.catalog().tables().values().stream().map(this::of).toList()));
-    return status;
+  NodeStatus status() {
+    return brief()
+        .withTables(
+            ClosingReplicas.retry(
+                () -> parts.catalog().tables().values().stream().map(this::of).toList()));
   }
 
   /** The same without the tables. */
-  Map<String, Object> brief() {
+  NodeStatus brief() {
     return ClosingReplicas.retry(this::readBrief);
   }
 
-  private Map<String, Object> readBrief() {
+  private NodeStatus readBrief() {
     long now = parts.clock().wallMillis();
-    Map<String, Object> status = new LinkedHashMap<>();
-    status.put("Region", parts.identity().region());
-    status.put("Time", Instant.ofEpochMilli(now));
-    status.put("UptimeSeconds", (now - parts.started()) / MILLIS_PER_SECOND);
-    status.put("TestControls", parts.controls() == null ? "off" : "on");
     ClusterPlace place = parts.place();
-    if (place == null) {
-      status.put("Groups", parts.groups().all().stream().map(this::ofServer).toList());
-      status.putAll(activity.get());
-    } else {
-      status.put("Cluster", place.cluster());
-      if (replicas != null) {
-        status.put("ClusterId", replicas.clusterId());
-      }
-      status.put("Node", place.node());
-      status.put("Zone", place.zone());
-      status.put("Endpoint", place.endpoint());
-      status.put("NewestFormat", place.newestFormat());
-      List<Map<String, Object>> groups = new ArrayList<>();
+    List<ReplicaStatus> groups = new ArrayList<>();
+    if (place != null) {
       groups.add(tables(place));
-      parts.groups().all().forEach(group -> groups.add(ofCluster(group, place)));
-      status.put("Groups", groups);
     }
-    return status;
+    parts.groups().all().forEach(group -> groups.add(of(group, place)));
+    return new NodeStatus(
+        parts.identity().region(),
+        Instant.ofEpochMilli(now).toString(),
+        (now - parts.started()) / MILLIS_PER_SECOND,
+        parts.controls() == null ? "off" : "on",
+        place == null ? NodeStatus.Place.NONE : of(place),
+        groups,
+        place == null ? activity.get() : Activity.NONE,
+        /* tables= */ null,
+        /* leaderActivity= */ null,
+        Map.of());
+  }
+
+  private NodeStatus.Place of(ClusterPlace place) {
+    return new NodeStatus.Place(
+        place.cluster(),
+        replicas == null ? null : replicas.clusterId(),
+        place.node(),
+        place.zone(),
+        place.endpoint(),
+        (long) place.newestFormat());
   }
 
   /** The group that holds the list of tables. */
-  private Map<String, Object> tables(ClusterPlace place) {
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("Group", 0);
+  private ReplicaStatus tables(ClusterPlace place) {
     String leader = parts.catalog().isLed() ? place.node() : parts.catalog().leaderHint();
-    answer.put("Leader", leader == null ? "" : leader);
-    answer.put("Entry", parts.catalog().version());
-    describe(0, answer);
-    return answer;
+    ReplicaHealth health = health(0);
+    return new ReplicaStatus(
+        0,
+        /* partitions= */ null,
+        /* waitingBytes= */ null,
+        /* state= */ null,
+        replication(leader, parts.catalog().version(), health),
+        health == null ? null : health.fault(),
+        Map.of());
   }
 
-  private Map<String, Object> ofServer(ReplicationGroup group) {
-    Map<String, Object> answer = of(group);
-    answer.put("State", parts.catalog().membership().state(group.id().value()));
-    return answer;
-  }
-
-  private Map<String, Object> ofCluster(ReplicationGroup group, ClusterPlace place) {
-    Map<String, Object> answer = of(group);
-    String leader = group.isLeading() ? place.node() : group.leaderHint();
-    answer.put("Leader", leader == null ? "" : leader);
-    answer.put("Entry", group.lastEntry());
-    describe(group.id().value(), answer);
-    return answer;
-  }
-
-  private void describe(int group, Map<String, Object> answer) {
-    if (replicas != null) {
-      replicas.describe(group, answer);
-    }
-  }
-
-  private static Map<String, Object> of(ReplicationGroup group) {
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("Group", group.id().value());
+  private ReplicaStatus of(ReplicationGroup group, @Nullable ClusterPlace place) {
+    int id = group.id().value();
+    Long partitions = null;
+    String fault = null;
     try {
       // A partition that was split or moved stays for a while, without keys.
-      answer.put(
-          "Partitions",
-          (int) group.partitions().stream().filter(one -> !one.range().isEmpty()).count());
+      partitions = group.partitions().stream().filter(one -> !one.range().isEmpty()).count();
     } catch (DamagedFileException damage) {
-      answer.put("Fault", String.valueOf(damage.getMessage()));
+      fault = String.valueOf(damage.getMessage());
     }
-    answer.put("WaitingBytes", group.waitingBytes());
-    return answer;
+    long waiting = group.waitingBytes();
+    if (place == null) {
+      String state = parts.catalog().membership().state(id).name();
+      return new ReplicaStatus(id, partitions, waiting, state, Replication.NONE, fault, Map.of());
+    }
+    String leader = group.isLeading() ? place.node() : group.leaderHint();
+    ReplicaHealth health = health(id);
+    return new ReplicaStatus(
+        id,
+        partitions,
+        waiting,
+        /* state= */ null,
+        replication(leader, group.lastEntry(), health),
+        health == null || health.fault() == null ? fault : health.fault(),
+        Map.of());
   }
 
-  private Map<String, Object> of(TableDescriptor table) {
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("TableName", table.name());
-    answer.put("TableStatus", table.status());
+  private @Nullable ReplicaHealth health(int group) {
+    return replicas == null ? null : replicas.health(group);
+  }
+
+  private Replication replication(
+      @Nullable String leader, long entry, @Nullable ReplicaHealth health) {
+    String name = leader == null ? "" : leader;
+    if (health == null) {
+      return new Replication(name, entry, replicas == null ? null : false, null, null, null);
+    }
+    long voters = health.members().voters().size();
+    return new Replication(
+        name, entry, health.votes(), voters, health.millisBehind(), health.repairs());
+  }
+
+  private TableSummary of(TableDescriptor table) {
+    String status = table.status().name();
     TableFigures figures;
     try {
       figures = TableFigures.of(table, parts, _ -> true);
     } catch (DamagedFileException reportedWithItsGroup) {
-      return answer;
+      return new TableSummary(table.name(), status, null, null, null, null, Map.of());
     }
-    answer.put("Items", figures.items());
-    answer.put("ItemBytes", figures.itemBytes());
-    List<PropagatedIndex> indexes = table.derived().propagatedIndexes();
-    if (!indexes.isEmpty()) {
-      Map<String, Object> statuses = new LinkedHashMap<>();
-      indexes.forEach(index -> statuses.put(index.name(), index.status()));
-      answer.put("GlobalIndexes", statuses);
-      answer.put("IndexLagChanges", figures.changes().indexLag());
+    Map<String, String> indexes = new LinkedHashMap<>();
+    for (PropagatedIndex index : table.derived().propagatedIndexes()) {
+      indexes.put(index.name(), index.status().name());
     }
-    return answer;
+    return new TableSummary(
+        table.name(),
+        status,
+        figures.items(),
+        figures.itemBytes(),
+        indexes.isEmpty() ? null : indexes,
+        indexes.isEmpty() ? null : figures.changes().indexLag(),
+        Map.of());
   }
 }
