@@ -63,6 +63,7 @@ class StartClassesTest {
                     || line.contains(" dev.partita.engine.scrub.")
                     || line.contains(" dev.partita.engine.testcontrol.")
                     || line.contains(" com.fasterxml.jackson.core.util.DefaultPrettyPrinter")
+                    || line.contains(" com.fasterxml.jackson.databind.")
                     || line.contains(" java.net.http.")
                     || line.contains(" software.amazon.")
                     || line.contains(" com.amazon.ion.")
