@@ -118,6 +118,8 @@ class FailoverTest {
             service.records(type).insert(JOB.id(), JOB);
             backups.jobTypes.add(type);
             backups.failOver();
+            // The runner's interrupt may come too late, so the confirmation alone must suffice.
+            var _ = Thread.interrupted();
           });
       return createLoadingTable();
     });
