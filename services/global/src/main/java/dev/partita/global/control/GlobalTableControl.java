@@ -1,5 +1,6 @@
 package dev.partita.global.control;
 
+import dev.partita.base.ThreadScheduler;
 import dev.partita.base.Transport;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.leadercall.LeaderCall;
@@ -46,7 +47,7 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
   private final ReplicaActions actions;
   private final Reconciler reconciler;
   private final RemovalRequests removals;
-  private final Thread reconciling;
+  private final ThreadScheduler reconciling = new ThreadScheduler("global-tables", 1);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /** Separate limits, because the requests of clients wait for those of other regions. */
@@ -59,13 +60,12 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
     this.local = new LocalReplicas(host);
     this.coordination = new Coordination(host, local);
     this.actions = new ReplicaActions(host, local, coordination);
-    this.reconciler = new Reconciler(host, local, coordination, progress, threads);
+    this.reconciler = new Reconciler(host, local, coordination, progress, reconciling);
     this.removals =
         new RemovalRequests(
             new LeaderCall(host.catalog(), host.cluster()),
             RetryPolicy.VIRTUAL_THREADS,
             this::removeHere);
-    this.reconciling = Thread.ofPlatform().daemon().name("global-tables").unstarted(reconciler);
   }
 
   /**
@@ -96,13 +96,7 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
     if (cluster != null) {
       removals.listen(cluster);
     }
-    host.catalog()
-        .listen(table -> {
-          if (table.replication() != null) {
-            reconciler.wake();
-          }
-        });
-    reconciling.start();
+    reconciler.start();
   }
 
   private <T> CompletableFuture<T> run(Semaphore limit, Callable<T> work) {
@@ -282,13 +276,12 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
   /** Stops. The next leader continues from the stored state. */
   @Override
   public void close() {
-    reconciling.interrupt();
+    threads.shutdownNow();
+    reconciler.close();
+    reconciling.close();
     try {
-      reconciling.join(STOP_MILLIS);
-      threads.shutdownNow();
       var _ = threads.awaitTermination(STOP_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException interrupted) {
-      threads.shutdownNow();
       Thread.currentThread().interrupt();
     }
   }

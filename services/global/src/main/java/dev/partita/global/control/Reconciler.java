@@ -1,11 +1,16 @@
 package dev.partita.global.control;
 
+import dev.partita.base.Scheduler;
+import dev.partita.base.retry.Backoff;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.metadata.GlobalTable;
 import dev.partita.engine.metadata.Member;
 import dev.partita.engine.metadata.ReplicationRecord;
-import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskRunner;
+import dev.partita.engine.task.TaskSettings;
 import dev.partita.global.replication.ReplicationProgress;
 import dev.partita.model.api.ApiException;
 import java.io.IOException;
@@ -15,17 +20,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * On the metadata leader, drives each replicated table toward its desired state and keeps the other
  * members informed. A member that cannot be reached delays no other.
  */
-final class Reconciler implements Runnable {
+final class Reconciler implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Reconciler.class);
 
@@ -40,27 +47,25 @@ final class Reconciler implements Runnable {
   private static final long EXCHANGE_MILLIS_PER_TABLE = 20;
 
   private static final long SPREAD_MILLIS = 1_000;
+  private static final long STOP_MILLIS = 5_000;
   private static final int TASKS_PER_REGION = 8;
 
   private final ControlHost host;
   private final LocalReplicas local;
   private final Coordination coordination;
   private final ReplicationProgress progress;
-  private final ExecutorService threads;
-  private final Semaphore changed = new Semaphore(0);
+  private final TaskRunner<Supervisor> runner;
   private final Map<String, Semaphore> tasksByRegion = new ConcurrentHashMap<>();
-  private final Map<Integer, Tracked> tables = new ConcurrentHashMap<>();
-  private long leadership;
 
   /** What is known of one replicated table. */
   private final class Tracked {
     final Transitions transitions = new Transitions(host, local, coordination, progress);
-    final Task steps = new Task();
-    final Map<Integer, Task> exchanges = new ConcurrentHashMap<>();
+    final Slot steps = new Slot();
+    final Map<Integer, Slot> exchanges = new ConcurrentHashMap<>();
   }
 
   /** Work that is repeated, never concurrently. */
-  private static final class Task {
+  private static final class Slot {
     volatile boolean running;
     volatile long endedNanos = System.nanoTime();
     volatile @Nullable String failure;
@@ -80,118 +85,134 @@ final class Reconciler implements Runnable {
     void run() throws IOException;
   }
 
+  /** A step on {@code scheduler} blocks while the work of an ended leadership stops. */
   Reconciler(
       ControlHost host,
       LocalReplicas local,
       Coordination coordination,
       ReplicationProgress progress,
-      ExecutorService threads) {
+      Scheduler scheduler) {
     this.host = host;
     this.local = local;
     this.coordination = coordination;
     this.progress = progress;
-    this.threads = threads;
+    this.runner =
+        new TaskRunner<>(
+            TaskSettings.of("global-tables", scheduler)
+                .withBackoff(new Backoff(IDLE_MILLIS, IDLE_MILLIS)),
+            host.catalog().taskOwner(),
+            (_, context) -> new Supervisor(context));
   }
 
-  /** Looks at the tables soon. Does not block. */
-  void wake() {
-    if (changed.availablePermits() == 0) {
-      changed.release();
+  /** Starts to reconcile whenever this node is the metadata leader. */
+  void start() {
+    host.catalog()
+        .listen(table -> {
+          if (table.replication() != null) {
+            runner.wake();
+          }
+        });
+    runner.start();
+  }
+
+  /** What one leadership knows and runs. Its steps only start work, which blocks elsewhere. */
+  private final class Supervisor implements Task {
+    final Map<Integer, Tracked> tables = new ConcurrentHashMap<>();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final TaskContext context;
+
+    Supervisor(TaskContext context) {
+      this.context = context;
     }
-  }
 
-  @Override
-  public void run() {
-    try {
-      while (true) {
-        boolean isBusy = false;
+    @Override
+    public long step() {
+      Set<Integer> replicated = new HashSet<>();
+      boolean isBusy = false;
+      for (TableDescriptor table : host.catalog().tables().values()) {
+        ReplicationRecord record = table.replication();
+        if (record != null) {
+          replicated.add(table.tableId());
+          isBusy |= reconcile(table, record);
+        }
+      }
+      tables.keySet().retainAll(replicated);
+      return isBusy ? BUSY_MILLIS : IDLE_MILLIS;
+    }
+
+    /** Returns whether the table has something left to do. */
+    private boolean reconcile(TableDescriptor table, ReplicationRecord record) {
+      Tracked tracked = tables.computeIfAbsent(table.tableId(), _ -> new Tracked());
+      boolean isBusy = tracked.transitions.isDue(table, record);
+      if (isBusy) {
+        start(table, tracked.steps, host.region(), () -> tracked.transitions.step(table, record));
+      }
+      tracked.exchanges.keySet().removeIf(number -> record.global().member(number) == null);
+      long interval = Math.max(EXCHANGE_MILLIS, EXCHANGE_MILLIS_PER_TABLE * tables.size());
+      for (Member member : record.others()) {
+        Slot slot = tracked.exchanges.computeIfAbsent(member.number(), _ -> new Slot());
+        boolean isBehind = !record.global().equals(slot.sent);
+        isBusy |= isBehind && slot.failure == null;
+        if (isBehind || slot.hasRested(interval)) {
+          start(table, slot, member.region(), () -> exchange(table, record, member, tracked, slot));
+        }
+      }
+      return isBusy;
+    }
+
+    private void start(TableDescriptor table, Slot slot, String region, Work work) {
+      Semaphore tasks = tasksByRegion.computeIfAbsent(region, _ -> new Semaphore(TASKS_PER_REGION));
+      if (context.isOver()
+          || slot.running
+          || (slot.failure != null && !slot.hasRested(RETRY_MILLIS))
+          || !tasks.tryAcquire()) {
+        return;
+      }
+      slot.running = true;
+      threads.execute(() -> {
         try {
-          isBusy = reconcile();
-        } catch (RuntimeException | OutOfMemoryError failure) {
-          LOGGER.error("failed to reconcile global tables; retrying", failure);
+          work.run();
+          slot.failure = null;
+        } catch (IOException | ApiException unavailable) {
+          slot.failure = unavailable.toString();
+          LOGGER.debug("global table {} waits: {}", table.name(), unavailable.toString());
+        } catch (RuntimeException defect) {
+          if (!defect.toString().equals(slot.failure)) {
+            // The interrupt at the end of a leadership can cause any failure.
+            LOGGER
+                .atLevel(context.isOver() ? Level.DEBUG : Level.ERROR)
+                .setCause(defect)
+                .log("failed to reconcile global table {}; retrying", table.name());
+          }
+          slot.failure = defect.toString();
+        } finally {
+          slot.endedNanos = System.nanoTime();
+          slot.running = false;
+          tasks.release();
         }
-        var _ = changed.tryAcquire(isBusy ? BUSY_MILLIS : IDLE_MILLIS, TimeUnit.MILLISECONDS);
-      }
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
+      });
     }
-  }
 
-  /** Returns whether a table has something left to do. */
-  private boolean reconcile() {
-    TableCatalog catalog = host.catalog();
-    if (!catalog.isLed() || leadership != catalog.leaderships()) {
-      leadership = catalog.leaderships();
-      tables.clear();
-      return false;
-    }
-    Set<Integer> replicated = new HashSet<>();
-    boolean isBusy = false;
-    for (TableDescriptor table : catalog.tables().values()) {
-      ReplicationRecord record = table.replication();
-      if (record != null) {
-        replicated.add(table.tableId());
-        isBusy |= reconcile(table, record);
-      }
-    }
-    tables.keySet().retainAll(replicated);
-    return isBusy;
-  }
-
-  private boolean reconcile(TableDescriptor table, ReplicationRecord record) {
-    Tracked tracked = tables.computeIfAbsent(table.tableId(), _ -> new Tracked());
-    boolean isBusy = tracked.transitions.isDue(table, record);
-    if (isBusy) {
-      start(table, tracked.steps, host.region(), () -> tracked.transitions.step(table, record));
-    }
-    tracked.exchanges.keySet().removeIf(number -> record.global().member(number) == null);
-    long interval = Math.max(EXCHANGE_MILLIS, EXCHANGE_MILLIS_PER_TABLE * tables.size());
-    for (Member member : record.others()) {
-      Task task = tracked.exchanges.computeIfAbsent(member.number(), _ -> new Task());
-      boolean isBehind = !record.global().equals(task.sent);
-      isBusy |= isBehind && task.failure == null;
-      if (isBehind || task.hasRested(interval)) {
-        start(table, task, member.region(), () -> exchange(table, record, member, tracked, task));
-      }
-    }
-    return isBusy;
-  }
-
-  private void start(TableDescriptor table, Task task, String region, Work work) {
-    Semaphore tasks = tasksByRegion.computeIfAbsent(region, _ -> new Semaphore(TASKS_PER_REGION));
-    if (task.running
-        || (task.failure != null && !task.hasRested(RETRY_MILLIS))
-        || !tasks.tryAcquire()) {
-      return;
-    }
-    task.running = true;
-    threads.execute(() -> {
+    @Override
+    public void end() {
+      threads.shutdownNow();
       try {
-        work.run();
-        task.failure = null;
-      } catch (IOException | ApiException unavailable) {
-        task.failure = unavailable.toString();
-        LOGGER.debug("global table {} waits: {}", table.name(), unavailable.toString());
-      } catch (RuntimeException defect) {
-        if (!defect.toString().equals(task.failure)) {
-          LOGGER.error("failed to reconcile global table {}; retrying", table.name(), defect);
+        if (!threads.awaitTermination(STOP_MILLIS, TimeUnit.MILLISECONDS)) {
+          LOGGER.warn("a global table task did not stop within {} ms", STOP_MILLIS);
         }
-        task.failure = defect.toString();
-      } finally {
-        task.endedNanos = System.nanoTime();
-        task.running = false;
-        tasks.release();
+      } catch (InterruptedException closing) {
+        Thread.currentThread().interrupt();
       }
-    });
+    }
   }
 
   private void exchange(
-      TableDescriptor table, ReplicationRecord record, Member member, Tracked tracked, Task task)
+      TableDescriptor table, ReplicationRecord record, Member member, Tracked tracked, Slot slot)
       throws IOException {
     Message.Response response = coordination.exchange(table, record.global(), member, null);
     Message.Standing standing = response.standing();
-    boolean isNews = standing != task.standing;
-    task.standing = standing;
+    boolean isNews = standing != slot.standing;
+    slot.standing = standing;
     if (standing == Message.Standing.REFUSED) {
       if (isNews) {
         LOGGER.warn(
@@ -218,7 +239,7 @@ final class Reconciler implements Runnable {
             table.name());
       }
     }
-    task.sent = record.global();
+    slot.sent = record.global();
   }
 
   /** What a lost table had acknowledged is void, so all senders start over with a new member. */
@@ -241,7 +262,7 @@ final class Reconciler implements Runnable {
   private static boolean isAbandoned(ReplicationRecord record, Tracked tracked) {
     return record.others().stream()
         .map(member -> tracked.exchanges.get(member.number()))
-        .allMatch(task -> task != null && task.standing == Message.Standing.ABSENT);
+        .allMatch(slot -> slot != null && slot.standing == Message.Standing.ABSENT);
   }
 
   /**
@@ -264,15 +285,22 @@ final class Reconciler implements Runnable {
     if (LocalReplicas.recordOf(host.catalog().find(table.name()), table) == null) {
       return true;
     }
-    Tracked tracked = tables.get(table.tableId());
+    Supervisor supervisor = runner.current();
+    Tracked tracked = supervisor == null ? null : supervisor.tables.get(table.tableId());
     for (Member member : record.others()) {
-      Task task = tracked == null ? null : tracked.exchanges.get(member.number());
-      GlobalTable sent = task == null ? null : task.sent;
+      Slot slot = tracked == null ? null : tracked.exchanges.get(member.number());
+      GlobalTable sent = slot == null ? null : slot.sent;
       boolean knows = sent != null && !record.global().isAfter(sent);
-      if (!knows && (task == null || task.failure == null)) {
+      if (!knows && (slot == null || slot.failure == null)) {
         return false;
       }
     }
     return true;
+  }
+
+  /** Interrupts the running work and waits briefly for it. */
+  @Override
+  public void close() {
+    runner.close();
   }
 }
