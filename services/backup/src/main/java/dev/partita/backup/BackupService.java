@@ -76,14 +76,15 @@ public final class BackupService {
   /** The work of the present leadership. Waits while the runner is still starting it. */
   private LeaderWork leader() throws IOException {
     MetadataLeadership leadership = new MetadataLeadership(engine.catalog());
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HANDOVER_MILLIS_MAX);
+    long deadline =
+        engine.clock().monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(HANDOVER_MILLIS_MAX);
     while (!leadership.isOver() && !requests.isShutdown()) {
       LeaderWork present = runner.current();
       if (present != null) {
         present.resumeOnce();
         return present;
       }
-      if (System.nanoTime() - deadline >= 0) {
+      if (engine.clock().monotonicNanos() - deadline >= 0) {
         throw new IOException("the backup tasks of the previous leadership have not stopped");
       }
       Blocking.pause(HANDOVER_POLL_MILLIS);
