@@ -29,6 +29,7 @@ import dev.partita.protocol.WireHandler;
 import dev.partita.server.cluster.ClusterConfiguration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -76,9 +77,9 @@ final class Monitoring implements AutoCloseable {
             records,
             basics.configuration().cluster() != null,
             readers,
-            this::look,
             basics.scheduler(),
-            basics.capacities().clock());
+            basics.capacities().clock(),
+            this::look);
   }
 
   /** Begins to keep what {@code requests} and the meters of this node count. */
@@ -121,12 +122,12 @@ final class Monitoring implements AutoCloseable {
     return monitoring;
   }
 
-  private void look(SeriesReader reader) {
+  private void look(SeriesReader reader, BooleanSupplier isOver) {
     Services present = services();
     try {
-      present.alarms.check(reader);
+      present.alarms.check(reader, isOver);
     } finally {
-      present.scaler.run(reader);
+      present.scaler.run(reader, isOver);
     }
   }
 
