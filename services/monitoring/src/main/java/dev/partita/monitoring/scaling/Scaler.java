@@ -75,6 +75,9 @@ public final class Scaler {
   /** The last minute that was looked at, in seconds since 1970; 0 for none. */
   private long lastMinute;
 
+  /** Whether the leadership in which {@link #lastMinute} was set has ended. */
+  private BooleanSupplier isLastLeadershipOver = () -> false;
+
   /**
    * Works on what {@code documents} have.
    *
@@ -171,6 +174,11 @@ public final class Scaler {
     if (isOver.getAsBoolean()) {
       return;
     }
+    if (isLastLeadershipOver.getAsBoolean()) {
+      // Another leader may have run the actions since then.
+      lastMinute = 0;
+    }
+    isLastLeadershipOver = isOver;
     long minute = reader.now() / MINUTE * MINUTE;
     long first =
         lastMinute == 0 || lastMinute >= minute

@@ -1,5 +1,6 @@
 package dev.partita.monitoring.scaling;
 
+import static java.time.format.DateTimeFormatter.ISO_LOCAL_DATE_TIME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +18,8 @@ import dev.partita.monitoring.wire.Parameters;
 import dev.partita.monitoring.wire.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -317,6 +320,22 @@ class ConcurrentScalingTest {
     cluster.before("read scaling-target", () -> isOver.set(true));
     leader.runScaler(isOver::get);
     assertEquals(List.of(5L, 100L), bounds());
+  }
+
+  @Test
+  void aReelectedLeaderDoesNotRepeatTheActionsOfTheLeaderInBetween() {
+    AtomicBoolean isOver = new AtomicBoolean();
+    leader.runScaler(isOver::get);
+    isOver.set(true);
+    long due = (cluster.storage.clock.wallMillis() / 60_000 + 1) * 60;
+    String at = LocalDateTime.ofEpochSecond(due, 0, ZoneOffset.UTC).format(ISO_LOCAL_DATE_TIME);
+    putAction(other, "a", "'Schedule':'at(" + at + ")','ScalableTargetAction':{'MinCapacity':60}");
+    cluster.storage.clock.advance(Duration.ofMinutes(1));
+    other.runScaler(() -> false);
+    assertEquals(List.of(60L, 100L), bounds());
+    register(other, "'MinCapacity':7");
+    nextMinute();
+    assertEquals(List.of(7L, 100L), bounds());
   }
 
   @Test
