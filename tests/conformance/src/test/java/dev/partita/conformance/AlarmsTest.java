@@ -130,6 +130,7 @@ class AlarmsTest {
     assertEquals("InvalidNextToken", errorCode(() -> history(r -> r.nextToken("nonsense"))));
   }
 
+  @org.junit.jupiter.api.Tag("slow")
   @Test
   void theHistoryKeepsItsNewestItems() {
     List<String> actions = Collections.nCopies(5, TOPIC);

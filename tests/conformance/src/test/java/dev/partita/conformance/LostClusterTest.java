@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Most nodes of a cluster are lost, and all have crashed: one directory still has the items. */
+@Tag("slow")
 class LostClusterTest {
   private static final int ITEMS = 500;
 
