@@ -365,7 +365,7 @@ class DamageTest {
     Files.writeString(
         version, "%s\ncrc32c=%08x\n".formatted(line, checksum.getValue()).toLowerCase(Locale.ROOT));
     String refusal = refusal();
-    assertTrue(refusal.contains("has format 9, and this version reads 7"), refusal);
+    assertTrue(refusal.contains("has format 9, and this version reads 8"), refusal);
     assertTrue(refusal.contains("use Partita 7.5.1"), refusal);
     Files.writeString(version, line + "\n");
     assertTrue(refusal().contains("damaged file " + version), "without its checksum");
