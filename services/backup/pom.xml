@@ -15,6 +15,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-itemfile</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

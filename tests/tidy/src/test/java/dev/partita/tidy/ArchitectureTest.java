@@ -120,7 +120,7 @@ class ArchitectureTest {
           .whereLayer("itemfile")
           .mayOnlyAccessLayers("protocol", "model", "base")
           .whereLayer("backup")
-          .mayOnlyAccessLayers("engine", "itemfile", "protocol", "model", "storage", "base")
+          .mayOnlyAccessLayers("engine", "itemfile", "protocol", "model", "storage", "json", "base")
           .whereLayer("dax")
           .mayOnlyAccessLayers("model", "http", "base")
           .whereLayer("iam")

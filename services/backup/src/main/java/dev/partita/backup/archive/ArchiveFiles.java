@@ -7,10 +7,7 @@ import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.feed.Blocking;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -18,14 +15,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of one archive: {@code manifests/ID/VERSION} and {@code data/ID/RUN/NUMBER}. */
 public record ArchiveFiles(ObjectStore store, String id) {
   private static final String MANIFESTS = "manifests/";
-  private static final String MAGIC = "partita-archive 1 ";
-  private static final int HEADER_BYTES = MAGIC.length() + 9;
+  private static final ChecksumHeader HEADER = new ChecksumHeader("partita-archive 1");
   private static final int MANIFEST_BYTES_MAX = 1 << 20;
   private static final int READ_ATTEMPTS = 3;
 
@@ -38,7 +33,8 @@ public record ArchiveFiles(ObjectStore store, String id) {
         .toList();
   }
 
-  private static List<String> list(ObjectStore store, String prefix) throws IOException {
+  /** All keys with a prefix, in order. */
+  public static List<String> list(ObjectStore store, String prefix) throws IOException {
     List<String> keys = new ArrayList<>();
     for (List<ObjectStore.Entry> page = store.list(prefix, null);
         !page.isEmpty();
@@ -99,9 +95,7 @@ public record ArchiveFiles(ObjectStore store, String id) {
 
   /** Stores a manifest under a new key, which is returned. */
   public String writeManifest(Manifest manifest, long version) throws IOException {
-    byte[] json = ManifestJson.write(manifest);
-    byte[] content =
-        ByteBuffer.allocate(HEADER_BYTES + json.length).put(header(json)).put(json).array();
+    byte[] content = HEADER.wrap(ManifestJson.write(manifest));
     String key = String.format(Locale.ROOT, "%s%s/%012d-%s", MANIFESTS, id, version, randomName());
     store.put(key, content, content.length);
     return key;
@@ -128,24 +122,11 @@ public record ArchiveFiles(ObjectStore store, String id) {
   }
 
   private Manifest readManifest(String key) throws IOException {
-    byte[] content = read(key, 0, MANIFEST_BYTES_MAX);
-    byte[] json =
-        Arrays.copyOfRange(content, Math.min(HEADER_BYTES, content.length), content.length);
-    if (!Arrays.equals(header(json), Arrays.copyOf(content, HEADER_BYTES))) {
-      throw corrupt(key, "checksum mismatch, or the format of a later version");
-    }
-    Manifest manifest = ManifestJson.read(json);
+    Manifest manifest = ManifestJson.read(HEADER.unwrap(key, read(key, 0, MANIFEST_BYTES_MAX)));
     if (!manifest.id().equals(id)) {
       throw corrupt(key, "it belongs to another archive");
     }
     return manifest;
-  }
-
-  private static byte[] header(byte[] json) {
-    CRC32C checksum = new CRC32C();
-    checksum.update(json);
-    return (MAGIC + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n")
-        .getBytes(StandardCharsets.US_ASCII);
   }
 
   byte[] read(String key, long offset, int length) throws IOException {
@@ -165,7 +146,8 @@ public record ArchiveFiles(ObjectStore store, String id) {
     return new PermanentFailure("archive file " + key + " is missing");
   }
 
-  static PermanentFailure corrupt(String key, String reason) {
+  /** The failure for a damaged object of the store. */
+  public static PermanentFailure corrupt(String key, String reason) {
     return new PermanentFailure("archive file " + key + " is corrupt: " + reason);
   }
 

@@ -1,25 +1,21 @@
 package dev.partita.backup.disaster;
 
+import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.ArchivedTable;
+import dev.partita.backup.archive.ChecksumHeader;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.TableDetails;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.job.Records;
-import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.system.SystemTable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The id of this database, and the records of all in the store. Every method may block. */
@@ -27,8 +23,7 @@ public final class Databases {
   private static final String PREFIX = "databases/";
   private static final String ID_KIND = "database";
   private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
-  private static final String MAGIC = "partita-database 1 ";
-  private static final int HEADER_BYTES = MAGIC.length() + 9;
+  private static final ChecksumHeader HEADER = new ChecksumHeader("partita-database 1");
   private static final int RECORD_BYTES_MAX = 256 << 20;
 
   private final Records<String> ids;
@@ -66,13 +61,7 @@ public final class Databases {
 
   /** The ids of the databases that have a record. */
   List<String> list() throws IOException {
-    List<String> keys = new ArrayList<>();
-    for (List<ObjectStore.Entry> page = stores.archive().list(PREFIX, null);
-        !page.isEmpty();
-        page = stores.archive().list(PREFIX, keys.getLast())) {
-      page.forEach(entry -> keys.add(entry.key()));
-    }
-    return keys.stream()
+    return ArchiveFiles.list(stores.archive(), PREFIX).stream()
         .map(key -> key.substring(PREFIX.length()))
         .filter(ID.asMatchPredicate())
         .toList();
@@ -94,37 +83,21 @@ public final class Databases {
   }
 
   private static DatabaseRecord decode(String id, byte[] content) throws IOException {
-    byte[] json =
-        Arrays.copyOfRange(content, Math.min(HEADER_BYTES, content.length), content.length);
-    if (!Arrays.equals(header(json), Arrays.copyOf(content, HEADER_BYTES))) {
-      throw corrupt(id, "checksum mismatch, or the format of a later version");
-    }
+    byte[] json = HEADER.unwrap(PREFIX + id, content);
     DatabaseRecord record;
     try {
       record = RecordJson.read(json, DatabaseRecord.class);
     } catch (IOException unknown) {
-      throw corrupt(id, "it has the format of a later version");
+      throw ArchiveFiles.corrupt(PREFIX + id, "it has the format of a later version");
     }
     if (!record.id().equals(id)) {
-      throw corrupt(id, "it belongs to another database");
+      throw ArchiveFiles.corrupt(PREFIX + id, "it belongs to another database");
     }
     return record;
   }
 
-  private static PermanentFailure corrupt(String id, String reason) {
-    return new PermanentFailure("archive file " + PREFIX + id + " is corrupt: " + reason);
-  }
-
-  private static byte[] header(byte[] json) {
-    CRC32C checksum = new CRC32C();
-    checksum.update(json);
-    return (MAGIC + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n")
-        .getBytes(StandardCharsets.US_ASCII);
-  }
-
   void write(String id, byte[] json) throws IOException {
-    byte[] content =
-        ByteBuffer.allocate(HEADER_BYTES + json.length).put(header(json)).put(json).array();
+    byte[] content = HEADER.wrap(json);
     stores.archive().put(PREFIX + id, content, content.length);
   }
 

@@ -1,19 +1,47 @@
 package dev.partita.backup.disaster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import dev.partita.json.Nulls;
+import dev.partita.json.TreeReader;
+import dev.partita.json.TreeWriter;
 import dev.partita.model.api.ApiException;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a resource policy to a table or stream with another ARN. Left as it is, a Deny would no
  * longer match, and the restored table would be open.
  */
 final class PolicyArns {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /** Numbers in conditions keep their digits. */
+  private static final TreeReader READER =
+      new TreeReader(Nulls.KEEP) {
+        @Override
+        protected Object number(JsonParser parser) throws IOException {
+          return new Digits(parser.getText());
+        }
+      };
+
+  private static final TreeWriter WRITER =
+      new TreeWriter(JSON, Nulls.KEEP, TreeWriter.Layout.COMPACT) {
+        @Override
+        protected void write(JsonGenerator out, @Nullable Object value) throws IOException {
+          if (value instanceof Digits(String text)) {
+            out.writeNumber(text);
+          } else {
+            super.write(out, value);
+          }
+        }
+      };
+
   private static final int PARTS = 6;
   private static final int REGION = 3;
   private static final int ACCOUNT = 4;
@@ -22,6 +50,8 @@ final class PolicyArns {
 
   private final String[] from;
   private final String[] to;
+
+  private record Digits(String text) {}
 
   private PolicyArns(String fromArn, String toArn) {
     this.from = fromArn.split(":", PARTS);
@@ -41,26 +71,30 @@ final class PolicyArns {
     if (!arns.from[ACCOUNT].equals(arns.to[ACCOUNT])) {
       throw refusal(fromArn, "names principals of another account");
     }
-    JsonNode policy;
-    try {
-      policy = JSON.readTree(document);
+    try (JsonParser parser = JSON.createParser(document)) {
+      parser.nextToken();
+      Map<String, Object> policy = READER.readObject(parser);
+      policy.computeIfPresent("Statement", (_, value) -> each(value, arns::moveStatement));
+      return WRITER.toText(policy);
     } catch (IOException malformed) {
       throw refusal(fromArn, "is not JSON");
     }
-    JsonNode statements = policy.path("Statement");
-    for (JsonNode statement : statements.isArray() ? statements : List.of(statements)) {
-      for (String member : List.of("Resource", "NotResource")) {
-        JsonNode value = statement.path(member);
-        if (value instanceof ArrayNode list) {
-          for (int index = 0; index < list.size(); index++) {
-            list.set(index, arns.move(list.get(index).asText()));
-          }
-        } else if (value.isTextual() && statement instanceof ObjectNode object) {
-          object.put(member, arns.move(value.asText()));
-        }
-      }
+  }
+
+  /** A policy may have a single value in place of a list. */
+  private static Object each(Object value, UnaryOperator<Object> change) {
+    return value instanceof List<?> list ? list.stream().map(change).toList() : change.apply(value);
+  }
+
+  private Object moveStatement(Object statement) {
+    if (!(statement instanceof Map<?, ?> members)) {
+      return statement;
     }
-    return policy.toString();
+    Map<Object, Object> moved = new LinkedHashMap<>(members);
+    for (String member : List.of("Resource", "NotResource")) {
+      moved.computeIfPresent(member, (_, value) -> each(value, arn -> move(String.valueOf(arn))));
+    }
+    return moved;
   }
 
   private String move(String pattern) {

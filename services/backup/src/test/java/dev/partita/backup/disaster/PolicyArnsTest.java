@@ -56,4 +56,11 @@ class PolicyArnsTest {
     String document = policy(US + "table/ord*") + " ";
     assertEquals(document, PolicyArns.move(document, US + "table/orders", US + "table/orders"));
   }
+
+  @Test
+  void numbersKeepTheirDigits() {
+    String document =
+        "{'Statement':{'Condition':{'StringEquals':{'k':[1.10,1e3]}}}}".replace('\'', '"');
+    assertEquals(document, PolicyArns.move(document, US + "table/orders", EU + "table/copy"));
+  }
 }
