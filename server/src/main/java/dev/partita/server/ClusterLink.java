@@ -36,6 +36,7 @@ import dev.partita.server.cluster.TableRequests;
 import dev.partita.server.health.ReplicasCaughtUp;
 import dev.partita.server.recovery.QuorumRecovery;
 import dev.partita.server.recovery.RecoveryAgent;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.DataDirectory;
 import java.io.IOException;
 import java.util.List;
@@ -81,7 +82,12 @@ final class ClusterLink {
     basics.clock().join(network::clocksAt);
     this.entry =
         new ClusterEntry(
-            cluster, basics.configuration().formats(), network, basics.clock(), basics.random());
+            cluster,
+            basics.configuration().get(Settings.ACCOUNT_ID),
+            basics.configuration().formats(),
+            network,
+            basics.clock(),
+            basics.random());
     this.access = new ClusterAccess(cluster, entry.enter(directory), network);
     this.identity = ClusterIdentity.read(directory, cluster.cluster());
     network.identify(identity.text());

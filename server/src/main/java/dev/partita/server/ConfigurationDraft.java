@@ -2,6 +2,7 @@ package dev.partita.server;
 
 import dev.partita.access.audit.AuditSettings;
 import dev.partita.base.Formats;
+import dev.partita.base.arn.Arn;
 import dev.partita.engine.balance.BalanceSettings;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.stream.UpkeepSettings;
@@ -31,7 +32,7 @@ abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
   private static final long READ_BYTES_MAX = 32 << 20;
 
   @Nullable Path dataDirectory = Settings.DATA.defaultValue().orElseThrow();
-  String accountId = "000000000000";
+  String accountId = Arn.DEFAULT_ACCOUNT;
   int replicationGroups = Math.clamp(PROCESSORS / 8, 1, NodeConfiguration.REPLICATION_GROUPS_MAX);
   Duration transitionDelay = Duration.ZERO;
   Duration expiryPollInterval = ExpirySettings.DEFAULT.pollInterval();
@@ -85,6 +86,7 @@ abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
     return set(Settings.REGION, value);
   }
 
+  /** Prefer {@link Settings#ACCOUNT_ID}, which overrides this and cannot change unnoticed. */
   public NodeConfiguration.Builder accountId(String value) {
     accountId = value;
     return self();
@@ -211,9 +213,10 @@ abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
   }
 
   final NodeConfiguration toConfiguration() {
+    String account = settings.get(Settings.ACCOUNT_ID);
     return new NodeConfiguration(
         dataDirectory,
-        accountId,
+        account.equals(Arn.DEFAULT_ACCOUNT) ? accountId : account,
         replicationGroups,
         transitionDelay,
         expiryPollInterval,

@@ -87,6 +87,7 @@ public final class DirectorySalvage {
       byte[] setup =
           metadata == null ? null : SalvageSources.read(metadata, AccessRecords.key(Setup.NAME));
       String access = AccessFiles.salvage(damaged, setup, unfinished);
+      AccountFile.salvage(damaged, unfinished);
       String report = json(restored, replicas, missing, access);
       Files.writeString(unfinished.resolve(REPORT_FILE), report);
       DataDirectory.rename(unfinished, name);

@@ -27,6 +27,7 @@ import dev.partita.server.region.NodeLinks;
 import dev.partita.server.region.RegionDirectories;
 import dev.partita.server.region.RegionSelector;
 import dev.partita.server.region.RegionSettings;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.DataDirectory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -140,6 +141,7 @@ public final class Node implements AutoCloseable {
             parts.open(RegionDirectories.open(homeDirectory, name, configuration.formats()));
         RegionDirectories.check(directory, name);
       }
+      AccountFile.claim(directory, configuration.get(Settings.ACCOUNT_ID));
       NodeBasics basics = NodeBasics.of(configuration, name, names.size(), clock, random);
       regions.add(Region.open(parts, basics, directory, home, this::address));
     }
@@ -168,7 +170,12 @@ public final class Node implements AutoCloseable {
 
   private NodeLinks newLinks(RegionSettings others) {
     return new NodeLinks(
-        others, configuration.region(), configuration.testControls(), clock, random);
+        others,
+        configuration.region(),
+        configuration.get(Settings.ACCOUNT_ID),
+        configuration.testControls(),
+        clock,
+        random);
   }
 
   private static Contents count(List<Region> regions) {

@@ -1,6 +1,8 @@
 package dev.partita.peer;
 
+import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
+import dev.partita.base.arn.Arn;
 import dev.partita.peer.certificate.CertificateName;
 import dev.partita.peer.certificate.MutualTls;
 import dev.partita.peer.certificate.RefusedCertificateException;
@@ -20,6 +22,7 @@ final class RegionHandshake {
   private final PeerConfiguration configuration;
   private final Set<NodeId> linked;
   private final String database;
+  private final String account;
 
   /** The database that each dialed address last presented. */
   private final Map<NodeId, String> databaseByPeer = new ConcurrentHashMap<>();
@@ -27,7 +30,9 @@ final class RegionHandshake {
   /** The database that any address of a region last presented. */
   private final Map<NodeId, String> databaseByRegion = new ConcurrentHashMap<>();
 
-  RegionHandshake(PeerConfiguration configuration, Set<NodeId> linked, String database) {
+  RegionHandshake(
+      PeerConfiguration configuration, Set<NodeId> linked, String database, String account) {
+    this.account = account;
     this.configuration = configuration;
     this.linked = Set.copyOf(linked);
     this.database = database;
@@ -45,7 +50,7 @@ final class RegionHandshake {
   Hello hello(NodeId region, long process) {
     return new Hello(
         configuration.formats(),
-        configuration.cluster(),
+        account.equals(Arn.DEFAULT_ACCOUNT) ? configuration.cluster() : new ClusterId(account),
         configuration.node(),
         region,
         process,
@@ -85,6 +90,14 @@ final class RegionHandshake {
     }
     if (!linked.contains(other.node())) {
       return "region %s is not in --links of region %s".formatted(other.node(), own);
+    }
+    String otherAccount =
+        other.cluster().equals(configuration.cluster())
+            ? Arn.DEFAULT_ACCOUNT
+            : other.cluster().text();
+    if (!otherAccount.equals(account)) {
+      return "region %s has account-id %s, but region %s has %s"
+          .formatted(other.node(), otherAccount, own, account);
     }
     return other.to().equals(own) && other.identity().matches(RegionNetwork.DATABASE_ID)
         ? null

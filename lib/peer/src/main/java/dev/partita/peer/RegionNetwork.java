@@ -6,6 +6,7 @@ import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
+import dev.partita.base.arn.Arn;
 import dev.partita.peer.certificate.CertificateFiles;
 import dev.partita.peer.certificate.CertificateName;
 import java.io.IOException;
@@ -74,6 +75,18 @@ public final class RegionNetwork implements Transport, AutoCloseable {
       RandomSource random,
       Consumer<String> log)
       throws IOException {
+    this(configuration, Arn.DEFAULT_ACCOUNT, clock, scheduler, random, log);
+  }
+
+  /** The same, for a region that links only to others of its {@code account}. */
+  public RegionNetwork(
+      Configuration configuration,
+      String account,
+      Clock clock,
+      Scheduler scheduler,
+      RandomSource random,
+      Consumer<String> log)
+      throws IOException {
     PeerConfiguration peer =
         new PeerConfiguration(
             CertificateName.REGIONS,
@@ -93,7 +106,8 @@ public final class RegionNetwork implements Transport, AutoCloseable {
                 /* closeTimeout= */ Duration.ofSeconds(1)));
     this.configuration = configuration;
     this.handshake =
-        new RegionHandshake(peer, configuration.addresses.keySet(), configuration.database);
+        new RegionHandshake(
+            peer, configuration.addresses.keySet(), configuration.database, account);
     this.network = new PeerNetwork(peer, clock, scheduler, random, log, handshake);
   }
 

@@ -50,6 +50,7 @@ class RegionNetworkTest {
 
   @TempDir private Path directory;
   private TestCertificates authority;
+  private String account = "000000000000";
   private Formats versions = RegionNetwork.VERSIONS;
 
   @BeforeEach
@@ -85,6 +86,7 @@ class RegionNetworkTest {
                 Map.of(other, Arrays.stream(at).mapToObj(this::address).toList()),
                 files,
                 versions),
+            account,
             Clock.SYSTEM,
             scheduler,
             RandomSource.SYSTEM,
@@ -122,6 +124,19 @@ class RegionNetworkTest {
 
   private long lines(int node, String text) {
     return log.stream().filter(line -> line.startsWith(node + " ") && line.contains(text)).count();
+  }
+
+  @Test
+  void linksOnlyRegionsOfOneAccount() throws IOException {
+    RegionNetwork other = start(1, EU, 2, US, 0);
+    account = "123456789012";
+    RegionNetwork us = start(0, US, 1, EU, 1);
+    await("the refusal", () -> us.state(EU).detail().contains("has account-id 123456789012"));
+    assertInstanceOf(Reply.NotReached.class, send(us, EU, 1));
+    assertInstanceOf(Reply.NotReached.class, send(other, US, 1));
+    other.close();
+    start(1, EU, 2, US, 0);
+    awaitAnswer(us, EU);
   }
 
   @Test

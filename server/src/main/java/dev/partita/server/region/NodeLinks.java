@@ -5,6 +5,7 @@ import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.base.Transport;
+import dev.partita.base.arn.Arn;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.testcontrol.LinkFaults;
@@ -41,6 +42,7 @@ public final class NodeLinks implements AutoCloseable {
   private static final long CONTACT_POLL_MILLIS = 100;
 
   private final RegionSettings settings;
+  private final String account;
   private final Clock clock;
   private final RandomSource random;
   private final ThreadScheduler scheduler = new ThreadScheduler("link", THREADS);
@@ -55,7 +57,19 @@ public final class NodeLinks implements AutoCloseable {
       boolean hasTestControls,
       Clock clock,
       RandomSource random) {
+    this(settings, home, Arn.DEFAULT_ACCOUNT, hasTestControls, clock, random);
+  }
+
+  /** The same, for regions of {@code account}. */
+  public NodeLinks(
+      RegionSettings settings,
+      String home,
+      String account,
+      boolean hasTestControls,
+      Clock clock,
+      RandomSource random) {
     this.settings = settings;
+    this.account = account;
     this.clock = clock;
     this.random = random;
     this.faults =
@@ -118,6 +132,7 @@ public final class NodeLinks implements AutoCloseable {
               addresses,
               links.files(region),
               RegionNetwork.VERSIONS),
+          account,
           clock,
           scheduler,
           random,

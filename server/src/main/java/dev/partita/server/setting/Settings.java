@@ -1,5 +1,6 @@
 package dev.partita.server.setting;
 
+import dev.partita.base.arn.Arn;
 import dev.partita.engine.testcontrol.AwsHabits;
 import dev.partita.storage.Durability;
 import java.nio.file.Path;
@@ -82,6 +83,11 @@ public final class Settings {
               "us-east-1")
           .option("NAME", "Default: {default}.")
           .reference("the region in ARNs; clients may use any");
+
+  public static final Setting<String> ACCOUNT_ID =
+      define("account-id", Parser.text("[0-9]{12}", "is not twelve digits"), Arn.DEFAULT_ACCOUNT)
+          .option("ID", "The account in the ARNs of a new database.")
+          .reference("the [account in ARNs](#account); fixed when the database is created");
 
   public static final Setting<String> REGIONS =
       define("regions", Parser.TEXT, "")

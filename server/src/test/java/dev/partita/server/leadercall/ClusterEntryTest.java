@@ -3,16 +3,22 @@ package dev.partita.server.leadercall;
 import static dev.partita.server.leadercall.ScriptedTransport.LOST;
 import static dev.partita.server.leadercall.ScriptedTransport.NOT_REACHED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.partita.base.Clock;
 import dev.partita.base.ClusterId;
 import dev.partita.base.Formats;
+import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
+import dev.partita.base.Transport;
 import dev.partita.base.Transport.Reply;
 import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterEntry;
 import dev.partita.server.cluster.ClusterMember;
+import dev.partita.storage.DataDirectory;
+import dev.partita.storage.DataDirectoryException;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.nio.file.Path;
@@ -40,6 +46,44 @@ class ClusterEntryTest {
             .integer(9, Formats.CURRENT.newest())
             .toRecord();
     return FieldReader.ofRecord(transport.deliver(PeerMessage.JOIN.kind(), question)).integer(1, 0);
+  }
+
+  private static ClusterEntry entry(String node, String account, Transport transport) {
+    List<ClusterMember> members =
+        List.of(ClusterMember.parse("here=127.0.0.1:1"), ClusterMember.parse("new=127.0.0.1:3"));
+    return new ClusterEntry(
+        new ClusterConfiguration(
+            new ClusterId("test"), new NodeId(node), members, 1_000, Duration.ofMinutes(1), null),
+        account,
+        Formats.CURRENT,
+        transport,
+        Clock.SYSTEM,
+        RandomSource.SYSTEM);
+  }
+
+  @Test
+  void onlyANodeOfTheSameAccountJoins(@TempDir Path leader, @TempDir Path empty)
+      throws InterruptedException {
+    Transport toLeader =
+        new Transport() {
+          @Override
+          public void send(NodeId to, Request request, ReplyCallback callback) {
+            callback.replied(new Reply.Answer(transport.deliver(request.kind(), request.body())));
+          }
+
+          @Override
+          public void receive(int kind, Receiver receiver) {}
+        };
+    try (FakeMetadata metadata = new FakeMetadata(leader);
+        DataDirectory directory = DataDirectory.open(empty)) {
+      entry("here", "123456789012", transport).know(metadata.catalog());
+      ClusterEntry stranger = entry("new", "000000000000", toLeader);
+      assertEquals(
+          "cluster test has account-id 123456789012, but this node has 000000000000",
+          assertThrows(DataDirectoryException.class, () -> stranger.enter(directory)).getMessage());
+      assertNull(metadata.catalog().membership().find(new NodeId("new")));
+      assertEquals(1, entry("new", "123456789012", toLeader).enter(directory).incarnation());
+    }
   }
 
   @Test

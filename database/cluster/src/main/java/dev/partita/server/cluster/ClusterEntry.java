@@ -6,6 +6,7 @@ import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Transport;
 import dev.partita.base.Version;
+import dev.partita.base.arn.Arn;
 import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.leadercall.CallResult;
 import dev.partita.engine.leadercall.LeaderCall;
@@ -65,7 +66,7 @@ public final class ClusterEntry {
   private static final int ZONE = 2;
   private static final int HOST = 3;
   private static final int PORT = 4;
-  private static final int FOUNDERS = 5;
+  static final int FOUNDERS = 5;
   private static final int DIRECTORY = 6;
 
   /** Of a node that has data and wants to know whether it still belongs to the cluster. */
@@ -74,24 +75,27 @@ public final class ClusterEntry {
   private static final int OLDEST_FORMAT = 8;
   private static final int NEWEST_FORMAT = 9;
 
+  /** Also a field of answers. Missing before format 8, which means the default. */
+  private static final int ACCOUNT = 10;
+
   // Fields of answers.
-  private static final int STATE = 1;
-  private static final int INCARNATION = 2;
+  static final int STATE = 1;
+  static final int INCARNATION = 2;
 
   /** What the cluster writes; of a node without one the newest that it reads. */
-  private static final int FORMAT = 3;
+  static final int FORMAT = 3;
 
   /** Of a node that can read that. */
-  private static final int VERSION = 4;
+  static final int VERSION = 4;
 
   /** The cluster id; missing while it is undecided, and in responses of format 2 nodes. */
-  private static final int IDENTITY = 6;
+  static final int IDENTITY = 6;
 
   /** Without a cluster, or just founding one with the nodes of {@link #FOUNDERS}. */
   private static final int NO_CLUSTER = 1;
 
   /** In a cluster that cannot take anybody now. */
-  private static final int LATER = 2;
+  static final int LATER = 2;
 
   private static final int JOINED = 3;
   private static final int STILL_MEMBER = 4;
@@ -100,7 +104,13 @@ public final class ClusterEntry {
   /** The node does not read what the cluster writes. */
   private static final int OTHER_FORMAT = 6;
 
+  private static final int OTHER_ACCOUNT = 7;
+
+  /** The first format whose nodes compare accounts. */
+  private static final int ACCOUNT_FORMAT = 8;
+
   private final ClusterConfiguration configuration;
+  private final String account;
   private final Formats formats;
   private final Transport transport;
   private final Clock clock;
@@ -132,7 +142,19 @@ public final class ClusterEntry {
       Transport transport,
       Clock clock,
       RandomSource random) {
+    this(configuration, Arn.DEFAULT_ACCOUNT, formats, transport, clock, random);
+  }
+
+  /** The same, for a node that forms a cluster only with others of its {@code account}. */
+  public ClusterEntry(
+      ClusterConfiguration configuration,
+      String account,
+      Formats formats,
+      Transport transport,
+      Clock clock,
+      RandomSource random) {
     this.configuration = configuration;
+    this.account = account;
     this.formats = formats;
     this.transport = transport;
     this.clock = clock;
@@ -140,10 +162,6 @@ public final class ClusterEntry {
     this.directory = random.nextLong();
     transport.receive(KIND, (_, request, responder) -> answer(request, responder));
   }
-
-  /** What another node has answered. */
-  private record Answer(
-      int state, int incarnation, String founders, int format, String version, String identity) {}
 
   /**
    * Finds this node's place, and stores it in its directory. Waits as long as the others that it
@@ -183,9 +201,9 @@ public final class ClusterEntry {
   /** Asks others, if they are there already. */
   private void checkStillBelongs(ClusterSeat seat) throws InterruptedException {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Map<NodeId, Answer> answers = askAll(seat.incarnation());
-      for (Answer answer : answers.values()) {
-        if (answer.state == REMOVED) {
+      Map<NodeId, EntryAnswer> answers = askAll(seat.incarnation());
+      for (EntryAnswer answer : answers.values()) {
+        if (answer.state() == REMOVED) {
           throw new DataDirectoryException(
               ("node %s was removed from cluster %s, or replaced. To add it again, move its"
                       + " data directory aside, and keep that until"
@@ -205,19 +223,22 @@ public final class ClusterEntry {
     long nextReport = clock.monotonicNanos() + REPORT_AFTER.toNanos();
     List<String> reported = List.of();
     while (true) {
-      Map<NodeId, Answer> answers = askAll(0);
-      for (Answer answer : answers.values()) {
-        if (answer.state == JOINED) {
-          LOGGER.info("This node joins cluster {}", configuration.cluster());
-          directory.raiseFormat(answer.format);
-          identityOf(answer.identity).write(directory);
-          return seat(answer.incarnation, Founding.NO);
+      Map<NodeId, EntryAnswer> answers = askAll(0);
+      for (EntryAnswer answer : answers.values()) {
+        if (answer.state() != NO_CLUSTER && answer.state() != LATER) {
+          answer.checkAccount(configuration.cluster(), account);
         }
-        if (answer.state == OTHER_FORMAT) {
+        if (answer.state() == JOINED) {
+          LOGGER.info("This node joins cluster {}", configuration.cluster());
+          directory.raiseFormat(answer.format());
+          identityOf(answer.identity()).write(directory);
+          return seat(answer.incarnation(), Founding.NO);
+        }
+        if (answer.state() == OTHER_FORMAT) {
           throw new DataDirectoryException(
               "cluster %s has format %d, and this version reads %d: use Partita %s"
                   .formatted(
-                      configuration.cluster(), answer.format, formats.newest(), answer.version),
+                      configuration.cluster(), answer.format(), formats.newest(), answer.version()),
               null);
         }
       }
@@ -249,6 +270,10 @@ public final class ClusterEntry {
     }
   }
 
+  static String accountOf(FieldReader fields) {
+    return fields.text(ACCOUNT).isEmpty() ? Arn.DEFAULT_ACCOUNT : fields.text(ACCOUNT);
+  }
+
   private ClusterIdentity identityOf(String text) {
     return text.isEmpty()
         ? ClusterIdentity.ofName(configuration.cluster())
@@ -256,9 +281,12 @@ public final class ClusterEntry {
   }
 
   /** The founder with the lowest name chooses the id; null until it has. */
-  private @Nullable ClusterIdentity foundingIdentity(Map<NodeId, Answer> answers) {
+  private @Nullable ClusterIdentity foundingIdentity(Map<NodeId, EntryAnswer> answers) {
     String chosen =
-        answers.values().stream().map(Answer::identity).max(Comparator.naturalOrder()).orElse("");
+        answers.values().stream()
+            .map(EntryAnswer::identity)
+            .max(Comparator.naturalOrder())
+            .orElse("");
     if (!chosen.isEmpty() || formats.newest() < ClusterIdentity.FORMAT) {
       return identityOf(chosen);
     }
@@ -286,18 +314,20 @@ public final class ClusterEntry {
   }
 
   /** What keeps this node from founding the cluster, in words. */
-  private List<String> missing(Map<NodeId, Answer> answers) {
+  private List<String> missing(Map<NodeId, EntryAnswer> answers) {
     List<String> missing = new ArrayList<>();
     for (ClusterMember other : configuration.others()) {
-      Answer answer = answers.get(other.id());
+      EntryAnswer answer = answers.get(other.id());
       if (answer == null) {
         missing.add(other.id() + " is unreachable");
-      } else if (answer.state == LATER) {
+      } else if (answer.state() == LATER) {
         missing.add(other.id() + " is starting, or its cluster has no quorum");
-      } else if (!answer.founders.equals(founders())) {
-        missing.add(other.id() + " is configured for nodes " + answer.founders);
-      } else if (answer.format != formats.newest()) {
-        missing.add(other.id() + " has another version, Partita " + answer.version);
+      } else if (!answer.founders().equals(founders())) {
+        missing.add(other.id() + " is configured for nodes " + answer.founders());
+      } else if (!answer.account().equals(account)) {
+        missing.add(other.id() + " has account-id " + answer.account());
+      } else if (answer.format() != formats.newest()) {
+        missing.add(other.id() + " has another version, Partita " + answer.version());
       }
     }
     return missing;
@@ -315,8 +345,10 @@ public final class ClusterEntry {
    *
    * @param incarnation 0 if this node wants to join
    */
-  private Map<NodeId, Answer> askAll(int incarnation) throws InterruptedException {
+  private Map<NodeId, EntryAnswer> askAll(int incarnation) throws InterruptedException {
     ClusterMember self = configuration.self();
+    // An older leader ignores the account, but rejects the format.
+    int oldest = account.equals(Arn.DEFAULT_ACCOUNT) ? formats.oldest() : ACCOUNT_FORMAT;
     byte[] question =
         new FieldWriter()
             .text(NODE, self.id().text())
@@ -326,29 +358,21 @@ public final class ClusterEntry {
             .text(FOUNDERS, founders())
             .integer(DIRECTORY, directory)
             .integer(OWN_INCARNATION, incarnation)
-            .integer(OLDEST_FORMAT, formats.oldest())
+            .integer(OLDEST_FORMAT, oldest)
             .integer(NEWEST_FORMAT, formats.newest())
+            .text(ACCOUNT, account)
             .toRecord();
     List<ClusterMember> others = configuration.others();
     CountDownLatch replies = new CountDownLatch(others.size());
-    Map<NodeId, Answer> answers = new TreeMap<>();
+    Map<NodeId, EntryAnswer> answers = new TreeMap<>();
     for (ClusterMember other : others) {
       transport.send(
           other.id(),
           new Transport.Request(KIND, question, ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
           reply -> {
             if (reply instanceof Transport.Reply.Answer(byte[] body)) {
-              FieldReader fields = FieldReader.ofRecord(body);
               synchronized (answers) {
-                answers.put(
-                    other.id(),
-                    new Answer(
-                        (int) fields.integer(STATE, LATER),
-                        (int) fields.integer(INCARNATION, 1),
-                        fields.text(FOUNDERS),
-                        (int) fields.integer(FORMAT, 0),
-                        fields.text(VERSION),
-                        fields.text(IDENTITY)));
+                answers.put(other.id(), EntryAnswer.read(body));
               }
             }
             replies.countDown();
@@ -377,6 +401,10 @@ public final class ClusterEntry {
     TableCatalog known = catalog;
     if (known == null) {
       responder.answer(later());
+      return;
+    }
+    if (!accountOf(question).equals(account)) {
+      responder.answer(answer(OTHER_ACCOUNT, known.format()).toRecord());
       return;
     }
     // The stale leader may be the asking node, which has lost its data. That node retries.
@@ -415,7 +443,8 @@ public final class ClusterEntry {
         .integer(STATE, state)
         .integer(FORMAT, format)
         .text(VERSION, Version.text())
-        .text(IDENTITY, identity);
+        .text(IDENTITY, identity)
+        .text(ACCOUNT, account);
   }
 
   private void join(FieldReader question, TableCatalog catalog, Transport.Responder responder) {

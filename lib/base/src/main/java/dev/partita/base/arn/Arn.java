@@ -12,6 +12,10 @@ public record Arn(
   public static final String PREFIX = "arn:";
 
   private static final int FIELDS = 6;
+
+  /** The account of a database that was given none. */
+  public static final String DEFAULT_ACCOUNT = "000000000000";
+
   private static final int ACCOUNT_DIGITS = 12;
 
   /** Returns null if {@code text} is not an ARN. */

@@ -1,0 +1,51 @@
+package dev.partita.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+
+/** A node in this process, and a client whose JSON has apostrophes for quotes. */
+final class LocalNode implements AutoCloseable {
+  private final Node node;
+  private final HttpClient http;
+
+  LocalNode(NodeConfiguration.Builder configuration) throws IOException {
+    node = Node.start(configuration.port(0).build());
+    http = HttpClient.newHttpClient();
+  }
+
+  /** Returns the body of the response, which must have this status. */
+  String call(int status, String operation, String json) {
+    HttpResponse<String> response =
+        send(
+            request("/")
+                .header("X-Amz-Target", "DynamoDB_20120810." + operation)
+                .header("Content-Type", "application/x-amz-json-1.0")
+                .header(
+                    "Authorization",
+                    "AWS4-HMAC-SHA256 Credential=key/20260101/us-east-1/dynamodb/aws4_request,"
+                        + " SignedHeaders=host, Signature=0")
+                .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))));
+    assertEquals(status, response.statusCode(), response.body());
+    return response.body();
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(
+        URI.create("http://127.0.0.1:" + node.address().getPort() + path));
+  }
+
+  private HttpResponse<String> send(HttpRequest.Builder request) {
+    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+    node.close();
+  }
+}
