@@ -7,10 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.ProgressFile;
+import dev.partita.backup.archive.ProgressReader;
 import dev.partita.backup.job.RecordJson;
+import dev.partita.backup.store.MemoryStore;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,5 +49,37 @@ class ManifestFormatTest {
               .details()
               .database());
     }
+  }
+
+  @Test
+  void progressAppliesOnlyToItsManifestAndItsDamageIsReported(@TempDir Path directory)
+      throws Exception {
+    Manifest backup;
+    try (MemoryBackups backups = new MemoryBackups(directory)) {
+      backup = backups.service.archiver().backUp(backups.table(), "daily");
+    }
+    Manifest open =
+        new Manifest(
+            backup.id(),
+            Manifest.Kind.RECOVERY,
+            "window",
+            Manifest.State.OPEN,
+            backup.table(),
+            1,
+            backup.timeline().closeAt(5));
+    MemoryStore store = new MemoryStore();
+    ArchiveFiles files = new ArchiveFiles(store, open.id());
+    String database = open.table().details().database();
+    ProgressFile.Entry entry = new ProgressFile.Entry(files.writeManifest(open, 1), 9, List.of());
+    new ProgressFile(store, database).write(Map.of(open.id(), entry));
+    assertEquals(9, files.readManifest().timeline().closed());
+
+    files.writeManifest(open, 2);
+    assertEquals(5, files.readManifest().timeline().closed());
+
+    store.objects.put("progress/" + database, new byte[3]);
+    List<String> problems = new ArrayList<>();
+    assertEquals(5, files.readManifest(new ProgressReader(problems::add)).timeline().closed());
+    assertTrue(problems.getFirst().contains("progress/" + database + " is corrupt"));
   }
 }

@@ -16,9 +16,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The objects of one archive: {@code manifests/ID/VERSION} and {@code data/ID/RUN/NUMBER}. */
 public record ArchiveFiles(ObjectStore store, String id) {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ArchiveFiles.class);
   private static final String MANIFESTS = "manifests/";
   private static final ChecksumHeader HEADER = new ChecksumHeader("partita-archive 1");
   private static final int MANIFEST_BYTES_MAX = 1 << 20;
@@ -108,10 +111,17 @@ public record ArchiveFiles(ObjectStore store, String id) {
 
   /** The newest stored manifest; null if there is none. */
   public @Nullable Manifest readManifest() throws IOException {
+    return readManifest(new ProgressReader(damage -> LOGGER.warn("{}", damage)));
+  }
+
+  /** The same with a reader that serves many archives. */
+  public @Nullable Manifest readManifest(ProgressReader progress) throws IOException {
     for (int attempt = 1; ; attempt++) {
       List<String> keys = listManifests();
       try {
-        return keys.isEmpty() ? null : readManifest(keys.getLast());
+        return keys.isEmpty()
+            ? null
+            : progress.advance(store, keys.getLast(), readManifest(keys.getLast()));
       } catch (PermanentFailure unreadable) {
         // A running server may have replaced it since the listing.
         if (attempt == READ_ATTEMPTS) {

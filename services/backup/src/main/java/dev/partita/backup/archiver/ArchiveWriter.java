@@ -4,17 +4,21 @@ import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.ArchiveRecord;
 import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Run;
 import dev.partita.backup.archive.RunWriter;
 import dev.partita.backup.archive.Timeline;
+import dev.partita.backup.job.RecordJson;
 import dev.partita.base.RandomSource;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The right to change one archive. Files are uploaded first, then the copy of the manifest, then
@@ -26,6 +30,10 @@ final class ArchiveWriter {
   private final long token = (RandomSource.SYSTEM.nextLong() >>> 1) | 1;
   private volatile boolean deposed;
   private boolean verified;
+  private long commits;
+
+  /** The last commit; null if the store's newest manifest may differ from it. */
+  private @Nullable ArchiveRecord stored;
 
   /** Claims an archive. */
   ArchiveWriter(Archives archives, String id) throws IOException {
@@ -110,6 +118,7 @@ final class ArchiveWriter {
   }
 
   private synchronized ArchiveRecord commit(UnaryOperator<Manifest> change) throws IOException {
+    stored = null;
     Set<String> replaced = new HashSet<>();
     ArchiveRecord committed =
         archives
@@ -129,7 +138,40 @@ final class ArchiveWriter {
     for (String key : replaced) {
       files().store().delete(key);
     }
+    // A deposed leader may still upload a manifest with the version of the first commit.
+    stored = ++commits > 1 ? committed : null;
     return committed;
+  }
+
+  /** The entry that turns the stored manifest into {@code next}; null if more than time differs. */
+  synchronized ProgressFile.@Nullable Entry progressTo(Manifest next) throws IOException {
+    if (stored == null || stored.copy() == null) {
+      return null;
+    }
+    ProgressFile.Entry entry =
+        new ProgressFile.Entry(stored.copy(), next.timeline().closed(), next.timeline().skews());
+    return Arrays.equals(RecordJson.write(entry.advance(stored.manifest())), RecordJson.write(next))
+        ? entry
+        : null;
+  }
+
+  /** Records progress that is in the store, unless another manifest has replaced its subject. */
+  synchronized Manifest advance(ProgressFile.Entry entry, UnaryOperator<Timeline> closing)
+      throws IOException {
+    return archives
+        .records()
+        .update(
+            id,
+            record -> {
+              checkOwner(record);
+              Manifest manifest = record.manifest();
+              return stored != null
+                      && entry.copy().equals(record.copy())
+                      && manifest.state() == Manifest.State.OPEN
+                  ? record.with(manifest.with(closing.apply(manifest.timeline())))
+                  : record;
+            })
+        .manifest();
   }
 
   /**
@@ -154,6 +196,8 @@ final class ArchiveWriter {
 
   /** Changes only the record, so it works on a full store. Invalidates commits in flight. */
   synchronized ArchiveRecord record(UnaryOperator<Timeline> change) throws IOException {
+    // Every sweep gets here, so a lost or damaged manifest of an idle table is replaced.
+    stored = null;
     return archives
         .records()
         .update(

@@ -6,8 +6,10 @@ import dev.partita.backup.archive.ArchivedTable;
 import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archive.Dating;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archive.Skew;
+import dev.partita.backup.archive.TableDetails;
 import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.disaster.DatabaseRecorder;
 import dev.partita.backup.job.EngineAccess;
@@ -59,6 +61,12 @@ public final class Archiver implements AutoCloseable {
 
   /** Backups that a request has subscribed for and not yet recorded. */
   private final Set<String> starting = ConcurrentHashMap.newKeySet();
+
+  /** Archives for which a caller waits, so their next upload is not batched. */
+  private final Set<String> urgent = ConcurrentHashMap.newKeySet();
+
+  private final Object progressLock = new Object();
+  private @Nullable IdleProgress progress;
 
   /** An archiver whose archives do not name their database. */
   public Archiver(
@@ -216,13 +224,40 @@ public final class Archiver implements AutoCloseable {
     }
   }
 
-  private long monotonicMillis() {
+  long monotonicMillis() {
     return groupClock().monotonicNanos() / 1_000_000;
   }
 
   /** Uploads the changes of an archive now. */
   public void wake(String id) {
+    urgent.add(id);
     followers.wake(id);
+  }
+
+  boolean takeUrgency(String id) {
+    return urgent.remove(id);
+  }
+
+  /** Where an archive reports that its table is idle; null if it must upload manifests. */
+  @Nullable IdleProgress progress(Manifest manifest) throws IOException {
+    TableDetails details = manifest.table().details();
+    if (details == null
+        || manifest.kind() == Manifest.Kind.USER
+        || catalog().format() < ProgressFile.FORMAT) {
+      return null;
+    }
+    synchronized (progressLock) {
+      if (progress == null) {
+        ProgressFile file =
+            new ProgressFile(archives.files(manifest.id()).store(), details.database());
+        progress = new IdleProgress(file, this::monotonicMillis);
+      }
+      return progress;
+    }
+  }
+
+  int tablesWithRecovery() {
+    return restorableMillis.size();
   }
 
   /** Deletes an archive; its files go when no job reads them. */
@@ -314,6 +349,11 @@ public final class Archiver implements AutoCloseable {
     ArchiveFiles files = archives.files(id);
     files.delete(files.listManifests());
     files.delete(files.listData());
+    Manifest manifest = archives.own(id);
+    IdleProgress idle = manifest == null ? null : progress(manifest);
+    if (idle != null) {
+      idle.remove(id);
+    }
     archives.records().delete(id);
   }
 
@@ -335,6 +375,7 @@ public final class Archiver implements AutoCloseable {
   }
 
   synchronized @Nullable ArchiveWriter release(String id) {
+    urgent.remove(id);
     return writers.remove(id);
   }
 

@@ -1,6 +1,7 @@
 package dev.partita.backup.archiver;
 
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Timeline;
@@ -17,6 +18,7 @@ import dev.partita.model.api.TableStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,17 @@ final class Follower implements Workers.Step {
 
   /** The last moment of a table that is being deleted; 0 before. */
   private long finalTime;
+
+  private boolean isUrgent;
+  private @Nullable Offer offer;
+
+  /** The progress of an idle table that waits for a shared upload. */
+  private record Offer(
+      IdleProgress progress,
+      long upload,
+      ProgressFile.Entry entry,
+      UnaryOperator<Timeline> closing,
+      long nextMillis) {}
 
   Follower(Archiver archiver, TableFeed feed, int tableId, String id) {
     this.archiver = archiver;
@@ -82,6 +95,12 @@ final class Follower implements Workers.Step {
 
   private long follow(TableDescriptor table, Subscription subscription, Manifest manifest)
       throws IOException {
+    isUrgent = archiver.takeUrgency(id);
+    Offer waiting = offer;
+    offer = null;
+    if (waiting != null && !isUrgent) {
+      return publish(waiting);
+    }
     archiver.maintain(id);
     if (table.status() == TableStatus.DELETING && finalTime == 0) {
       finalTime = feed.cut();
@@ -101,7 +120,21 @@ final class Follower implements Workers.Step {
     }
     boolean sealing =
         !next.timeline().bases().isEmpty() && (finalTime != 0 || !next.timeline().isRestorable());
+    if (offer != null) {
+      return 0;
+    }
     return sealing ? SEALING_MILLIS : INTERVAL_MILLIS;
+  }
+
+  /** The latest restorable time advances only after the store has it. */
+  private long publish(Offer waiting) throws IOException {
+    long waitMillis = waiting.progress.publish(waiting.upload);
+    if (waitMillis > 0) {
+      offer = waiting;
+      return waitMillis;
+    }
+    archiver.observe(tableId, archiver.writer(id).advance(waiting.entry, waiting.closing));
+    return Math.max(0, waiting.nextMillis - archiver.monotonicMillis());
   }
 
   private Manifest upload(Manifest manifest) throws IOException {
@@ -136,11 +169,21 @@ final class Follower implements Workers.Step {
       }
     }
     TableDescriptor table = feed.table();
-    return store(
-        writer,
-        reader,
-        rows,
-        present -> close(present.with(closing.apply(present.timeline())), table, reader));
+    UnaryOperator<Manifest> change =
+        present -> close(present.with(closing.apply(present.timeline())), table, reader);
+    if (rows.isEmpty() && !isUrgent && finalTime == 0 && manifest.timeline().isRestorable()) {
+      // Closing may have recorded a skew.
+      Manifest present = Objects.requireNonNullElse(archiver.archives().own(id), manifest);
+      ProgressFile.Entry entry = writer.progressTo(change.apply(present));
+      IdleProgress progress = entry == null ? null : archiver.progress(present);
+      if (entry != null && progress != null) {
+        reader.confirm();
+        long nextMillis = archiver.monotonicMillis() + INTERVAL_MILLIS;
+        offer = new Offer(progress, progress.offer(id, entry), entry, closing, nextMillis);
+        return present;
+      }
+    }
+    return store(writer, reader, rows, change);
   }
 
   private static int bytes(@Nullable Item image) {

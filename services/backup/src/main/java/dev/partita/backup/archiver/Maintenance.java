@@ -33,6 +33,9 @@ final class Maintenance implements Workers.Step {
    */
   private static final long SWEEP_INTERVAL_MILLIS = 600_000;
 
+  /** All idle archives together get one sweep in this time, on average. */
+  private static final long IDLE_SWEEP_MILLIS = 60_000;
+
   /** A merge overtakes one that is this many times larger. */
   private static final int OVERTAKING_RATIO = 4;
 
@@ -49,6 +52,7 @@ final class Maintenance implements Workers.Step {
   private boolean hasGarbage = true;
 
   private long sweptMillis;
+  private List<Run> sweptChanges = List.of();
 
   Maintenance(Archiver archiver, String id) {
     this.archiver = archiver;
@@ -105,11 +109,12 @@ final class Maintenance implements Workers.Step {
     }
     long now = archiver.clock().wallMillis();
     if (merges.isEmpty()
-        && (hasGarbage || Math.abs(now - sweptMillis) >= SWEEP_INTERVAL_MILLIS)
+        && (hasGarbage || Math.abs(now - sweptMillis) >= sweepIntervalMillis(timeline))
         && !archiver.isBeingRead(id)) {
       sweep(writer, timeline);
       hasGarbage = false;
       sweptMillis = now;
+      sweptChanges = timeline.changes();
     }
     boolean compacted = compact(writer, timeline);
     if ((open && scan(writer, manifest)) || compacted) {
@@ -123,6 +128,12 @@ final class Maintenance implements Workers.Step {
     writer.sweep();
     archiver.settle(id);
     return Workers.DONE;
+  }
+
+  private long sweepIntervalMillis(Timeline timeline) {
+    return timeline.changes().equals(sweptChanges)
+        ? Math.max(SWEEP_INTERVAL_MILLIS, IDLE_SWEEP_MILLIS * archiver.tablesWithRecovery())
+        : SWEEP_INTERVAL_MILLIS;
   }
 
   /** Deletes garbage. If a file is lost, ends the archive, so that recovery takes a new base. */

@@ -3,6 +3,7 @@ package dev.partita.backup.restore;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.ProgressReader;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.base.HybridLogicalClock;
 import java.io.IOException;
@@ -37,9 +38,10 @@ public final class BackupAdmin {
     service.stores().require();
     List<Manifest> archives = new ArrayList<>();
     List<String> problems = new ArrayList<>();
+    ProgressReader progress = new ProgressReader(problems::add);
     for (String id : ArchiveFiles.ids(service.stores().archive())) {
       try {
-        Manifest manifest = service.archives().files(id).readManifest();
+        Manifest manifest = service.archives().files(id).readManifest(progress);
         if (manifest != null && manifest.state() != Manifest.State.DELETED) {
           archives.add(manifest);
         }

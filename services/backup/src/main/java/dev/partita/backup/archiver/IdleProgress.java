@@ -1,0 +1,67 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.archive.ArchiveFiles;
+import dev.partita.backup.archive.ProgressFile;
+import dev.partita.backup.job.PermanentFailure;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Batches the progress of idle archives into rate-limited uploads. Thread-safe; it blocks. */
+final class IdleProgress {
+  private static final Logger LOGGER = LoggerFactory.getLogger(IdleProgress.class);
+  static final long UPLOAD_INTERVAL_MILLIS = 2_000;
+
+  private final ProgressFile file;
+  private final LongSupplier monotonicMillis;
+  private final Map<String, ProgressFile.Entry> entries = new HashMap<>();
+  private long uploads;
+  private long dueMillis;
+
+  /** Keeps the previous leader's entries, which count until their archives are taken over. */
+  IdleProgress(ProgressFile file, LongSupplier monotonicMillis) throws IOException {
+    this.file = file;
+    this.monotonicMillis = monotonicMillis;
+    this.dueMillis = monotonicMillis.getAsLong();
+    try {
+      entries.putAll(file.read());
+    } catch (PermanentFailure damaged) {
+      LOGGER.warn("Replacing the progress of idle archives: {}", damaged.getMessage());
+    }
+    if (!entries.isEmpty()) {
+      entries.keySet().retainAll(new HashSet<>(ArchiveFiles.ids(file.store())));
+    }
+  }
+
+  /** Adds an entry to the next upload, and returns the number of that upload. */
+  synchronized long offer(String id, ProgressFile.Entry entry) {
+    entries.put(id, entry);
+    return uploads + 1;
+  }
+
+  /** Performs an upload if it is due. Returns 0 once it is stored, else the time to wait. */
+  synchronized long publish(long upload) throws IOException {
+    if (upload > uploads) {
+      long waitMillis = dueMillis - monotonicMillis.getAsLong();
+      if (waitMillis > 0) {
+        return waitMillis;
+      }
+      file.write(entries);
+      uploads++;
+      dueMillis = monotonicMillis.getAsLong() + UPLOAD_INTERVAL_MILLIS;
+    }
+    return 0;
+  }
+
+  /** Drops the entry of a deleted archive. It uploads nothing, so it works on a full store. */
+  synchronized void remove(String id) throws IOException {
+    entries.remove(id);
+    if (entries.isEmpty()) {
+      file.write(entries);
+    }
+  }
+}
