@@ -29,7 +29,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 
 /** Delivery to kinesalite, through crashes and outages. */
@@ -201,10 +203,14 @@ class KinesisDestinationTest {
     put("unseen", "x");
     enable(ARN);
     awaitStatus("ACTIVE");
-    put("last", "x");
+    AttributeValue bytes = AttributeValue.fromB(SdkBytes.fromUtf8String("abc"));
+    client.putItem(put -> put.tableName(table).item(item("p", string("last"), "v", bytes)));
     client.deleteTable(delete -> delete.tableName(table));
     Tables.awaitGone(client, table);
-    awaitEvent("INSERT last");
+    JsonTree last = awaitEvent("INSERT last");
+    // "abc" is YWJj in Base64.
+    assertEquals("WVdKag==", last.get("NewImage").get("v").get("B").text());
+    assertEquals(14, last.get("SizeBytes").number().intValue());
     assertEquals(Set.of("MODIFY a", "REMOVE a", "INSERT last"), events.keySet());
   }
 

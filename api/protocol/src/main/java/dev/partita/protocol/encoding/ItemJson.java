@@ -49,4 +49,11 @@ public final class ItemJson {
     buffer.items.write(item);
     return buffer.json.toBytes();
   }
+
+  /** Like {@link #encode}, with Base64 applied twice to binary values, as in Kinesis records. */
+  public static byte[] encodeBinaryTwice(Item item) {
+    JsonWriter json = new JsonWriter(1024);
+    new ItemWriter(json, /* encodesTwice= */ true).write(item);
+    return json.toBytes();
+  }
 }

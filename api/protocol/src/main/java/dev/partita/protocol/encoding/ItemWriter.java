@@ -4,6 +4,8 @@ import dev.partita.model.AttributeType;
 import dev.partita.model.Item;
 import dev.partita.model.ItemVisitor;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
 
 /** Writes the attributes of items while they are visited: {@code {"S":"text"}} and so on. */
 final class ItemWriter implements ItemVisitor {
@@ -19,10 +21,16 @@ final class ItemWriter implements ItemVisitor {
   private static final byte[] MAP_END = ascii("}}");
 
   private final JsonWriter json;
+  private final boolean encodesTwice;
   private boolean inSet;
 
   ItemWriter(JsonWriter json) {
+    this(json, /* encodesTwice= */ false);
+  }
+
+  ItemWriter(JsonWriter json, boolean encodesTwice) {
     this.json = json;
+    this.encodesTwice = encodesTwice;
   }
 
   private static byte[] ascii(String text) {
@@ -75,6 +83,15 @@ final class ItemWriter implements ItemVisitor {
 
   @Override
   public void binary(byte[] source, int offset, int length) {
+    if (encodesTwice) {
+      byte[] once = Base64.getEncoder().encode(Arrays.copyOfRange(source, offset, offset + length));
+      base64(once, 0, once.length);
+    } else {
+      base64(source, offset, length);
+    }
+  }
+
+  private void base64(byte[] source, int offset, int length) {
     if (inSet) {
       json.base64(source, offset, length);
     } else {

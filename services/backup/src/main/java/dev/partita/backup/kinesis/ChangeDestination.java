@@ -127,7 +127,8 @@ final class ChangeDestination extends BackupOperation<ChangeDestination.Request>
         request.streamArn,
         Status.ENABLING,
         request.precision(),
-        0);
+        0,
+        engine.catalog().format() >= Destination.ENCODES_TWICE_FORMAT);
   }
 
   private static Destination update(

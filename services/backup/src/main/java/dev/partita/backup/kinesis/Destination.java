@@ -15,9 +15,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param precision null if no request has set it
  * @param since the group time from which all partitions record for it; 0 if not yet known
+ * @param encodesTwice whether binary values are encoded in Base64 twice, as on AWS. The consumers
+ *     of a destination from an older format decode them once
  */
 record Destination(
-    String id, String streamArn, Status status, @Nullable Precision precision, long since) {
+    String id,
+    String streamArn,
+    Status status,
+    @Nullable Precision precision,
+    long since,
+    boolean encodesTwice) {
+  /** Older nodes would encode once, and drop the setting. */
+  static final int ENCODES_TWICE_FORMAT = 8;
+
   private static final String KIND = "kinesis";
 
   enum Status {
@@ -56,7 +66,8 @@ record Destination(
             Objects.requireNonNull(settings.get("stream")),
             Status.valueOf(Objects.requireNonNull(settings.get("status"))),
             precision == null ? null : Precision.valueOf(precision),
-            Long.parseLong(settings.getOrDefault("since", "0")));
+            Long.parseLong(settings.getOrDefault("since", "0")),
+            "twice".equals(settings.get("base64")));
       }
     }
     return null;
@@ -70,19 +81,22 @@ record Destination(
     if (precision != null) {
       settings.put("precision", precision.name());
     }
+    if (encodesTwice) {
+      settings.put("base64", "twice");
+    }
     subscriptions.removeIf(each -> each.kind().equals(KIND));
     subscriptions.add(new Subscription(id, KIND, /* oldImages= */ true, settings));
   }
 
   Destination with(Status next) {
-    return new Destination(id, streamArn, next, precision, since);
+    return new Destination(id, streamArn, next, precision, since, encodesTwice);
   }
 
   Destination with(Precision next) {
-    return new Destination(id, streamArn, status, next, since);
+    return new Destination(id, streamArn, status, next, since, encodesTwice);
   }
 
   Destination at(String subscription, long time) {
-    return new Destination(subscription, streamArn, status, precision, time);
+    return new Destination(subscription, streamArn, status, precision, time, encodesTwice);
   }
 }

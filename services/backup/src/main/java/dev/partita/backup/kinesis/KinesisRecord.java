@@ -36,11 +36,11 @@ record KinesisRecord(String partitionKey, byte[] data) {
       ChangeRecord change, TableDescriptor table, Destination destination, EngineAccess engine)
       throws IOException {
     // The JSON of an item can be 45 times its size, so check each image before it is copied.
-    byte[] newImage = encode(change.newImage());
+    byte[] newImage = encode(change.newImage(), destination);
     if (newImage.length > KinesisProducer.RECORD_BYTES_MAX) {
       return null;
     }
-    byte[] oldImage = encode(change.oldImage());
+    byte[] oldImage = encode(change.oldImage(), destination);
     if (oldImage.length > KinesisProducer.RECORD_BYTES_MAX) {
       return null;
     }
@@ -77,7 +77,7 @@ record KinesisRecord(String partitionKey, byte[] data) {
       }
       Item image = Objects.requireNonNull(change.hasItem() ? change.newImage() : change.oldImage());
       Item keys = ItemKeys.keyOf(table.keySchema(), image);
-      int size = write(json, "Keys", keys, encode(keys));
+      int size = write(json, "Keys", keys, encode(keys, destination));
       size += write(json, "NewImage", change.newImage(), newImage);
       size += write(json, "OldImage", change.oldImage(), oldImage);
       json.writeNumberField("SizeBytes", size);
@@ -89,8 +89,12 @@ record KinesisRecord(String partitionKey, byte[] data) {
     return record.bytes() <= KinesisProducer.RECORD_BYTES_MAX ? record : null;
   }
 
-  private static byte[] encode(@Nullable Item item) {
-    return item == null ? new byte[0] : ItemJson.encode(item);
+  /** Source: AWS, "Using Kinesis Data Streams to capture changes to DynamoDB". */
+  static byte[] encode(@Nullable Item item, Destination destination) {
+    if (item == null) {
+      return new byte[0];
+    }
+    return destination.encodesTwice() ? ItemJson.encodeBinaryTwice(item) : ItemJson.encode(item);
   }
 
   private static int write(JsonGenerator json, String name, @Nullable Item item, byte[] encoded)
