@@ -96,7 +96,14 @@ public final class Alarms {
     if (!tags.isEmpty() && !documents.exists(KIND, name)) {
       // Tags come first, because a retry after the alarm was stored counts as an update.
       Alarm.of(asked, null, arn(name), now());
-      storeTags(name, tags, List.of());
+      Parameters initial = withTags(null, tags, List.of());
+      documents.update(
+          TAGS,
+          name,
+          present ->
+              present == null && !documents.exists(KIND, name)
+                  ? Decision.write(initial)
+                  : Decision.keep());
     }
     Update<Alarm> update = change(name, present -> Alarm.of(asked, present, arn(name), now()));
     Alarm after = Objects.requireNonNull(update.after());
@@ -107,9 +114,20 @@ public final class Alarms {
     addToHistory(
         name, "created", Map.of("type", "Create", "createdAlarm", AlarmJson.configuration(after)));
     if (!tags.isEmpty()) {
-      // A concurrent request may have removed them as orphans.
-      changeTags(name, tags, List.of());
+      confirmTags(name, withTags(null, tags, List.of()));
     }
+  }
+
+  /** A concurrent request may have removed a new alarm's tags as orphans, or stored its own. */
+  private void confirmTags(String name, Parameters initial) {
+    documents.update(
+        TAGS,
+        name,
+        present ->
+            tags(present).entrySet().containsAll(initial.members().entrySet())
+                ? Decision.keep()
+                : Decision.write(initial));
+    removeOrphanedTags(name);
   }
 
   private interface Change {
@@ -274,26 +292,21 @@ public final class Alarms {
   }
 
   private Map<String, ?> changeTags(String name, List<Parameters> added, List<String> removed) {
-    storeTags(name, added, removed);
+    documents.update(TAGS, name, present -> Decision.write(withTags(present, added, removed)));
     // A concurrent deletion may have looked for tags before they were written.
     removeOrphanedTags(name);
     return Map.of();
   }
 
-  private void storeTags(String name, List<Parameters> added, List<String> removed) {
-    documents.update(
-        TAGS,
-        name,
-        present -> {
-          Map<String, Object> tags = tags(present);
-          added.forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
-          removed.forEach(tags::remove);
-          if (!added.isEmpty() && tags.size() > TAGS_MAX) {
-            throw new ServiceException(
-                Kind.INVALID_VALUE, "An alarm can have " + TAGS_MAX + " tags");
-          }
-          return Decision.write(new Parameters(tags));
-        });
+  private static Parameters withTags(
+      @Nullable Parameters present, List<Parameters> added, List<String> removed) {
+    Map<String, Object> tags = tags(present);
+    added.forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
+    removed.forEach(tags::remove);
+    if (!added.isEmpty() && tags.size() > TAGS_MAX) {
+      throw new ServiceException(Kind.INVALID_VALUE, "An alarm can have " + TAGS_MAX + " tags");
+    }
+    return new Parameters(tags);
   }
 
   private void setState(Parameters asked) {

@@ -162,8 +162,37 @@ class ConcurrentAlarmsTest {
   }
 
   @Test
+  void theLoserOfACreationAddsNoTags() {
+    cluster.before("put alarm-tags", () -> put(second, 2, "winner"));
+    put(first, 1, "loser");
+    assertEquals(List.of("winner"), tags());
+  }
+
+  @Test
+  void theWinnerOfACreationDropsTheTagsOfTheLoser() {
+    cluster.before(
+        "put alarm",
+        () -> {
+          cluster.unavailable.add("put alarm");
+          assertThrows(ServiceException.class, () -> put(second, 2, "loser"));
+          cluster.unavailable.clear();
+        });
+    put(first, 1, "winner");
+    assertEquals(List.of("winner"), tags());
+  }
+
+  @Test
+  void aCreationKeepsATagThatIsAddedBeforeItReturns() {
+    cluster.before("put alarm", () -> cluster.before("read alarm-tags", () -> tag(second, "y")));
+    put(first, 1, "x");
+    assertEquals(List.of("x", "y"), tags());
+  }
+
+  @Test
   void aRetriedCreationKeepsItsTags() {
-    cluster.before("put alarm", () -> cluster.unavailable.add("put alarm-tags"));
+    cluster.before(
+        "put alarm",
+        () -> cluster.unavailable.addAll(List.of("read alarm-tags", "put alarm-tags")));
     assertThrows(ServiceException.class, () -> put(first, 1, "x"));
     cluster.unavailable.clear();
     put(second, 1, "x");
