@@ -21,6 +21,9 @@ final class AlarmRules {
   /** An alarm and its state are stored in one item. */
   private static final int BYTES_MAX = 256 << 10;
 
+  /** Applies to metrics and to expressions separately. */
+  private static final int QUERIES_MAX = 10;
+
   private AlarmRules() {}
 
   /** Throws a {@link ServiceException} if the request must be rejected. */
@@ -47,6 +50,12 @@ final class AlarmRules {
     }
     require(
         alarm.structures("Dimensions").isEmpty(), "Dimensions must not be set if Metrics is set");
+    List<Parameters> all = alarm.structures("Metrics");
+    long metrics = all.stream().filter(query -> query.has("MetricStat")).count();
+    require(metrics <= QUERIES_MAX, "Too many metrics in alarm, maximum is " + QUERIES_MAX);
+    require(
+        all.size() - metrics <= QUERIES_MAX,
+        "Too many expressions in alarm, maximum is " + QUERIES_MAX);
     MetricQueries queries = new MetricQueries(alarm, "Metrics");
     queries.checkForAlarm();
     return queries.alarmPeriod();

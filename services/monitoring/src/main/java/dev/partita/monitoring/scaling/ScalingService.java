@@ -70,6 +70,14 @@ public final class ScalingService implements ServiceHandler.Service {
   @Override
   public Map<String, ?> execute(String operation, Parameters request) {
     Parameters asked = model.validate(operation, request);
+    if (asked.has("ScalableDimension")
+        && !asked.has("ResourceId")
+        && asked.texts("ResourceIds").isEmpty()) {
+      throw new ServiceException(
+          Kind.VALIDATION,
+          "Scalable dimension cannot be provided without "
+              + (operation.equals("DescribeScalableTargets") ? "resource IDs." : "a resource ID."));
+    }
     return switch (operation) {
       case "RegisterScalableTarget" -> {
         checkScalable(ScalableResource.of(asked));
