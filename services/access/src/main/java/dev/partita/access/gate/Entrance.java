@@ -1,6 +1,7 @@
 package dev.partita.access.gate;
 
 import dev.partita.http.HttpRequest;
+import dev.partita.http.query.StsForm;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +28,6 @@ enum Entrance {
   static final String ADMIN_PATH = "/_partita/";
 
   private static final String CBOR_PATH = "/service/GraniteServiceVersion20100801/operation/";
-  private static final String STS_VERSION = "2011-06-15";
   private static final int STS_BYTES_MAX = 64 << 10;
   private static final int OPERATION_LENGTH_MAX = 64;
   private static final Pattern STATIC_PATH =
@@ -87,7 +87,9 @@ enum Entrance {
         body.length == 0
             ? String.valueOf(request.header("authorization")).contains("/sts/")
             : body.length <= STS_BYTES_MAX
-                && STS_VERSION.equals(Form.parse(body, "Version"::equals).get("Version"));
+                && StsForm.matches(
+                    Form.parse(body, "Version"::equals).get("Version"),
+                    Form.parse(body, "Action"::equals).get("Action"));
     return isForTokens ? STS : CLOUDWATCH_FORM;
   }
 

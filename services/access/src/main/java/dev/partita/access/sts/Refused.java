@@ -1,5 +1,6 @@
 package dev.partita.access.sts;
 
+import dev.partita.http.query.StsForm;
 import org.jspecify.annotations.Nullable;
 
 /** An error of STS. */
@@ -20,8 +21,12 @@ final class Refused extends Exception {
   }
 
   static Refused unknown(String action) {
+    return unknown(action, StsForm.VERSION);
+  }
+
+  static Refused unknown(String action, String version) {
     return new Refused(
-        400, "InvalidAction", "Could not find operation " + action + " for version 2011-06-15");
+        400, "InvalidAction", "Could not find operation " + action + " for version " + version);
   }
 
   /** A member breaks a constraint of the API model. */

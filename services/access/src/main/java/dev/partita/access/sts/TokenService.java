@@ -18,6 +18,7 @@ import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
 import dev.partita.http.query.QueryXml;
+import dev.partita.http.query.StsForm;
 import dev.partita.iam.AccessRequest;
 import dev.partita.iam.ConditionKeys;
 import dev.partita.iam.Policy;
@@ -119,6 +120,10 @@ public final class TokenService implements RequestHandler {
           400, "InvalidParameterValue", "The request is malformed.", requestId);
     }
     try {
+      String version = form.getOrDefault("Version", "NO_VERSION_SPECIFIED");
+      if (!version.equals(StsForm.VERSION)) {
+        throw Refused.unknown(action, version);
+      }
       return QueryXml.STS.result(action, actions.execute(action, form), requestId);
     } catch (Refused refused) {
       return QueryXml.STS.error(

@@ -6,6 +6,7 @@ import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
 import dev.partita.http.Route;
 import dev.partita.http.RouteTable;
+import dev.partita.http.query.StsForm;
 import dev.partita.monitoring.wire.ServiceException.Kind;
 import java.io.IOException;
 import java.util.List;
@@ -35,9 +36,6 @@ public final class ServiceHandler implements RequestHandler {
 
   private static final String SCALING = "AnyScaleFrontendService.";
   private static final String PATH = "/service/GraniteServiceVersion20100801/operation/";
-
-  /** What forms for the Security Token Service have as their version. */
-  private static final String TOKENS_VERSION = "2011-06-15";
 
   private static final String FORM = "application/x-www-form-urlencoded";
 
@@ -160,7 +158,7 @@ public final class ServiceHandler implements RequestHandler {
       @Nullable Function<HttpRequest, HttpResponse> tokens) {
     try {
       Map<String, Object> members = protocol.read(request.body());
-      if (tokens != null && TOKENS_VERSION.equals(members.get("Version"))) {
+      if (tokens != null && StsForm.matches(members.get("Version"), members.get("Action"))) {
         return tokens.apply(request);
       }
       String operation = operation(request, request.header(TARGET), members);

@@ -26,6 +26,17 @@ class TokenServiceTest {
         server.iam("set-mode", Map.of("Mode", mode));
         assertEquals(ROOT, send(call(server, "GetCallerIdentity").signed(root, "sts")), mode);
         assertEquals(unknown("a&lt;b"), send(call(server, "a%3Cb").signed(root, "sts")), mode);
+        Call unversioned = Call.form(server.endpoint(), "Action=GetCallerIdentity");
+        assertEquals(
+            unknown("GetCallerIdentity")
+                .replace("version 2011-06-15", "version NO_VERSION_SPECIFIED"),
+            send(unversioned.signed(root, "sts")),
+            mode);
+        Call misdated = Call.form(server.endpoint(), "Action=AssumeRole&Version=2011-06-16");
+        assertEquals(
+            unknown("AssumeRole").replace("version 2011-06-15", "version 2011-06-16"),
+            send(misdated.signed(root, "sts")),
+            mode);
         // The service of a form that cannot be decoded is unknown, so its namespace may vary.
         for (String malformed : List.of("GetCallerIdentity&a=%", "GetCallerIdentity&Action=a")) {
           assertEquals(
