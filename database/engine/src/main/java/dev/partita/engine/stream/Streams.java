@@ -14,6 +14,7 @@ import dev.partita.model.api.GetShardIteratorRequest;
 import dev.partita.model.api.GetShardIteratorResponse;
 import dev.partita.model.api.ListStreamsRequest;
 import dev.partita.model.api.ListStreamsResponse;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -64,19 +65,30 @@ public final class Streams {
     return descriptions.describe(request);
   }
 
-  /** GetShardIterator without a timestamp. */
-  public CompletableFuture<GetShardIteratorResponse> iterator(GetShardIteratorRequest request) {
-    return positions
-        .find(request, serviceClock.wallMillis())
-        .thenApply(found -> new GetShardIteratorResponse(seal.seal(found)));
+  /**
+   * GetShardIterator.
+   *
+   * @param steps required for a request with a timestamp, which may read the disk
+   */
+  public CompletableFuture<GetShardIteratorResponse> iterator(
+      GetShardIteratorRequest request, @Nullable ReadSteps steps) {
+    long now = serviceClock.wallMillis();
+    CompletableFuture<ShardIterator> position =
+        request.timestampMillis() == null
+            ? positions.find(request, now)
+            : positions.findTime(request, now, Objects.requireNonNull(steps));
+    return position.thenApply(found -> new GetShardIteratorResponse(seal.seal(found)));
   }
 
-  /** GetShardIterator with a timestamp. May read the disk. */
+  /** GetShardIterator without a timestamp. */
+  public CompletableFuture<GetShardIteratorResponse> iterator(GetShardIteratorRequest request) {
+    return iterator(request, null);
+  }
+
+  /** The released name of {@link #iterator(GetShardIteratorRequest, ReadSteps)}. */
   public CompletableFuture<GetShardIteratorResponse> iteratorAtTime(
       GetShardIteratorRequest request, ReadSteps steps) {
-    return positions
-        .findTime(request, serviceClock.wallMillis(), steps)
-        .thenApply(found -> new GetShardIteratorResponse(seal.seal(found)));
+    return iterator(request, steps);
   }
 
   /** The stream from which an iterator reads; null if there is no such iterator. */
