@@ -18,7 +18,10 @@ public record StreamArn(String service, String tableName, String label) {
   /** Null if it is not the ARN of a stream. */
   public static @Nullable StreamArn parse(String arn) {
     Arn parsed = Arn.parse(arn);
-    if (parsed == null || parsed.partition().isEmpty() || parsed.service().isEmpty()) {
+    if (parsed == null
+        || parsed.partition().isEmpty()
+        || parsed.service().isEmpty()
+        || parsed.region().isEmpty()) {
       return null;
     }
     ResourcePath path = ResourcePath.parse(parsed.resource());

@@ -98,6 +98,8 @@ class StreamIteratorsTest extends StreamsFixture {
             table.arn().replace(":dynamodb:", ":DynamoDB:"))) {
       assertRefused(ErrorType.VALIDATION, "Invalid StreamArn", () -> table.describe(wrong));
     }
+    String regionless = table.arn().replaceFirst("dynamodb:[^:]+", "dynamodb:");
+    assertRefused(ErrorType.VALIDATION, "Invalid StreamArn", () -> table.describe(regionless));
     String missing = "Requested resource not found: Shard does not exist";
     Shard foreign = other.shards().getFirst();
     assertRefused(ErrorType.RESOURCE_NOT_FOUND, missing, () -> table.horizon(foreign));

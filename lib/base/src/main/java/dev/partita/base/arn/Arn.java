@@ -60,9 +60,13 @@ public record Arn(
     return slash < 0 ? "" : resource.substring(slash + 1);
   }
 
-  /** The DynamoDB resource; null for another service or a malformed path. */
+  /**
+   * The DynamoDB resource; null for another service, a malformed path or a missing region. Only a
+   * global table has no region.
+   */
   public @Nullable ResourcePath path() {
-    return isDynamoDb() ? ResourcePath.parse(resource) : null;
+    boolean lacksRegion = region.isEmpty() && !resourceType().equals("global-table");
+    return isDynamoDb() && !lacksRegion ? ResourcePath.parse(resource) : null;
   }
 
   /** The text that was parsed. */

@@ -69,6 +69,9 @@ class ArnTest {
       assertNull(ResourcePath.ofArn(HEAD + path), path);
     }
     assertNull(ResourcePath.ofArn(HEAD.replace("dynamodb", "s3") + "table/abc"));
+    assertNull(ResourcePath.ofArn(HEAD.replace("eu-west-1", "") + "table/abc"));
+    assertEquals(
+        "abc", ResourcePath.ofArn(HEAD.replace("eu-west-1", "") + "global-table/abc").id());
   }
 
   @Test
@@ -123,6 +126,9 @@ class ArnTest {
 
   private static @Nullable ResourcePath expectedPath(@Nullable Arn arn) {
     if (arn == null || !arn.service().equals("dynamodb")) {
+      return null;
+    }
+    if (arn.region().isEmpty() && !arn.resource().startsWith("global-table/")) {
       return null;
     }
     Matcher path = OF_ACCOUNT.matcher(arn.resource());
