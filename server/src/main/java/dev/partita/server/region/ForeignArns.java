@@ -22,14 +22,12 @@ import java.util.stream.Stream;
  */
 public final class ForeignArns implements Database {
   private final Database database;
-  private final String region;
   private final Set<String> others;
 
   /** Guards the {@code database} of {@code region}. */
   public ForeignArns(Database database, String region, List<String> others) {
     this.database = database;
-    this.region = region;
-    this.others = Set.copyOf(others);
+    this.others = Set.copyOf(others.stream().filter(other -> !other.equals(region)).toList());
   }
 
   @Override
@@ -44,8 +42,7 @@ public final class ForeignArns implements Database {
       if (arn != null && arn.isDynamoDb() && others.contains(arn.region())) {
         callback.failed(
             ApiError.validation(
-                "Invalid AWS region in ARN: the resource is in %s, but the request was sent to %s"
-                    .formatted(arn.region(), region)));
+                "1 validation error detected: Invalid AWS region in '" + text + "'"));
         return;
       }
     }

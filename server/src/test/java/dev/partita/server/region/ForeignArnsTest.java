@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class ForeignArnsTest {
   private static final String ARN = "arn:aws:dynamodb:eu-west-1:000000000000:table/Orders";
-  private static final String REFUSAL = "Invalid AWS region in ARN";
+  private static final String REFUSAL = "1 validation error detected: Invalid AWS region in 'arn:";
   private static final List<Sample> NAMING =
       List.of(
           new Sample("PutItem", "{'Item': {'TableName': {'S': 'x'}}, 'TableName': 'ARN'}"),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.List;
@@ -152,7 +153,12 @@ class BackupTest {
     states.forEach((time, items) ->
         assertEquals(items, backups.items(backups.startRestore(table, time)), time.toString()));
     for (Instant outside : List.of(earliest.minusSeconds(1), earliest.plusSeconds(3_600))) {
-      assertThrows(InvalidRestoreTimeException.class, () -> backups.startRestore(table, outside));
+      String message =
+          assertThrows(
+                  InvalidRestoreTimeException.class, () -> backups.startRestore(table, outside))
+              .awsErrorDetails()
+              .errorMessage();
+      assertTrue(message.endsWith("Z' for table '" + table + "'"), message);
     }
 
     backups.put(table, "last", "write");

@@ -68,6 +68,14 @@ class ExportTest {
   void anEmptyTableHasTheLayoutOfAws() throws Exception {
     ExportDescription export = jobs.run(exportOf(jobs.withRecovery(table)).s3Prefix(null));
     assertEquals(List.of(), jobs.exported(export));
+    assertNull(export.exportType());
+    assertEquals(
+        "FULL_EXPORT",
+        jobs.sdk()
+            .listExports(list -> list.tableArn(export.tableArn()))
+            .exportSummaries()
+            .getFirst()
+            .exportTypeAsString());
     String folder = "AWSDynamoDB/" + export.exportArn().replaceAll(".*/", "") + "/";
     assertEquals(0, Files.size(jobs.bucket().resolve(folder + "_started")));
     assertEquals(
@@ -275,6 +283,11 @@ class ExportTest {
             period
                 + "to time cannot be greater than the current time : "
                 + Instant.ofEpochSecond(2 * now))
+        .error(
+            EXPORT,
+            period(now, now),
+            period
+                + "from time should not be greater or equal to incremental export period to time")
         .error(EXPORT, period(now - 899, now), length + "less than 15 minutes")
         .error(EXPORT, period(now - 86_401, now), length + "greater than 24 hours")
         .error(

@@ -66,8 +66,9 @@ final class ControlChecks {
           "UpdateGlobalTable",
           "UpdateGlobalTableSettings" ->
           legacyGlobalTable();
-      case "DeleteResourcePolicy", "GetResourcePolicy", "ListTagsOfResource", "PutResourcePolicy" ->
-          own(byResourceArn());
+      case "DeleteResourcePolicy", "GetResourcePolicy", "PutResourcePolicy" ->
+          own(byArn("ResourceArn", ResourceArn.invalidForPolicy(members.text("ResourceArn"))));
+      case "ListTagsOfResource" -> own(byResourceArn());
       case "TagResource" -> checks.add(operation, byResourceArn(), requestTags());
       case "UntagResource" ->
           checks.add(operation, byResourceArn(), tagKeys(members.texts("TagKeys")));

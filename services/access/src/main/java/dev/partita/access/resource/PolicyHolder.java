@@ -42,7 +42,7 @@ record PolicyHolder(
   ResourcePolicy existingPolicy() {
     ResourcePolicy policy = policy();
     if (policy == null) {
-      throw notFound("Resource-based policy not found for the provided ResourceArn: " + sentArn);
+      throw notFound(sentArn);
     }
     return policy;
   }
@@ -54,9 +54,8 @@ record PolicyHolder(
     }
     if (policy() == null) {
       throw notFound(
-          "Resource-based policy not found for the provided ResourceArn: Requested update for"
-              + " policy with revision id %s, but table %s has no associated policy."
-                  .formatted(expected, table.name()));
+          "Requested update for policy with revision id %s, but table %s has no associated policy."
+              .formatted(expected, table.name()));
     }
     String revision = Long.toString(existingPolicy().revision());
     if (expected.equals(NO_POLICY)) {
@@ -79,7 +78,10 @@ record PolicyHolder(
     }
   }
 
-  private static ApiException notFound(String message) {
-    return new ApiException(new ApiError(ErrorType.POLICY_NOT_FOUND, message));
+  private static ApiException notFound(String detail) {
+    return new ApiException(
+        new ApiError(
+            ErrorType.POLICY_NOT_FOUND,
+            "Resource-based policy not found for the provided ResourceArn: " + detail));
   }
 }

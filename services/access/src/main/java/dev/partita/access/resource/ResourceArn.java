@@ -2,6 +2,7 @@ package dev.partita.access.resource;
 
 import dev.partita.base.arn.Arn;
 import dev.partita.base.arn.ResourcePath;
+import dev.partita.model.ErrorTexts;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,5 +29,13 @@ public record ResourceArn(
   /** The account of any well-formed ARN. */
   public static String accountOf(String arn) {
     return Objects.requireNonNull(Arn.parse(arn), arn).account();
+  }
+
+  /** The message with which the resource policy operations reject {@code text}. */
+  public static String invalidForPolicy(@Nullable String text) {
+    boolean hasPrefix = text != null && text.startsWith(Arn.PREFIX);
+    return ErrorTexts.INVALID_VALUES
+        + (hasPrefix ? "Invalid resource Arn: " : "ARNs must start with 'arn:': ")
+        + text;
   }
 }

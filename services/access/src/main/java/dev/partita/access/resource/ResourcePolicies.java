@@ -78,13 +78,11 @@ public final class ResourcePolicies {
   }
 
   private PolicyHolder find(String text) {
-    if (!text.startsWith("arn:")) {
-      throw ApiException.validation("Invalid ResourceArn: ARNs must start with 'arn:': " + text);
-    }
+
     ResourceArn arn = ResourceArn.parse(text);
     String name = arn == null ? null : arn.table();
     if (arn == null || name == null || !(arn.kind().isEmpty() || arn.kind().equals("stream"))) {
-      throw ApiException.invalidValues("Invalid ResourceArn: " + text);
+      throw ApiException.validation(ResourceArn.invalidForPolicy(text));
     }
     if (!arn.account().equals(identity.accountId())) {
       throw error(ErrorType.ACCESS_DENIED, "Access is denied");

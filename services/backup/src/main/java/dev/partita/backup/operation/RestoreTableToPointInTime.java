@@ -62,7 +62,7 @@ public final class RestoreTableToPointInTime
       service.archives().now(engine.feed(table));
       window = service.archives().window(table);
     }
-    RecoveryWindow.Moment moment = moment(window, request.millis);
+    RecoveryWindow.Moment moment = moment(window, request.millis, table.name());
     Manifest archive =
         window.archives().stream()
             .filter(each -> each.id().equals(moment.archiveId()))
@@ -77,7 +77,8 @@ public final class RestoreTableToPointInTime
         new Restores(service).start(archive, moment.time(), null, target, RestoreJob.Extras.NONE));
   }
 
-  private static RecoveryWindow.Moment moment(RecoveryWindow window, @Nullable Long millis) {
+  private static RecoveryWindow.Moment moment(
+      RecoveryWindow window, @Nullable Long millis, String table) {
     if (millis == null
         || (millis == window.latestMillis() && millis == window.millis(window.latest().time()))) {
       return window.latest();
@@ -103,7 +104,10 @@ public final class RestoreTableToPointInTime
                 : " must be within EarliestRestorableDateTime "
                     + quoted(window.earliestMillis())
                     + " and LatestRestorableDateTime "
-                    + quoted(window.latestMillis())));
+                    + quoted(window.latestMillis())
+                    + " for table '"
+                    + table
+                    + "'"));
   }
 
   private static String quoted(long millis) {

@@ -42,7 +42,8 @@ final class SettingsChanges {
       throw ReplicaRules.inUse(); // This replica has not caught up with an earlier change.
     }
     if (before.derived().enabledStream() != null && after.derived().enabledStream() == null) {
-      throw ApiException.validation("Disabling Stream is not allowed for a Global Table replica.");
+      throw ApiException.invalidValues(
+          "Disabling Stream is not allowed for a Global Table replica.");
     }
     boolean keepsKeys =
         Objects.equals(before.settings().kmsMasterKeyArn(), after.settings().kmsMasterKeyArn());

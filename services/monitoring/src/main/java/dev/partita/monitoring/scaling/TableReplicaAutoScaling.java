@@ -7,7 +7,6 @@ import dev.partita.engine.metadata.Member;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.engine.operation.OperationErrors;
 import dev.partita.engine.operation.table.ReplicaDescriptions;
 import dev.partita.engine.operation.table.schema.ReplicaRules;
 import dev.partita.engine.router.ServerIdentity;
@@ -169,7 +168,10 @@ public final class TableReplicaAutoScaling {
   private TableDescriptor find(String name) {
     TableDescriptor table = catalog.find(name);
     if (table == null) {
-      throw OperationErrors.tableNotFound(name);
+      throw new ApiException(
+          new ApiError(
+              ErrorType.RESOURCE_NOT_FOUND,
+              "Global table with name: '" + name + "' does not exist."));
     }
     return table;
   }

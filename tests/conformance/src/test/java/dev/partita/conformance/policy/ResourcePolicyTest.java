@@ -69,8 +69,10 @@ class ResourcePolicyTest {
     JsonNode stored = root.allowed("GetResourcePolicy", target);
     assertEquals(Account.quoted(Account.policy(reads)), stored.get("Policy").asText());
     assertEquals(first, stored.get("RevisionId").asText());
+    String prefix = "Resource-based policy not found for the provided ResourceArn: ";
     assertEquals(
-        "Requested policy update expecting none to be present for table "
+        prefix
+            + "Requested policy update expecting none to be present for table "
             + table
             + ", but a policy exists with revision id "
             + first
@@ -78,7 +80,19 @@ class ResourcePolicyTest {
         root.fails(NOT_FOUND, "PutResourcePolicy", put(arn, expecting("NO_POLICY"), reads)));
     String second = revision(expecting(first), allow("Query", arn, ACCOUNT));
     assertTrue(Long.parseLong(second) > Long.parseLong(first));
-    root.fails(NOT_FOUND, "DeleteResourcePolicy", target.replace("}", expecting(first) + "}"));
+    assertEquals(
+        prefix
+            + "Requested update for policy with revision id "
+            + first
+            + ", but the policy associated to target table %s has revision id %s."
+                .formatted(table, second),
+        root.fails(NOT_FOUND, "DeleteResourcePolicy", target.replace("}", expecting(first) + "}")));
+    assertEquals(
+        INVALID + "ARNs must start with 'arn:': x",
+        root.fails("ValidationException", "GetResourcePolicy", "{'ResourceArn':'x'}"));
+    assertEquals(
+        INVALID + "Invalid resource Arn: arn:aws:s3:::x",
+        root.fails("ValidationException", "GetResourcePolicy", "{'ResourceArn':'arn:aws:s3:::x'}"));
     assertEquals(second, root.allowed("DeleteResourcePolicy", target).get("RevisionId").asText());
     root.fails(NOT_FOUND, "GetResourcePolicy", target);
     assertEquals(

@@ -103,7 +103,7 @@ class RegionsTest {
         assertThrows(
             DynamoDbException.class, () -> regions.client(US).deleteTable(t -> t.tableName(arn)));
     assertEquals("ValidationException", refused.awsErrorDetails().errorCode());
-    assertTrue(refused.getMessage().contains("is in eu-west-1, but the request was sent to " + US));
+    assertTrue(refused.getMessage().contains("Invalid AWS region in 'arn:aws:dynamodb:eu-west-1:"));
     assertEquals(US, value(regions, US, "Same"));
   }
 

@@ -127,7 +127,11 @@ class ReplicaUpdatesTest {
         "Update global table operation failed because one or more replicas were not part of the"
             + " global table. Please retry the request without these replicas: [ap-south-1].";
     invalid(stranger, () -> pair.send(EU, deletion(AP)));
-    invalid(stranger, () -> twice.send(US, deletion(AP)));
+    String regional =
+        "Replica specified in the Replica Update or Replica Delete action of the request was not"
+            + " found.";
+    invalid(regional, () -> twice.send(US, deletion(AP)));
+    invalid(regional, () -> twice.send(US, reads(AP, 5)));
     invalid(
         stranger,
         () -> pair.send(US, override(AP, r -> r.tableClassOverride(TableClass.STANDARD))));
@@ -136,7 +140,7 @@ class ReplicaUpdatesTest {
             + " PAY_PER_REQUEST",
         () -> pair.send(US, reads(EU, 5)));
     invalid(
-        "Disabling Stream is not allowed for a Global Table replica.",
+        INVALID + "Disabling Stream is not allowed for a Global Table replica.",
         () -> pair.update(EU, r -> r.streamSpecification(s -> s.streamEnabled(false))));
     String source =
         "Replica cannot be deleted because it has acted as a source region for new replica(s) being"
@@ -293,6 +297,13 @@ class ReplicaUpdatesTest {
     assertEquals(50, table.describe(EU).onDemandThroughput().maxReadRequestUnits());
     assertNull(table.replica(US, EU).onDemandThroughputOverride());
     assertNull(table.replica(US, EU).replicaTableClassSummary());
+
+    table.send(US, override(EU, r -> r.onDemandThroughputOverride(o -> o.maxReadRequestUnits(9L))));
+    assertEquals(9, table.replica(US, EU).onDemandThroughputOverride().maxReadRequestUnits());
+    table.awaitRest(US);
+    table.send(
+        US, override(EU, r -> r.onDemandThroughputOverride(o -> o.maxReadRequestUnits(-1L))));
+    assertNull(table.replica(US, EU).onDemandThroughputOverride());
   }
 
   @Test
@@ -399,7 +410,7 @@ class ReplicaUpdatesTest {
     ReplicaUpdate delete = ReplicaUpdate.builder().delete(d -> d.regionName(EU)).build();
     refused(
         code,
-        missing,
+        "Global table not found: " + missing,
         () -> client.updateGlobalTable(r -> r.globalTableName("pair").replicaUpdates(delete)));
     String legacy =
         INVALID

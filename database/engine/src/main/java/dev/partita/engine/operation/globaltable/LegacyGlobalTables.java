@@ -121,7 +121,7 @@ public final class LegacyGlobalTables {
         update -> {
           throw update.replicas.stream().anyMatch(replica -> replica.create != null)
               ? unsupported()
-              : notFound("", update.name);
+              : notFound("Global table not found: ", update.name);
         });
   }
 

@@ -130,6 +130,13 @@ public final class Replicas {
     Control present = control;
     ReplicaRules.checkRegions(updates, own, present == null ? List.of() : present.regions());
     TableDescriptor table = ExistingTables.findLoaded(router, tableName);
+    ReplicaUpdate first = updates.getFirst();
+    if (table.replication() == null && (first.update() != null || first.delete() != null)) {
+      // Terraform recognizes a replica that is already deleted by this text.
+      throw ApiException.validation(
+          "Replica specified in the Replica Update or Replica Delete action of the request was not"
+              + " found.");
+    }
     if (present == null && table.replication() == null) {
       throw ReplicaRules.notMembers(List.of(own));
     }

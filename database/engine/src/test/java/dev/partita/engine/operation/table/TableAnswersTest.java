@@ -89,8 +89,7 @@ class TableAnswersTest {
             + "/stream/2026-01-01T00:00:00.000',"
             + "'SSEDescription':{'Status':'ENABLED','SSEType':'KMS',"
             + "'KMSMasterKeyArn':'arn:aws:kms:us-east-1:000000000000:alias/aws/dynamodb'},"
-            + "'TableClassSummary':{'TableClass':'STANDARD',"
-            + "'LastUpdateDateTime':1.7672256E9},'DeletionProtectionEnabled':true,"
+            + "'TableClassSummary':{'TableClass':'STANDARD'},'DeletionProtectionEnabled':true,"
             + "'OnDemandThroughput':{'MaxReadRequestUnits':9},"
             + "'WarmThroughput':{'ReadUnitsPerSecond':12000,'WriteUnitsPerSecond':4000,"
             + "'Status':'CREATING'}}}";
@@ -267,6 +266,7 @@ class TableAnswersTest {
     for (String arn :
         List.of(
             "arn:aws:dynamodb:table/abc",
+            ARN.replace("us-east-1", ""),
             ARN.replace(":table/", ":x:table/"),
             ARN.replace("us-east-1", "us/east"))) {
       refuses(
@@ -312,7 +312,7 @@ class TableAnswersTest {
     answers(
         "UpdateGlobalTable",
         name + ",'ReplicaUpdates':[{'Delete':{'RegionName':'x'}}]}",
-        notFound + doesNotExist);
+        notFound + "Global table not found: " + doesNotExist);
     answers("DescribeGlobalTableSettings", name + "}", notFound + doesNotExist);
     answers(
         "DescribeGlobalTable", name + "}", notFound + "Global table not found: " + doesNotExist);

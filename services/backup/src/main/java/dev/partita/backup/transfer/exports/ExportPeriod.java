@@ -60,6 +60,11 @@ record ExportPeriod(String archiveId, long from, long to, long fromMillis, long 
           "Incremental export period to time cannot be greater than the current time : "
               + Instant.ofEpochMilli(to));
     }
+    if (from >= to) {
+      throw invalid(
+          "Incremental export period from time should not be greater or equal to incremental"
+              + " export period to time");
+    }
     String difference = "Difference between export period from time and export period to time is ";
     if (to - from < LENGTH_MIN.toMillis()) {
       throw invalid(difference + "less than 15 minutes");

@@ -1,5 +1,7 @@
 package dev.partita.backup.transfer.exports;
 
+import static dev.partita.backup.transfer.exports.ExportRequest.ExportType.FULL_EXPORT;
+
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
@@ -120,12 +122,10 @@ public final class Exports extends TransferJobs<ExportJob> {
         request,
         "ExportSummaries",
         job -> arn == null || (table != null && table.tableId() == job.state().tableId()),
-        this::summary);
+        job -> summary(job, Objects.requireNonNullElse(job.request().type(), FULL_EXPORT)));
   }
 
-  private AnswerMembers summary(ExportJob job) {
-    ExportRequest.ExportType type =
-        Objects.requireNonNullElse(job.request().type(), ExportRequest.ExportType.FULL_EXPORT);
+  private AnswerMembers summary(ExportJob job, ExportRequest.@Nullable ExportType type) {
     return new AnswerMembers()
         .add("ExportArn", arn(job))
         .add("ExportStatus", job.state().status())
@@ -135,7 +135,8 @@ public final class Exports extends TransferJobs<ExportJob> {
   private AnswerMembers response(ExportJob job) {
     ExportRequest request = job.request();
     JobState state = job.state();
-    AnswerMembers members = state.addFailure(state.addTimes(summary(job)));
+    // As on AWS, only ListExports fills in the default type.
+    AnswerMembers members = state.addFailure(state.addTimes(summary(job, request.type())));
     request
         .target()
         .addTo(members, "S3Prefix")

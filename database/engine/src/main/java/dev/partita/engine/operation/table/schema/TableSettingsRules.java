@@ -48,7 +48,6 @@ public final class TableSettingsRules {
         ThroughputBounds.create(billingMode, request.onDemandThroughput(), null);
     WarmUnits.checkCreate(billingMode, read, write, request.warmThroughput(), null);
     Encryption encryption = encryption(request.sseSpecification(), new Encryption(null, null));
-    TableClass tableClass = request.tableClass();
     return new TableSettings(
         billingMode,
         read,
@@ -57,8 +56,8 @@ public final class TableSettingsRules {
         onDemand ? List.of(now) : List.of(),
         bounds,
         request.warmThroughput(),
-        tableClass,
-        tableClass == null ? 0 : now,
+        request.tableClass(),
+        /* tableClassUpdated= */ 0,
         encryption.type,
         encryption.keyArn,
         Boolean.TRUE.equals(request.deletionProtectionEnabled()),
@@ -176,6 +175,11 @@ public final class TableSettingsRules {
         encryption(
             request.sseSpecification(),
             new Encryption(present.sseType(), present.kmsMasterKeyArn()));
+    if (request.sseSpecification() != null
+        && encryption.type == null
+        && present.sseType() == null) {
+      throw ApiException.invalidValues("Table is already encrypted by default");
+    }
     TableClass tableClass = request.tableClass();
     return new TableSettings(
         billingMode,
