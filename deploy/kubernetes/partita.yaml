@@ -124,6 +124,10 @@ spec:
               value: /certificates/server.pem
             - name: PARTITA_TLS_KEY
               value: /certificates/server.key
+            # Backups: uncomment all three, and give the pods credentials for S3.
+            #- {name: PARTITA_OBJECT_STORE, value: s3}
+            #- {name: PARTITA_ARCHIVE_KEY_FILE, value: /certificates/archive.key}
+            #- {name: PARTITA_ARCHIVE_REJECT_PLAIN, value: "true"}
             - name: PARTITA_DATA
               value: /data/partita
             # Three quarters of the limit; the rest is for the system's cache of files.

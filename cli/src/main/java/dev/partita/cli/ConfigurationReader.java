@@ -12,6 +12,7 @@ import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.peer.certificate.CertificateFiles;
 import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
+import dev.partita.server.ObjectStoreWiring;
 import dev.partita.server.access.AccessSettings;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
@@ -91,6 +92,10 @@ final class ConfigurationReader {
     if (configuration.replicationGroups() > NodeConfiguration.REPLICATION_GROUPS_MAX
         && !configuration.errors().isEmpty()) {
       throw new ConfigurationException(configuration.errors());
+    }
+    errors.addAll(ObjectStoreWiring.encryptionErrors(configuration));
+    if (!errors.isEmpty()) {
+      throw new ConfigurationException(errors);
     }
     return configuration;
   }

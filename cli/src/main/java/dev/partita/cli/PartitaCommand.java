@@ -3,6 +3,7 @@ package dev.partita.cli;
 import dev.partita.base.Clock;
 import dev.partita.cli.backup.BackupCommand;
 import dev.partita.cli.bench.CompareCommand;
+import dev.partita.cli.bench.EncryptionRatesCommand;
 import dev.partita.cli.bench.RestoreRatesCommand;
 import dev.partita.cli.bench.YcsbCommand;
 import dev.partita.cli.cert.CertCommand;
@@ -129,6 +130,7 @@ public final class PartitaCommand {
             new CommandLine(new BenchCommand(environment))
                 .addSubcommand(new CompareCommand(surroundings))
                 .addSubcommand(new RestoreRatesCommand())
+                .addSubcommand(new EncryptionRatesCommand())
                 .addSubcommand(new YcsbCommand(environment)));
     commands.put("heat", () -> new HeatCommand(environment, surroundings));
     commands.put("admin", () -> new AdminCommand(environment));

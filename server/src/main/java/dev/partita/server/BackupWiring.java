@@ -50,6 +50,7 @@ record BackupWiring(BackupHost host, KinesisDestinations kinesis) implements Aut
         new BackupHost(
             access,
             () -> ObjectStoreWiring.open(configuration, directory),
+            ObjectStoreWiring.encryption(configuration),
             basics.scheduler(),
             new Features(kinesis, new ServerDescription(configuration)));
     host.start();

@@ -62,6 +62,7 @@ final class ConfigurationErrors {
     require(
         errors, node.eventLoops() >= 1, "eventLoops must be at least 1, is " + node.eventLoops());
     errors.addAll(node.backup().errors(node.dataDirectory()));
+    errors.addAll(ObjectStoreWiring.encryptionErrors(node));
     errors.addAll(node.audit() == null ? List.of() : node.audit().errors());
     if (node.dax() != null) {
       errors.addAll(node.dax().errors());

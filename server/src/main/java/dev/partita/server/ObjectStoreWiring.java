@@ -1,16 +1,22 @@
 package dev.partita.server;
 
+import dev.partita.backup.encryption.EncryptionSettings;
+import dev.partita.backup.encryption.KeyFile;
 import dev.partita.backup.store.FolderStores;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.backup.store.S3Stores;
 import dev.partita.backup.store.UnconfiguredStores;
 import dev.partita.base.Clock;
+import dev.partita.base.secret.SecretFiles;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
 import dev.partita.storage.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /** Selects the object stores of a node from its settings. */
 public final class ObjectStoreWiring {
@@ -37,6 +43,31 @@ public final class ObjectStoreWiring {
         configuration.accountId(),
         folder -> reserveBytes(configuration, folder),
         Clock.SYSTEM);
+  }
+
+  static EncryptionSettings encryption(NodeConfiguration configuration) {
+    Path file = configuration.get(Settings.ARCHIVE_KEY_FILE).orElse(null);
+    if (file != null && SecretFiles.isReadableByAll(file)) {
+      LoggerFactory.getLogger(ObjectStoreWiring.class)
+          .warn("archive-key-file {} is readable by all users", file);
+    }
+    return new EncryptionSettings(file, configuration.get(Settings.ARCHIVE_REJECT_PLAIN));
+  }
+
+  /** What is wrong with the settings of encryption. Reads the key file. */
+  public static List<String> encryptionErrors(NodeConfiguration configuration) {
+    Path file = configuration.get(Settings.ARCHIVE_KEY_FILE).orElse(null);
+    if (file == null) {
+      return configuration.get(Settings.ARCHIVE_REJECT_PLAIN)
+          ? List.of("archive-reject-plain needs archive-key-file")
+          : List.of();
+    }
+    try {
+      var _ = KeyFile.ids(file);
+      return List.of();
+    } catch (IOException unusable) {
+      return List.of(String.valueOf(unusable.getMessage()));
+    }
   }
 
   /** The region of S3 and Kinesis. */

@@ -28,6 +28,9 @@ public final class BackupCommand {
         .addSubcommand(new CreateCommand(environment, surroundings))
         .addSubcommand(new ListCommand(environment, surroundings))
         .addSubcommand(new RestoreCommand(environment, surroundings))
-        .addSubcommand(new VerifyCommand(environment, surroundings));
+        .addSubcommand(new VerifyCommand(environment, surroundings))
+        .addSubcommand(new CreateKeyCommand())
+        .addSubcommand(new RotateKeyCommand(environment, surroundings))
+        .addSubcommand(new ResetKeyCommand(environment, surroundings));
   }
 }

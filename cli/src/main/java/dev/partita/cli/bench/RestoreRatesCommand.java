@@ -73,7 +73,7 @@ public final class RestoreRatesCommand extends BenchSubcommand {
     }
   }
 
-  private static Endpoint endpoint(ServerProcess server) {
+  static Endpoint endpoint(ServerProcess server) {
     return new Endpoint(server.endpoint(), "us-east-1", Optional.empty());
   }
 }

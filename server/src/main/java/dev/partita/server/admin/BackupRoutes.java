@@ -36,7 +36,8 @@ public final class BackupRoutes implements AutoCloseable {
   }
 
   void addTo(Map<String, AdminCommand> commands) {
-    commands.put("backup/list", route("GET", (reports, _) -> reports.list()));
+    new ArchiveKeyRoutes(host, new BlockingCommands("backup", threads)).addTo(commands);
+    commands.put("backup/list", route("GET", (reports, _) -> list(reports)));
     commands.put(
         "backup/progress",
         route("GET", (reports, given) -> reports.progress(given.text("Id")), "Id"));
@@ -49,6 +50,12 @@ public final class BackupRoutes implements AutoCloseable {
             (reports, given) -> reports.verify(given.text("Id"), given.optionalText("After")),
             "Id",
             "After"));
+  }
+
+  /** A verification starts here, and must not succeed with a key that is only cached. */
+  private Map<String, ?> list(BackupReports reports) throws IOException {
+    host.service().encryption().reload();
+    return reports.list();
   }
 
   private static Map<String, ?> plan(BackupReports reports, AdminParameters given)

@@ -293,6 +293,16 @@ public final class Settings {
           .option("NAME", "Bucket of backups.")
           .reference("the bucket of backups. Exports and imports cannot access it");
 
+  public static final Setting<Optional<Path>> ARCHIVE_KEY_FILE =
+      define("archive-key-file", Parser.FILE, "")
+          .option("FILE", "Encrypts backups; see partita backup create-key.")
+          .reference("the keys that [encrypt backups](../operate/encryption.md)");
+
+  public static final Setting<Boolean> ARCHIVE_REJECT_PLAIN =
+      define("archive-reject-plain", Parser.BOOLEAN, "false")
+          .flag("Do not read unencrypted backups.")
+          .reference("treat unencrypted archive files as damaged; needs `archive-key-file`");
+
   public static final Setting<String> KINESIS_ENDPOINT =
       define("kinesis-endpoint", Parser.TEXT, "")
           .combined()

@@ -1,6 +1,8 @@
 package dev.partita.backup;
 
 import dev.partita.backup.disaster.DatabaseSource;
+import dev.partita.backup.encryption.ArchiveEncryption;
+import dev.partita.backup.encryption.EncryptionSettings;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Workers;
@@ -25,6 +27,7 @@ public final class BackupHost implements AutoCloseable {
 
   private final EngineAccess engine;
   private final Supplier<ObjectStores> stores;
+  private final EncryptionSettings encryption;
   private final Scheduler scheduler;
   private final Extensions extensions;
   private final TaskRunner<Task> probes;
@@ -50,7 +53,17 @@ public final class BackupHost implements AutoCloseable {
       Supplier<ObjectStores> stores,
       Scheduler scheduler,
       Extensions extensions) {
+    this(engine, stores, EncryptionSettings.NONE, scheduler, extensions);
+  }
+
+  public BackupHost(
+      EngineAccess engine,
+      Supplier<ObjectStores> stores,
+      EncryptionSettings encryption,
+      Scheduler scheduler,
+      Extensions extensions) {
     this.engine = engine;
+    this.encryption = encryption;
     this.stores = stores;
     this.scheduler = scheduler;
     this.extensions = extensions;
@@ -64,6 +77,9 @@ public final class BackupHost implements AutoCloseable {
 
   /** Resumes stored work whenever this node leads the metadata group. */
   public void start() {
+    if (encryption.keyFile() != null) {
+      service(); // Every node checks its key, not only the leader.
+    }
     // The delay keeps the probe out of the server's start time.
     scheduler.schedule(probes::start, PROBE_MILLIS);
   }
@@ -99,7 +115,9 @@ public final class BackupHost implements AutoCloseable {
     }
     BackupService present = service;
     if (present == null) {
-      present = new BackupService(engine, stores.get(), extensions);
+      present =
+          new BackupService(
+              engine, new ArchiveEncryption(engine, stores.get(), encryption), extensions);
       present.start();
       service = present;
     }

@@ -3,6 +3,7 @@ package dev.partita.backup;
 import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archiver.Archiver;
 import dev.partita.backup.disaster.Databases;
+import dev.partita.backup.encryption.ArchiveEncryption;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Job;
 import dev.partita.backup.job.JobType;
@@ -41,7 +42,7 @@ public final class BackupService {
   }
 
   private final EngineAccess engine;
-  private final ObjectStores stores;
+  private final ArchiveEncryption stores;
   private final Archives archives;
   private final Databases databases;
   private final LongAdder gaps = new LongAdder();
@@ -59,7 +60,7 @@ public final class BackupService {
           Thread.ofPlatform().daemon().name("backup-request-", 0).factory());
   private volatile boolean marked;
 
-  BackupService(EngineAccess engine, ObjectStores stores, BackupHost.Extensions extensions) {
+  BackupService(EngineAccess engine, ArchiveEncryption stores, BackupHost.Extensions extensions) {
     this.engine = engine;
     this.stores = stores;
     this.archives =
@@ -74,6 +75,7 @@ public final class BackupService {
   }
 
   void start() {
+    stores.start();
     runner.start();
   }
 
@@ -148,6 +150,10 @@ public final class BackupService {
   }
 
   public ObjectStores stores() {
+    return stores;
+  }
+
+  public ArchiveEncryption encryption() {
     return stores;
   }
 

@@ -36,6 +36,18 @@ class BackupBenchmarkTest {
 
   @Test
   @Tag("long")
+  void encryptionIsCompared() throws Exception {
+    CommandRun run =
+        CommandRun.of("bench encryption --data-size 1 --rounds 1 --json".split(" ", -1));
+    assertEquals(0, run.exitCode(), run.output());
+    JsonTree report =
+        TransferFixture.json(run.output().substring(run.output().indexOf("{\"items\"")));
+    assertEquals(1, report.get("backups").elements().size());
+    assertEquals(1, report.get("restores").elements().size());
+  }
+
+  @Test
+  @Tag("long")
   void restoresFromBothStoresAreCompared() throws Exception {
     CommandRun run = CommandRun.of("bench restore --data-size 1 --rounds 1 --json".split(" ", -1));
     assertEquals(0, run.exitCode(), run.output());

@@ -5,6 +5,7 @@ import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.TableDetails;
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.base.arn.Arn;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,6 +54,8 @@ public record StoredDatabase(
         }
       } catch (PermanentFailure unreadable) {
         problems.put(id, String.valueOf(unreadable.getMessage()));
+      } catch (ObjectStoreException rejected) {
+        problems.put(id, rejected.keyProblemOrThrow());
       }
     }
     Set<String> own = new HashSet<>();

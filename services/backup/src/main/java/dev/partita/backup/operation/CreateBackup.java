@@ -31,6 +31,7 @@ public final class CreateBackup extends BackupOperation<CreateBackup.Request> {
   protected ApiResponse run(Request request, BackupService service) throws IOException {
     TableDescriptor table = service.engine().table(request.table);
     service.prepare();
+    service.encryption().checkWritable();
     Manifest backup = service.archiver().backUp(table, request.name);
     service.archives().awaitBriefly(backup.id(), backup.time());
     return new AnswerMembers()

@@ -60,6 +60,7 @@ public final class UpdateContinuousBackups
       return DescribeRecovery.response(null);
     }
     service.prepare();
+    service.encryption().checkWritable();
     long now = service.engine().serviceClock().wallMillis();
     feed.edit(all -> {
       Recovery present =

@@ -5,6 +5,7 @@ import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.ProgressReader;
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.base.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,6 +48,8 @@ public final class BackupAdmin {
         }
       } catch (PermanentFailure unreadable) {
         problems.add(String.valueOf(unreadable.getMessage()));
+      } catch (ObjectStoreException rejected) {
+        problems.add(rejected.keyProblemOrThrow());
       }
     }
     return new Stored(archives, problems);

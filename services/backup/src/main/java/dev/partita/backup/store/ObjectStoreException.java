@@ -12,6 +12,7 @@ public final class ObjectStoreException extends IOException {
     NO_SUCH_KEY,
     ACCESS_DENIED,
     MODIFIED,
+    /** A KMS key, or the key of an encrypted archive, is unavailable. */
     KMS_KEY_NOT_FOUND,
     /** The object must be restored from a storage class such as Glacier first. */
     COLD_STORAGE,
@@ -24,6 +25,16 @@ public final class ObjectStoreException extends IOException {
   public ObjectStoreException(Reason reason, String message) {
     super(message);
     this.reason = reason;
+  }
+
+  /**
+   * Returns the message if a key is unavailable, which may affect only some objects; else throws.
+   */
+  public String keyProblemOrThrow() throws ObjectStoreException {
+    if (reason != Reason.KMS_KEY_NOT_FOUND) {
+      throw this;
+    }
+    return String.valueOf(getMessage());
   }
 
   public Reason reason() {

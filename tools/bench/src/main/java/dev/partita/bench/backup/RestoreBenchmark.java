@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Restores the same incompressible table on two servers in turns, so that the noise of the machine
@@ -61,6 +62,50 @@ public final class RestoreBenchmark {
       measured.add(rates);
     }
     return new RestoreReport(items, itemBytes, List.copyOf(measured.subList(1, rounds + 1)));
+  }
+
+  /** Compares backups and restores without and with a key. Round 0 is not reported. */
+  public EncryptionReport compareEncryption(Endpoint withoutKey, Endpoint withKey)
+      throws IOException, InterruptedException {
+    List<Server> servers = List.of(prepare(withoutKey), prepare(withKey));
+    // The backups come first, because restores leave compactions behind.
+    return new EncryptionReport(
+        items,
+        itemBytes,
+        alternate("backup", servers, (server, _) -> backUp(server)),
+        alternate("restore", servers, this::restore));
+  }
+
+  private interface Job {
+    double megabytesPerSecond(Server server, int round) throws IOException, InterruptedException;
+  }
+
+  private List<EncryptionReport.Rates> alternate(String name, List<Server> servers, Job job)
+      throws IOException, InterruptedException {
+    List<EncryptionReport.Rates> measured = new ArrayList<>();
+    for (int round = 0; round <= rounds; round++) {
+      double[] rates = new double[2];
+      for (int turn = round; turn < round + 2; turn++) {
+        rates[turn % 2] = job.megabytesPerSecond(servers.get(turn % 2), round);
+      }
+      progress.printf(
+          Locale.ROOT,
+          "%s %d: plain %.1f MB/s, encrypted %.1f MB/s%n",
+          name,
+          round,
+          rates[0],
+          rates[1]);
+      measured.add(new EncryptionReport.Rates(rates[0], rates[1]));
+    }
+    return List.copyOf(measured.subList(1, rounds + 1));
+  }
+
+  private double backUp(Server server) throws IOException, InterruptedException {
+    long start = clock.monotonicNanos();
+    String arn = server.calls.backUp(SOURCE);
+    long nanos = clock.monotonicNanos() - start;
+    server.calls.send("DeleteBackup", Map.of("BackupArn", arn)).orThrow();
+    return items * itemBytes * 1e3 / nanos;
   }
 
   private Server prepare(Endpoint endpoint) throws IOException, InterruptedException {

@@ -17,12 +17,12 @@ public record RestoreReport(long items, int itemBytes, List<Round> rounds) {
   public String text() {
     return String.format(Locale.ROOT, "%,d items of %d bytes%n", items, itemBytes)
         + "%-16s%9s%9s%9s%n".formatted("", "median", "least", "most")
-        + row("folder, MB/s", Round::folder)
-        + row("delayed, MB/s", Round::delayed)
-        + row("ratio", Round::ratio);
+        + row(rounds, "folder, MB/s", Round::folder)
+        + row(rounds, "delayed, MB/s", Round::delayed)
+        + row(rounds, "ratio", Round::ratio);
   }
 
-  private String row(String name, ToDoubleFunction<Round> figure) {
+  static <R> String row(List<R> rounds, String name, ToDoubleFunction<R> figure) {
     double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
     int last = sorted.length - 1;
     double median = (sorted[last / 2] + sorted[sorted.length / 2]) / 2;

@@ -1,0 +1,127 @@
+package dev.partita.backup.encryption;
+
+import dev.partita.storage.Directories;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+
+/** The master keys, one on a line in base64 or hexadecimal. The last is the newest. */
+public final class KeyFile {
+  private static final int BYTES_MAX = 16 << 10;
+
+  private KeyFile() {}
+
+  /** The ids of the keys, oldest first. A failure names the file and never quotes it. */
+  public static List<String> ids(Path file) throws IOException {
+    return read(file).stream().map(Secret::id).toList();
+  }
+
+  static List<Secret> read(Path file) throws IOException {
+    return parse(file, content(file));
+  }
+
+  private static byte[] content(Path file) throws IOException {
+    try {
+      // Reading a pipe would block, and the file is read more than once.
+      if (Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+        try (InputStream input = Files.newInputStream(file)) {
+          return input.readNBytes(BYTES_MAX + 1);
+        }
+      }
+    } catch (NoSuchFileException absent) {
+      throw unusable(file, "does not exist");
+    } catch (AccessDeniedException denied) {
+      throw unusable(file, "is not readable by this user");
+    }
+    throw unusable(file, "is not a regular file");
+  }
+
+  static List<Secret> parse(Path file, byte[] content) throws IOException {
+    if (content.length > BYTES_MAX) {
+      throw unusable(file, "is larger than 16 KiB");
+    }
+    List<Secret> keys = new ArrayList<>();
+    int number = 0;
+    for (String line : new String(content, charset(content)).lines().toList()) {
+      number++;
+      String key = line.split("#", 2)[0].replaceAll("[\\uFEFF\\h]", " ").strip();
+      if (key.matches("[A-Za-z0-9+/]{43}=")) {
+        keys.add(new Secret(Base64.getDecoder().decode(key)));
+      } else if (key.matches("\\p{XDigit}{64}")) {
+        keys.add(new Secret(HexFormat.of().parseHex(key)));
+      } else if (!key.isEmpty()) {
+        throw unusable(file, "is invalid: line " + number + " is not 32 bytes in base64 or hex");
+      }
+    }
+    if (keys.isEmpty()) {
+      throw unusable(file, "contains no key");
+    }
+    return keys;
+  }
+
+  /** Windows PowerShell redirects output as UTF-16 with a byte order mark. */
+  private static Charset charset(byte[] content) {
+    return switch (content.length < 2 ? 0 : ByteBuffer.wrap(content).getChar()) {
+      case 0xFFFE -> StandardCharsets.UTF_16LE;
+      case 0xFEFF -> StandardCharsets.UTF_16BE;
+      default -> StandardCharsets.UTF_8;
+    };
+  }
+
+  /** Creates a file with one key, readable only by its owner, and returns the key's id. */
+  public static String create(Path file) throws IOException {
+    Secret key = Secret.generate();
+    FileAttribute<?>[] mode =
+        file.getFileSystem().supportedFileAttributeViews().contains("posix")
+            ? new FileAttribute<?>[] {
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+            }
+            : new FileAttribute<?>[0];
+    Files.createFile(file, mode);
+    append(file, line(key).getBytes(StandardCharsets.UTF_8));
+    Directories.force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    return key.id();
+  }
+
+  /** Appends a new key and returns its id. The file keeps its keys, owner and mode. */
+  public static String add(Path file) throws IOException {
+    byte[] content = content(file);
+    var _ = parse(file, content);
+    Charset charset = charset(content);
+    Secret key = Secret.generate();
+    String separator = new String(content, charset).endsWith("\n") ? "" : "\n";
+    byte[] added = (separator + line(key)).getBytes(charset);
+    if (content.length + added.length > BYTES_MAX) {
+      throw unusable(file, "is full; remove the keys that were rotated out");
+    }
+    append(file, added);
+    return key.id();
+  }
+
+  private static String line(Secret key) {
+    return Base64.getEncoder().encodeToString(key.bytes()) + " # key " + key.id() + "\n";
+  }
+
+  private static void append(Path file, byte[] text) throws IOException {
+    Files.write(file, text, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+  }
+
+  private static IOException unusable(Path file, String reason) {
+    return Keys.unavailable("archive-key-file " + file + " " + reason);
+  }
+}

@@ -1,0 +1,239 @@
+package dev.partita.backup;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.backup.archive.ProgressFile;
+import dev.partita.backup.encryption.ArchiveEncryption;
+import dev.partita.backup.encryption.EncryptionSettings;
+import dev.partita.backup.encryption.KeyFile;
+import dev.partita.backup.encryption.Rotation;
+import dev.partita.backup.store.MemoryStore;
+import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
+import dev.partita.backup.store.ObjectStores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nodes of one database, and databases in one bucket, with equal, different or no keys. */
+class ArchiveKeysTest {
+  private static final byte[] CONTENT = {1, 2, 3};
+
+  @TempDir private Path directory;
+  private final List<AutoCloseable> opened = new ArrayList<>();
+  private final CrashingStore bucket = new CrashingStore();
+  private MemoryBackups database;
+  private Path file;
+  private String first;
+
+  private static final class CrashingStore extends MemoryStore implements ObjectStores {
+    int changesLeft = Integer.MAX_VALUE;
+
+    private void change() throws IOException {
+      if (changesLeft-- <= 0) {
+        throw new IOException("killed");
+      }
+    }
+
+    @Override
+    public String put(String key, byte[] content, int length) throws IOException {
+      change();
+      return super.put(key, content, length);
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+      change();
+      super.delete(key);
+    }
+
+    @Override
+    public void require() {}
+
+    @Override
+    public ObjectStore archive() {
+      return this;
+    }
+
+    @Override
+    public ObjectStore bucket(ObjectStores.Bucket other) {
+      throw new AssertionError(other);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  @BeforeEach
+  void start() throws Exception {
+    database = database(8);
+    file = directory.resolve("key");
+    first = KeyFile.create(file);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable each : opened.reversed()) {
+      each.close();
+    }
+  }
+
+  private MemoryBackups database(int format) throws Exception {
+    MemoryBackups created = new MemoryBackups(directory, format);
+    opened.add(created);
+    return created;
+  }
+
+  private ArchiveEncryption node(MemoryBackups of, Path keys) {
+    ArchiveEncryption node =
+        new ArchiveEncryption(of.service.engine(), bucket, new EncryptionSettings(keys, false));
+    opened.add(node);
+    return node;
+  }
+
+  private static void put(ArchiveEncryption node, String key) throws IOException {
+    node.archive().put(key, CONTENT, CONTENT.length);
+  }
+
+  private void read(Path keys, String key) throws IOException {
+    assertArrayEquals(CONTENT, node(database, keys).archive().read(key, 0, 9));
+  }
+
+  private Path newestOnly() throws IOException {
+    return Files.writeString(
+        Files.createTempFile(directory, "", ""), Files.readAllLines(file).getLast());
+  }
+
+  private void assertRefused(String reason, Executable access) {
+    Map<String, byte[]> before = Map.copyOf(bucket.objects);
+    ObjectStoreException refusal = assertThrows(ObjectStoreException.class, access);
+    assertEquals(ObjectStoreException.Reason.KMS_KEY_NOT_FOUND, refusal.reason());
+    assertTrue(refusal.getMessage().contains(reason), refusal.getMessage());
+    assertEquals(before, bucket.objects);
+  }
+
+  @Test
+  void aNodeWithoutTheKeyNamesItAndChangesNothing() throws IOException {
+    put(node(database, file), "a");
+    String second = KeyFile.add(file);
+    for (Path wrong : Arrays.asList(null, newestOnly())) {
+      assertRefused("need key " + first, () -> put(node(database, wrong), "a"));
+      assertRefused("a needs key " + first, () -> read(wrong, "a"));
+      assertRefused("archive-key-file", () -> node(database, wrong).rotate(second));
+    }
+  }
+
+  @Test
+  void oneNodeWithAKeyStopsThePlainWritesOfAll() throws Exception {
+    ArchiveEncryption leader = node(database, null);
+    put(leader, "plain");
+    node(database, file).start();
+    MemoryBackups.await(() ->
+        !database.service.engine().systemTable().read("archive-keys", " ", "~").join().isEmpty());
+    assertRefused("archive-key-file is not set", () -> put(leader, "a"));
+    read(file, "plain");
+  }
+
+  @Test
+  void nothingIsWrittenBeforeFormat8() throws Exception {
+    ArchiveEncryption node = node(database(7), file);
+    assertRefused("cluster finalize", () -> put(node, "a"));
+  }
+
+  @Test
+  void anAddedKeyIsNotUsedBeforeTheRotation() throws IOException {
+    put(node(database, file), "a");
+    Path stale = newestOnly();
+    String second = KeyFile.add(file);
+    put(node(database, file), "b");
+    read(stale, "b");
+    assertRefused("nothing was rotated", () -> node(database, stale).rotate(second));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void aRotationSurvivesACrashAtEachStepAndRewritesNoData(int changes) throws IOException {
+    ArchiveEncryption leader = node(database, file);
+    put(leader, "a");
+    Map<String, byte[]> before = Map.copyOf(bucket.objects);
+    Path old = newestOnly();
+    String second = KeyFile.add(file);
+    bucket.changesLeft = changes;
+    assertEquals(
+        "killed",
+        assertThrows(IOException.class, () -> node(database, file).rotate(second)).getMessage());
+    bucket.changesLeft = Integer.MAX_VALUE;
+    read(file, "a");
+    database.skip(Duration.ofSeconds(10));
+    put(leader, "b");
+    read(file, "b");
+    assertEquals(new Rotation(second, 2, 0, List.of()), node(database, file).rotate(second));
+    read(newestOnly(), "a");
+    assertSame(before.get("a"), bucket.objects.get("a"));
+    assertRefused("needs key " + second, () -> read(old, "a"));
+    // Not even an old version of the bucket lets the old key read new objects.
+    bucket.objects.putAll(before);
+    assertRefused("needs key " + second, () -> read(old, "b"));
+  }
+
+  @Test
+  void aRotationLocksNoOtherDatabaseOut() throws Exception {
+    Path old = newestOnly();
+    MemoryBackups sibling = database(8);
+    put(node(sibling, old), "sibling");
+    Path foreign = directory.resolve("foreign");
+    String foreignId = KeyFile.create(foreign);
+    put(node(database(8), foreign), "foreign");
+    Rotation done = node(database, file).rotate(KeyFile.add(file));
+    assertEquals(1, done.others());
+    assertTrue(done.unreadable().getFirst().contains(foreignId), done::toString);
+    read(foreign, "foreign");
+    read(old, "sibling");
+    read(newestOnly(), "sibling");
+    put(node(sibling, newestOnly()), "later");
+    read(old, "later");
+  }
+
+  @Test
+  void aLostOrDamagedDataKeyIsReportedAndStoredAgain() throws IOException {
+    ArchiveEncryption node = node(database, file);
+    put(node, "a");
+    String wrapped = bucket.objects.lastKey();
+    bucket.objects.get(wrapped)[60] ^= 1;
+    assertRefused(wrapped + ", which is corrupt", () -> read(file, "a"));
+    bucket.objects.remove(wrapped);
+    assertRefused("which is missing", () -> read(file, "a"));
+    database.skip(Duration.ofSeconds(10));
+    put(node, "b");
+    read(file, "a");
+  }
+
+  @Test
+  void aResetAllowsAnotherKeyAndKeepsOldArchives() throws IOException {
+    put(node(database, file), "a");
+    KeyFile.add(file);
+    ArchiveEncryption node = node(database, newestOnly());
+    put(node(database, file), "progress/own");
+    node.reset(database.service.archives(), "own");
+    assertEquals(Map.of(), new ProgressFile(node.archive(), "own").read());
+    put(node, "b");
+    read(newestOnly(), "b");
+    read(file, "a");
+  }
+}
