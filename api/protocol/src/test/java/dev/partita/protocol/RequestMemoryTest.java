@@ -1,16 +1,26 @@
 package dev.partita.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.sun.management.ThreadMXBean;
 import dev.partita.model.HeapSizes;
 import dev.partita.model.api.PutItemRequest;
 import dev.partita.model.api.PutItemResponse;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -115,17 +125,14 @@ class RequestMemoryTest {
     assertTrue(allocatedBytes() - before < 1 << 20, "the parser had begun");
   }
 
-  /** All names of this form have the same hash, whatever the parser's seed. */
   @Test
-  void namesThatWereChosenToCollideCostNoMoreThanOthers() {
-    StringBuilder names = new StringBuilder();
-    String[] parts = {"aaaa", "bbbb", "cccc", "dddd", "eeee", "ffff", "gggg", "hhhh"};
-    for (int order = 0; order < 8_000; order++) {
-      names.append(order == 0 ? "'" : ",'").append("zzzzyyyyxxxx");
-      shuffled(parts, order).forEach(names::append);
-      names.append("':{'NULL':true}");
+  void namesThatWereChosenToCollideCostNoMoreThanOthers() throws IOException {
+    String members = String.join("':{'NULL':true},'", collidingNames(8_000));
+    WireRequest request = put("{'M':{'" + members + "':{'NULL':true}}}");
+    try (JsonParser parser = new JsonFactory().createParser(request.body())) {
+      parser.nextToken();
+      assertThrows(StreamConstraintsException.class, parser::skipChildren, "the hash has changed");
     }
-    WireRequest request = put("{'M':{" + names + "}}");
     long before = allocatedBytes();
     protocol.handle(request, new Client(Long.MAX_VALUE));
     long allocated = allocatedBytes() - before;
@@ -133,16 +140,46 @@ class RequestMemoryTest {
     assertTrue(allocated < 20L * request.body().length, "allocated " + allocated);
   }
 
-  /** The permutation of the parts with this number. */
-  private static Iterable<String> shuffled(String[] parts, int order) {
-    List<String> left = new ArrayList<>(List.of(parts));
-    List<String> result = new ArrayList<>();
-    int rest = order;
-    while (!left.isEmpty()) {
-      result.add(left.remove(rest % left.size()));
-      rest /= left.size() + 1;
+  /**
+   * Names of eight bytes with one hash, whatever the parser's seed: ByteQuadsCanonicalizer adds 33
+   * times the second half to the scrambled first half before it applies the seed.
+   */
+  private static Set<String> collidingNames(int count) {
+    int inverse = BigInteger.valueOf(33).modInverse(BigInteger.TWO.pow(32)).intValue();
+    Set<String> names = new LinkedHashSet<>();
+    for (int first = 0x30303030; names.size() < count; first++) {
+      int scrambled = first + (first >>> 15);
+      int second = -(scrambled ^ (scrambled >>> 9)) * inverse;
+      if (needsNoEscape(first) && needsNoEscape(second)) {
+        byte[] name = ByteBuffer.allocate(8).putInt(first).putInt(second).array();
+        names.add(new String(name, StandardCharsets.US_ASCII));
+      }
     }
-    return result;
+    return names;
+  }
+
+  private static boolean needsNoEscape(int characters) {
+    for (int shift = 0; shift < 32; shift += 8) {
+      byte character = (byte) (characters >> shift);
+      if (character <= '\'' || character == '\\') {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Test
+  void manyLongNamesCostInProportionToTheirSize() {
+    StringJoiner members = new StringJoiner(",", "{'M':{", "}}");
+    for (int index = 0; index < 8_000; index++) {
+      members.add("'" + index + "x".repeat(200) + "':{'NULL':true}");
+    }
+    WireRequest request = put(members.toString());
+    long before = allocatedBytes();
+    protocol.handle(request, new Client(Long.MAX_VALUE));
+    long allocated = allocatedBytes() - before;
+    assertEquals(1, database.requests.size());
+    assertTrue(allocated < 20L * request.body().length, "allocated " + allocated);
   }
 
   @Test

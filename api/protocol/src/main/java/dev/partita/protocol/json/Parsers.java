@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,6 +29,9 @@ final class Parsers {
    * request has a new one, and for each new name a parser copies the whole cache.
    */
   private static final int KEPT_NAMES_MAX = 500;
+
+  /** The total length of the distinct names that one body may add to a cache. */
+  private static final int NEW_NAME_BYTES_MAX = 256 * 1024;
 
   private final JsonFactory plain = new JsonFactory(settings(BODY_BYTES_MAX, false));
   private volatile NameKeeper names = new NameKeeper();
@@ -61,11 +65,45 @@ final class Parsers {
   }
 
   /**
-   * The parser for nearly all bodies. It throws a {@link
-   * com.fasterxml.jackson.core.exc.StreamConstraintsException} if a name is too long for the cache,
-   * or if names were chosen to have the same hash. {@link #plain} accepts both.
+   * Limits the new names of one body; the parser validates only names that it has not cached.
+   * Jackson grows its cache of long names in fixed steps, which takes quadratic time.
+   */
+  private static final class NameBudget extends StreamReadConstraints {
+    private static final long serialVersionUID = 1L;
+    private int bytes;
+
+    NameBudget() {
+      super(
+          JSON_DEPTH_MAX,
+          BODY_BYTES_MAX,
+          DEFAULT_MAX_NUM_LEN,
+          BODY_BYTES_MAX,
+          KEPT_NAME_LENGTH_MAX,
+          DEFAULT_MAX_TOKEN_COUNT);
+    }
+
+    @Override
+    public void validateNameLength(int length) throws StreamConstraintsException {
+      super.validateNameLength(length);
+      bytes += length;
+      if (bytes > NEW_NAME_BYTES_MAX) {
+        throw new StreamConstraintsException("too many distinct names");
+      }
+    }
+  }
+
+  /**
+   * The parser for nearly all bodies. It throws a {@link StreamConstraintsException} if names are
+   * too long or too many for the cache, or if names were chosen to have the same hash. {@link
+   * #plain} accepts them all.
    */
   JsonParser keepingNames(byte[] body) throws IOException {
+    if (body.length > NEW_NAME_BYTES_MAX) {
+      return settings(KEPT_NAME_LENGTH_MAX, true)
+          .streamReadConstraints(new NameBudget())
+          .build()
+          .createParser(body);
+    }
     NameKeeper known = names;
     if (known.count() > KEPT_NAMES_MAX) {
       known = new NameKeeper();
