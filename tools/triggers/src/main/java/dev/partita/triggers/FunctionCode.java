@@ -62,6 +62,10 @@ record FunctionCode(Path file, String name) {
         FunctionCode.class.getResourceAsStream(isPython ? "runtime.py" : "runtime.js")) {
       script = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     }
+    if (!isPython) {
+      // The top-level names of node -e are global, and would collide with the handler's.
+      script = "(() => {" + script + "})();";
+    }
     List<String> command =
         new ArrayList<>(isPython ? List.of("python3", "-u", "-c") : List.of("node", "-e"));
     command.addAll(List.of(script, socket.toString(), file.toString(), name));

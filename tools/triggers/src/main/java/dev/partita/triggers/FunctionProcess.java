@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * A process that runs one invocation of a handler at a time.
  *
  * <p>It connects to a Unix domain socket, so that the handler keeps its standard streams. A request
- * is a line of JSON. A reply is a line with {@code +} and the result, or {@code -} and an error.
- * The first reply says whether the handler was loaded. The process ends when the socket closes.
+ * is a line of JSON. A reply is a line with {@code +} and the result if it was requested, or {@code
+ * -} and an error. The first reply says whether the handler was loaded. The process ends when the
+ * socket closes.
  */
 final class FunctionProcess implements AutoCloseable {
   private static final int REPLY_BYTES_MAX = 1 << 20;

@@ -146,8 +146,12 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
     }
     ByteArrayOutputStream line = new ByteArrayOutputStream(event.length + 256);
     line.writeBytes(
-        "{\"requestId\":\"%s\",\"functionArn\":%s,\"remainingMillis\":%s,\"event\":"
-            .formatted(UUID.randomUUID(), new JsonTree(arn).json(), remaining.toMillis())
+        "{\"requestId\":\"%s\",\"functionArn\":%s,\"remainingMillis\":%s,\"result\":%s,\"event\":"
+            .formatted(
+                UUID.randomUUID(),
+                new JsonTree(arn).json(),
+                remaining.toMillis(),
+                settings.reportsItemFailures())
             .getBytes(StandardCharsets.UTF_8));
     line.writeBytes(event);
     line.writeBytes("}\n".getBytes(StandardCharsets.UTF_8));

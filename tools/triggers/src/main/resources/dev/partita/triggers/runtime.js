@@ -34,15 +34,23 @@ function invoke(handler, request) {
       succeed: resolve,
       fail: reject,
     };
-    const returned = handler(request.event, context, done);
+    // As on Lambda, work that is pending at the callback still belongs to the invocation.
+    let finish;
+    const callback = (error, result) => {
+      finish ??= () => done(error, result);
+      if (!context.callbackWaitsForEmptyEventLoop) finish();
+    };
+    const returned = handler(request.event, context, callback);
+    let fallback;
     if (typeof returned?.then === 'function') {
-      returned.then(resolve, reject);
-      onIdle = () => reject(new Error('the promise of the handler never settles'));
+      returned.then((result) => (finish ? finish() : resolve(result)), reject);
+      fallback = () => reject(new Error('the promise of the handler never settles'));
     } else {
       // As on Lambda, a handler that neither returns a promise nor calls back is complete when
       // the event loop is empty.
-      onIdle = () => resolve(returned);
+      fallback = () => resolve(returned);
     }
+    onIdle = () => (finish ?? fallback)();
   });
 }
 
@@ -74,7 +82,8 @@ async function main() {
     socket.unref();
     let reply;
     try {
-      reply = `+${JSON.stringify(await invoke(handler, request)) ?? 'null'}`;
+      const returned = JSON.stringify(await invoke(handler, request)) ?? 'null';
+      reply = `+${request.result ? returned : ''}`;
     } catch (error) {
       reply = failure(error);
     }

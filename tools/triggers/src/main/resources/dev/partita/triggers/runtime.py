@@ -79,7 +79,8 @@ def main(address: str, file: str, name: str) -> None:
     for line in connection.makefile("rb"):
         request = json.loads(line)
         try:
-            result = "+" + json.dumps(handler(request["event"], Context(request)), default=encode)
+            returned = json.dumps(handler(request["event"], Context(request)), default=encode)
+            result = "+" + (returned if request["result"] else "")
         except Exception as error:
             result = failure(error)
         reply(result)

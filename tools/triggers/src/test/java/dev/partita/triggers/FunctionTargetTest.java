@@ -166,4 +166,46 @@ class FunctionTargetTest {
         });
     assertThrows(IllegalArgumentException.class, () -> start("handler"));
   }
+
+  @Test
+  void aCallbackWaitsForPendingWorkUnlessTheHandlerOptsOut() throws Exception {
+    write(
+        "early.js",
+        """
+        exports.handler = (event, context, callback) => {
+          if (event.Records[0].number === 1) {
+            setTimeout(() => process.exit(7), 50);
+          } else {
+            context.callbackWaitsForEmptyEventLoop = false;
+            setInterval(() => {}, 1000);
+          }
+          callback();
+        };
+        """);
+    try (FunctionTarget target = start("early.handler")) {
+      assertThrows(IOException.class, () -> target.handle(Records.batch(1, 1)));
+      assertEquals(new DeliveryOutcome.Delivered(), target.handle(Records.batch(2, 2)));
+    }
+  }
+
+  @Test
+  void aHandlerMayUseAnyGlobalName() throws Exception {
+    write("sloppy.js", "exports.handler = async () => { name = address = invoke = 'x'; };");
+    try (FunctionTarget target = start("sloppy.handler")) {
+      assertEquals(new DeliveryOutcome.Delivered(), target.handle(Records.batch(1, 1)));
+      assertEquals(new DeliveryOutcome.Delivered(), target.handle(Records.batch(2, 2)));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"python.handler", "node.handler"})
+  void anUnusedResultMayBeLarge(String handler) throws Exception {
+    write("python.py", "def handler(event, context): return 'x' * 2000000");
+    write("node.js", "exports.handler = async () => 'x'.repeat(2000000);");
+    FunctionTarget.Settings settings =
+        new FunctionTarget.Settings(handler, directory, "eu-west-1", Duration.ofHours(1), false);
+    try (FunctionTarget target = FunctionTarget.start(settings, out, out)) {
+      assertEquals(new DeliveryOutcome.Delivered(), target.handle(Records.batch(1, 1)));
+    }
+  }
 }
