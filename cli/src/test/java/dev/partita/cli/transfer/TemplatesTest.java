@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Templates that define their tables indirectly, for {@code --schema} and {@code --init}. */
@@ -82,7 +84,11 @@ class TemplatesTest extends TransferFixture {
     write("a-tables.yml", "tables:\n  Second: " + table("'second-${aws:region}'"));
     write(
         "parts/third.yml",
-        "Type: AWS::Serverless::SimpleTable\nProperties:\n  TableName: ${file(none.yml):name, 'third'}");
+        """
+        Type: AWS::Serverless::SimpleTable
+        Properties:
+          TableName: ${file(none.yml):name, 'third'}
+        """);
     init();
     assertTables("shop-first", "second-us-east-1", "third");
   }
@@ -138,5 +144,100 @@ class TemplatesTest extends TransferFixture {
     assertPrinted("more.csv");
     assertPrinted("network.tf");
     assertPrinted("hollow");
+  }
+
+  @Test
+  void aMisplacedTableIsRefused() throws IOException {
+    write("parts/tables.yml", "Lost: " + table("lost"));
+    String found = "Resources:\n  Found: " + table("found") + "\n";
+    for (String template :
+        List.of(
+            found + "Lost: " + table("lost"),
+            found + "Outputs:\n  Lost: " + table("lost"),
+            found + "  Queue:\n    Type: AWS::SQS::Queue\n    Lost: " + table("lost"),
+            found + "  Queue:\n    Properties:\n      Lost: " + table("lost"),
+            "service: s\nresources:\n  - ${file(parts/tables.yml)}")) {
+      imports(1, "--schema", write("t.yml", template));
+      assertPrinted("table Lost must be directly below Resources");
+    }
+    String anchor =
+        "service: s\nbase: &base " + table("anchored") + "\nresources:\n  Resources:\n    T: *base";
+    imports(0, "--schema", write("t.yml", anchor));
+  }
+
+  private Path service(String settings, String name) throws IOException {
+    return write(
+        "serverless.yml",
+        """
+        service: shop
+        %s
+        resources:
+          Resources:
+            T:
+              Type: AWS::Serverless::SimpleTable
+              Properties:
+                TableName: %s
+        """
+            .formatted(settings, name));
+  }
+
+  @Test
+  void aFallbackDoesNotReplaceTheValueOfAProgram() throws IOException {
+    write("names.js", "exports.name = 'real';");
+    imports(1, "--schema", service("", "${file(names.js):name, 'wrong'}"));
+    assertPrinted("serverless print");
+    Path indirect = service("custom: ${file(names.js)}", "${self:custom.name, 'wrong'}");
+    imports(1, "--schema", indirect);
+    assertPrinted("serverless print");
+    imports(0, "--schema", indirect, "--parameter", "self:custom.name=given");
+    assertTables("given");
+  }
+
+  @Test
+  void stageParametersComeBeforeFallbacks() throws IOException {
+    String name = "${param:name, 'fallback'}";
+    Path file = service("params: {default: {name: usual}, prod: {name: live}}", name);
+    imports(0, "--schema", file);
+    imports(0, "--schema", file, "--parameter", "opt:stage=prod");
+    imports(0, "--schema", service("stages: {dev: {params: {name: staged}}}", name));
+    imports(0, "--schema", service("", name));
+    assertTables("usual", "live", "staged", "fallback");
+  }
+
+  @Test
+  void aListParameterIsJoined() throws IOException {
+    String template =
+        "Parameters: {Parts: {Type: CommaDelimitedList, Default: 'a, b'}}\nResources:\n  T: "
+            + table("!Join [., [joined, !Join [_, !Ref Parts]]]");
+    imports(0, "--schema", write("t.yml", template));
+    assertTables("joined.a_b");
+  }
+
+  @Test
+  void anEscapedVariableReachesThePolicy() throws IOException {
+    String template =
+        """
+        Resources:
+          Escaped:
+            Type: AWS::DynamoDB::Table
+            Properties:
+              KeySchema: [{AttributeName: id, KeyType: HASH}]
+              AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
+              ResourcePolicy:
+                PolicyDocument:
+                  Version: '2012-10-17'
+                  Statement:
+                    - Effect: Deny
+                      Principal: '*'
+                      Action: dynamodb:PutItem
+                      Resource: '*'
+                      Condition:
+                        ForAnyValue:StringEquals:
+                          dynamodb:LeadingKeys: !Sub '${AWS::Region}#${!aws:username}'
+        """;
+    imports(0, "--schema", write("t.yml", template));
+    JsonTree arn = call("DescribeTable", "Escaped").get("Table").get("TableArn");
+    String policy = api.call("GetResourcePolicy", "{\"ResourceArn\":" + arn.json() + "}").json();
+    assertTrue(policy.contains("us-east-1#${aws:username}"), policy);
   }
 }

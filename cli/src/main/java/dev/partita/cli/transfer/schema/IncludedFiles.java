@@ -27,7 +27,7 @@ final class IncludedFiles {
   }
 
   /**
-   * The content of a file; without a value if it is missing or is a program.
+   * The content of a file; without a value if it is missing, and unresolved if it is a program.
    *
    * @param name relative to the template, even if another file includes it
    */
@@ -38,8 +38,11 @@ final class IncludedFiles {
     } catch (InvalidPathException invalid) {
       throw new IOException("invalid file name " + name, invalid);
     }
-    if (!name.matches("(?i).*\\.(ya?ml|json)") || !Files.isRegularFile(file)) {
+    if (!name.matches("(?i).*\\.(ya?ml|json|[cm]?[jt]s)") || !Files.isRegularFile(file)) {
       return new JsonTree(null);
+    }
+    if (name.matches("(?i).*\\.[cm]?[jt]s")) {
+      return new JsonTree(new Unresolved("file(" + name + ")", /* exists= */ true));
     }
     JsonTree content = contents.get(file);
     if (content == null) {

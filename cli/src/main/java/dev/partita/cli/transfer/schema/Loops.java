@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Expands {@code Fn::ForEach}, of the transform AWS::LanguageExtensions, in one template. */
 final class Loops {
@@ -61,11 +60,7 @@ final class Loops {
       members.put(name, new JsonTree(new Open(open, arguments.getLast())));
       return;
     }
-    // A parameter of type CommaDelimitedList is text.
-    List<String> values =
-        collection.value() instanceof String list
-            ? Stream.of(list.split(",", -1)).map(String::strip).toList()
-            : collection.elements().stream().map(JsonTree::text).toList();
+    List<String> values = References.texts(collection);
     if (values.isEmpty() && !(collection.value() instanceof List<?>)) {
       throw new IOException("the collection of " + name + " must be a list");
     }

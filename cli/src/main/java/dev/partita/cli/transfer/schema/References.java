@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,6 +161,11 @@ final class References {
       JsonTree section = open(whole.get(name));
       if (name.equals("Resources")) {
         requireMap(name, section);
+        // Serverless templates keep anchors and variables at their top level.
+        if (!serverless || !part.equals(template)) {
+          Template.refuseMisplacedTables(whole);
+          Template.refuseMisplacedTables(whole.get("Outputs"));
+        }
       }
       for (Map.Entry<String, JsonTree> member : section.members().entrySet()) {
         merged.put(
@@ -203,8 +209,8 @@ final class References {
     JsonTree value = root;
     for (String member : path) {
       JsonTree opened = open(value);
-      if (opened.value() instanceof Unresolved) {
-        return new JsonTree(null);
+      if (opened.value() instanceof Unresolved unknown) {
+        return new JsonTree(unknown.exists() ? unknown : null);
       }
       value = opened.get(member);
     }
@@ -241,8 +247,7 @@ final class References {
     String first = at(arguments, 0).text();
     JsonTree second = at(arguments, 1);
     return switch (function) {
-      case "Fn::Join" ->
-          String.join(first, second.elements().stream().map(JsonTree::text).toList());
+      case "Fn::Join" -> String.join(first, texts(second));
       case "Fn::Equals" -> second.is(first);
       case "Fn::Not" -> !first.equals("true");
       case "Fn::And" -> arguments.stream().allMatch(argument -> argument.is("true"));
@@ -259,6 +264,13 @@ final class References {
             : new Unresolved(function + " " + new JsonTree(arguments).json());
       }
     };
+  }
+
+  /** The elements of a list. A parameter of type CommaDelimitedList is text. */
+  static List<String> texts(JsonTree list) {
+    return list.value() instanceof String text
+        ? Stream.of(text.split(",", -1)).map(String::strip).toList()
+        : list.elements().stream().map(JsonTree::text).toList();
   }
 
   private static JsonTree at(List<JsonTree> arguments, int index) {
@@ -302,15 +314,17 @@ final class References {
       if (isWhole) {
         return value;
       }
+      String inserted = new JsonTree(value).text();
       result =
           result.substring(0, variable.start())
-              + new JsonTree(value).text()
+              + (isSub ? inserted.replace("${", "${!") : inserted)
               + result.substring(variable.end());
       if (result.length() > TEXT_MAX || ++steps > STEPS_MAX) {
         throw new IOException("the template's references are circular or expand too much");
       }
     }
-    return result;
+    // Fn::Sub writes a literal, such as a variable of a policy, as ${!name}.
+    return isSub ? result.replace("${!", "${") : result;
   }
 
   /** Evaluates a variable of the Serverless Framework, such as {@code opt:stage, 'dev'}. */
@@ -345,6 +359,9 @@ final class References {
       Object account = parameter("AWS::AccountId");
       return account instanceof Unresolved ? null : account;
     }
+    if (source.startsWith("param:")) {
+      return stageParameter(source.substring("param:".length()));
+    }
     Matcher file = FILE.matcher(source);
     if (file.matches()) {
       JsonTree content = files.read(file.group(1).strip().replaceAll("^['\"]|['\"]$", ""));
@@ -360,6 +377,27 @@ final class References {
     }
     boolean named = source.equals("self:service") && value.get("name").isThere();
     return referenced(named ? value.get("name") : value);
+  }
+
+  /** Version 3 of the Serverless Framework has these in params, and version 4 in stages. */
+  private @Nullable Object stageParameter(String name) throws IOException {
+    if (!template.get("stages").isThere() && !template.get("params").isThere()) {
+      return null;
+    }
+    Object stage = settled(variable("sls:stage"));
+    if (stage instanceof Unresolved) {
+      return stage;
+    }
+    for (String scope : List.of(new JsonTree(stage).text(), "default")) {
+      for (List<String> path :
+          List.of(List.of("stages", scope, "params", name), List.of("params", scope, name))) {
+        JsonTree value = find(template, path);
+        if (value.isThere()) {
+          return new Referenced(value);
+        }
+      }
+    }
+    return null;
   }
 
   private static List<String> path(String address) {

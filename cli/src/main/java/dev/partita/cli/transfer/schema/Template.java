@@ -58,6 +58,8 @@ final class Template {
     for (Map.Entry<String, JsonTree> entry : references.expanded("Resources").entrySet()) {
       String id = entry.getKey();
       JsonTree resource = references.open(entry.getValue());
+      refuseMisplacedTables(resource);
+      refuseMisplacedTables(resource.get("Properties"));
       if (NESTED_STACKS.contains(resource.get("Type").text())) {
         notes.accept(
             "skipped the nested stack " + id + "; if it has tables, give its template too");
@@ -87,6 +89,17 @@ final class Template {
           "skipped resources that are not table definitions: " + String.join(", ", others));
     }
     return tables;
+  }
+
+  /** Throws if a member of a map other than Resources is a table. */
+  static void refuseMisplacedTables(JsonTree map) throws IOException {
+    for (Map.Entry<String, JsonTree> member : map.members().entrySet()) {
+      if (isTable(member.getValue())) {
+        throw new IOException(
+            "table %s must be directly below Resources; check its indentation"
+                .formatted(member.getKey()));
+      }
+    }
   }
 
   /** Throws unless a resource of another type is certain not to define a table. */

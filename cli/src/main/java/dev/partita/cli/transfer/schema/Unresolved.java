@@ -4,8 +4,16 @@ import dev.partita.client.JsonTree;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Takes the place of a template's value that only a deployment could supply. */
-record Unresolved(String reference) {
+/**
+ * Takes the place of a template's value that only a deployment could supply.
+ *
+ * @param exists whether its source is known to exist, so that a fallback must not replace it
+ */
+record Unresolved(String reference, boolean exists) {
+  Unresolved(String reference) {
+    this(reference, /* exists= */ false);
+  }
+
   /** The first one inside a value. */
   static Optional<Unresolved> in(JsonTree value) {
     if (value.value() instanceof Unresolved unresolved) {
