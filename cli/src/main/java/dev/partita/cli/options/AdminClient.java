@@ -36,7 +36,10 @@ public final class AdminClient {
   /** The name of the admin API in a signature's scope. */
   private static final String SERVICE = "partita";
 
-  /** The regions of a server share its identities, so these commands take no region. */
+  /**
+   * The regions of a server share its identities, and servers before format 7 refuse these commands
+   * if they name a region.
+   */
   private static final String IDENTITIES = "iam/";
 
   private final URI endpoint;

@@ -45,15 +45,11 @@ final class DumpDirectory {
   }
 
   /**
-   * The item files in a table's directory.
+   * The item files in a table's directory that is not an {@link ExportFolder}.
    *
    * @param notes receives what is skipped
    */
   static List<ItemSource> items(Path directory, Consumer<String> notes) throws IOException {
-    ExportFolder export = ExportFolder.find(directory);
-    if (export != null) {
-      return export.sources();
-    }
     Path data = directory.resolve("data");
     for (Path entry : list(directory)) {
       if (Files.isDirectory(entry) && ExportFolder.find(entry) != null) {
@@ -72,7 +68,7 @@ final class DumpDirectory {
             directory + " must have the files of one table, but has the directory " + name(entry));
       }
       if (!name(entry).equals(SCHEMA)) {
-        files.add(new ItemSource(entry, /* isListed= */ false));
+        files.add(new ItemSource(entry));
       }
     }
     return files;

@@ -4,13 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.partita.client.JsonTree;
 import dev.partita.itemfile.TextReader;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,9 @@ record ExportFolder(Path folder, JsonTree summary) {
     boolean isManifest = Set.of(FILES, SUMMARY).contains(DumpDirectory.name(given));
     Path folder = isManifest ? DurableFile.directory(given) : given;
     if (!isManifest && !Files.exists(folder.resolve(FILES))) {
+      if (Files.exists(folder.resolve("_started"))) {
+        throw new IOException(folder + " is an unfinished export: it has no " + FILES);
+      }
       return null;
     }
     Path summary = folder.resolve(SUMMARY);
@@ -64,16 +71,46 @@ record ExportFolder(Path folder, JsonTree summary) {
               .findFirst()
               .orElseThrow(
                   () -> new IOException(manifest + " lists " + key + ", which is missing"));
-      sources.add(new ItemSource(file, /* isListed= */ true));
+      sources.add(new ItemSource(file, /* isListed= */ true, itemCount(entry)));
+    }
+    long listed = sources.stream().mapToLong(source -> source.records().orElse(0)).sum();
+    long expected = itemCount(summary).orElse(listed);
+    if (listed != expected && sources.stream().allMatch(source -> source.records().isPresent())) {
+      throw new IOException(
+          "%s lists %d records, but the export has %d; copy the export again"
+              .formatted(manifest, listed, expected));
     }
     return sources;
   }
 
-  /** Throws if this is an incremental export that does not continue the previous one. */
-  void requireAfter(ExportFolder previous) throws IOException {
-    if (!summary.get("tableId").equals(previous.summary.get("tableId"))) {
-      return;
+  private static OptionalLong itemCount(JsonTree entry) {
+    return entry.get("itemCount").value() instanceof BigDecimal count
+        ? OptionalLong.of(count.longValue())
+        : OptionalLong.empty();
+  }
+
+  /** Throws unless each incremental export continues the previous export of its table. */
+  static void requireOrder(List<ExportFolder> exports) throws IOException {
+    Map<String, ExportFolder> latest = new HashMap<>();
+    for (ExportFolder export : exports) {
+      if (exports.size() > 1 && !export.summary.isThere()) {
+        throw new IOException(
+            "%s has no %s, so the order of the exports is unknown; import them one at a time"
+                .formatted(export.folder, SUMMARY));
+      }
+      ExportFolder previous = latest.put(export.summary.get("tableId").text(), export);
+      if (previous != null) {
+        export.requireAfter(previous);
+      } else if (latest.size() > 1 && export.time("exportFromTime") != null) {
+        throw new IOException(
+            export.folder
+                + " has the changes of another table than the exports before it;"
+                + " if that is intended, import it separately");
+      }
     }
+  }
+
+  private void requireAfter(ExportFolder previous) throws IOException {
     Instant reached = previous.end();
     Instant end = end();
     Instant start = time("exportFromTime");

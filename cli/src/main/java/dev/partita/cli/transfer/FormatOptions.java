@@ -16,8 +16,8 @@ final class FormatOptions {
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "auto (default) detects it. lines: JSON. With json, ion or csv, --from-line counts"
-              + " records.")
+          "auto (default) detects it. lines: JSON. plain-json: JSON without types or marks."
+              + " With json, ion or csv, --from-line counts records.")
   private String format = "auto";
 
   @Option(
@@ -45,8 +45,9 @@ final class FormatOptions {
 
   /** Throws IllegalArgumentException if an option is invalid. */
   ItemFile.Options read() {
-    if (!format.matches("auto|lines|json|ion|csv")) {
-      throw new IllegalArgumentException("--format must be auto, lines, json, ion or csv");
+    if (!format.matches("auto|lines|plain-json|json|ion|csv")) {
+      throw new IllegalArgumentException(
+          "--format must be auto, lines, plain-json, json, ion or csv");
     }
     if (decimal != null && !decimal.matches("point|comma")) {
       throw new IllegalArgumentException("--decimal must be point or comma");
@@ -55,7 +56,7 @@ final class FormatOptions {
       throw new IllegalArgumentException("--delimiter, --decimal and --types are only for CSV");
     }
     return new ItemFile.Options(
-        Format.valueOf(format.toUpperCase(Locale.ROOT)),
+        Format.valueOf(format.toUpperCase(Locale.ROOT).replace('-', '_')),
         delimiter == null ? null : separator(delimiter),
         types,
         decimal == null ? null : DecimalSeparator.valueOf(decimal.toUpperCase(Locale.ROOT)));

@@ -121,7 +121,7 @@ public final class ImportCommand implements Callable<Integer> {
       check();
       ApiClient once = new ApiClient(server.read());
       client = new PatientClient(once, RandomSource.SYSTEM);
-      deployment = new Deployment(once.endpoint().region(), new CallerAccount(once.endpoint()));
+      deployment = new Deployment(once.endpoint().region(), new CallerAccount(once));
       err.println("partita import: changes " + once.endpoint().address());
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
@@ -170,7 +170,7 @@ public final class ImportCommand implements Callable<Integer> {
   private List<ItemSource> itemFiles(String target, List<Path> schemaFiles, Consumer<String> report)
       throws IOException {
     List<ItemSource> found = new ArrayList<>();
-    ExportFolder previous = null;
+    List<ExportFolder> exports = new ArrayList<>();
     for (Path given : files) {
       if (!Files.exists(given)) {
         throw new NoSuchFileException(given.toString());
@@ -178,21 +178,18 @@ public final class ImportCommand implements Callable<Integer> {
       Path source = Files.isDirectory(given) ? DumpDirectory.ofTable(given, target) : given;
       ExportFolder export = ExportFolder.find(source);
       if (export != null) {
-        if (previous != null) {
-          export.requireAfter(previous);
-        }
-        previous = export;
+        exports.add(export);
+        found.addAll(export.sources());
+      } else if (Files.isDirectory(source)) {
+        found.addAll(DumpDirectory.items(source, report));
+      } else {
+        found.add(new ItemSource(source));
       }
       if (Files.isDirectory(source)) {
-        found.addAll(DumpDirectory.items(source, report));
         schemaFiles.addAll(DumpDirectory.schemas(source));
-      } else {
-        found.addAll(
-            export != null
-                ? export.sources()
-                : List.of(new ItemSource(source, /* isListed= */ false)));
       }
     }
+    ExportFolder.requireOrder(exports);
     if (found.isEmpty() && !files.isEmpty()) {
       report.accept("warning: there is no file with items in " + files);
     }

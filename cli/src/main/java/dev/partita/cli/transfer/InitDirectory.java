@@ -99,8 +99,7 @@ public final class InitDirectory {
           init.addFile(entry, named);
         }
       }
-      named.forEach((file, name) ->
-          init.itemsOf(init.tableFor(name)).add(new ItemSource(file, /* isListed= */ false)));
+      named.forEach((file, name) -> init.itemsOf(init.tableFor(name)).add(new ItemSource(file)));
     } catch (IOException failed) {
       throw new IOException(FileErrors.message(failed), failed);
     }
@@ -128,7 +127,9 @@ public final class InitDirectory {
   }
 
   private void addDirectory(Path directory) throws IOException {
-    List<ItemSource> files = DumpDirectory.items(directory, notes::add);
+    ExportFolder export = ExportFolder.find(directory);
+    List<ItemSource> files =
+        export != null ? export.sources() : DumpDirectory.items(directory, notes::add);
     String table = DumpDirectory.name(directory);
     List<Path> schemaFiles = DumpDirectory.schemas(directory);
     if (files.isEmpty() && schemaFiles.isEmpty()) {
@@ -162,7 +163,7 @@ public final class InitDirectory {
         tables = ItemFile.namedTables(text);
       }
     }
-    tables.forEach(table -> itemsOf(table).add(new ItemSource(file, /* isListed= */ false)));
+    tables.forEach(table -> itemsOf(table).add(new ItemSource(file)));
     if (isSchema) {
       addSchemas(file);
     } else if (tables.isEmpty()) {

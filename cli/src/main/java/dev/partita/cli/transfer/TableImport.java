@@ -89,16 +89,23 @@ final class TableImport {
     Origin unlisted = sources.size() == 1 ? Origin.ONLY_FILE : Origin.UNORDERED;
     for (ItemSource source : sources) {
       try (TextReader text = TextReader.open(source.file(), encoding)) {
-        run(text, source.isListed() ? Origin.MANIFEST : unlisted, options, start);
+        long records = run(text, source.isListed() ? Origin.MANIFEST : unlisted, options, start);
+        long listed = source.records().orElse(records);
+        if (records != listed) {
+          throw new IOException(
+              "%s has %d records, but its manifest lists %d; copy the export again"
+                  .formatted(source.file(), records, listed));
+        }
       }
     }
   }
 
-  /** Imports one file. */
-  void run(TextReader text, Origin origin, ItemFile.Options options, Start start)
+  /** Imports one file. Returns the number of its records, also of skipped and invalid ones. */
+  long run(TextReader text, Origin origin, ItemFile.Options options, Start start)
       throws StoppedException, InterruptedException {
     ResumePoint resume = new ResumePoint();
     IOException unreadable = null;
+    long records;
     try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
       Batches batches = new Batches(text.name(), origin, start, resume, threads);
       try {
@@ -107,6 +114,7 @@ final class TableImport {
         unreadable = failed;
       }
       batches.flush();
+      records = batches.records;
     }
     // Only now, so that the items before the unreadable part are written.
     failure.compareAndSet(null, unreadable);
@@ -118,6 +126,7 @@ final class TableImport {
       String from = start.equals(Start.BEGINNING) ? "" : " from there on";
       progress.say(Printable.line(text.name() + ": warning: the file has no items" + from));
     }
+    return records;
   }
 
   private static StoppedException stopped(
@@ -176,6 +185,7 @@ final class TableImport {
 
     private ItemBatch batch = new ItemBatch();
     private boolean hasChanges;
+    private long records;
 
     Batches(String file, Origin origin, Start start, ResumePoint resume, ExecutorService threads) {
       this.file = file;
@@ -238,6 +248,7 @@ final class TableImport {
       if (failure.get() != null) {
         throw new IOException("the import has failed");
       }
+      records = Math.max(records, position.record());
       boolean included = start.includes(position);
       if (included) {
         resume.read(position);

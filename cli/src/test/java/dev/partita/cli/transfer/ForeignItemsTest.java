@@ -210,4 +210,65 @@ class ForeignItemsTest extends TransferFixture {
     assertPrinted("which is missing");
     assertEquals(Set.of("d"), items(table).keySet());
   }
+
+  @Test
+  void anIncompleteCopyOfAnExportFails() throws IOException {
+    String table = create("incomplete");
+    Path first = export(1, change("a", "NewImage"));
+    Path second = export(2, change("c", "NewImage"));
+    write(first + "/manifest-files.json", "{'itemCount':2,'dataFileS3Key':'data/8'}");
+    imports(1, table, first, second);
+    assertPrinted("has 1 records, but its manifest lists 2");
+    assertEquals(Set.of("a"), items(table).keySet());
+    write("AWSDynamoDB/data/8", "");
+    imports(1, table, first);
+    assertPrinted("has 0 records");
+    write("AWSDynamoDB/data/8", change("a", "NewImage") + change("b", "NewImage"));
+    imports(0, table, first.resolve("manifest-files.json"), "--from-line", "2");
+
+    write(first + "/manifest-summary.json", "{'itemCount':3}");
+    imports(1, table, first);
+    assertPrinted("lists 2 records, but the export has 3");
+
+    write("running/data/1.json", "{'id':'d'}");
+    imports(1, table, write("running/_started", "").getParent());
+    assertPrinted("unfinished export");
+    assertEquals(Set.of("a", "b"), items(table).keySet());
+  }
+
+  @Test
+  void exportsWhoseOrderCannotBeCheckedAreRefused() throws IOException {
+    String table = create("unordered");
+    Path first = export(1, change("a", "NewImage"));
+    Path second = export(2, change("b", "NewImage"));
+    write("full/manifest-files.json", "");
+    Path other = write("full/manifest-summary.json", "{'tableId':'other'}").getParent();
+    imports(1, table, second, other, first);
+    assertPrinted("oldest first");
+    imports(1, table, other, first);
+    assertPrinted("changes of another table");
+    Files.delete(first.resolve("manifest-summary.json"));
+    imports(1, table, second, first);
+    assertPrinted("manifest-summary.json");
+    assertEquals(Map.of(), items(table));
+  }
+
+  @Test
+  void onlyMarkedJsonWrapsAMapThatLooksLikeAMark() throws IOException {
+    imports(0, create("wraps"), write("item", "{'id':{'S':'a'},'m':{'M':{'$B':{'S':'x'}}}}"));
+    Path file = directory.resolve("exported");
+    exports(0, "wraps", file, "--format", "plain-json");
+    assertEquals(json("{'id':'a','m':{'$B':'x'}}"), json(Files.readString(file)));
+    assertPrinted("import --format plain-json");
+    exports(0, "wraps", file, "--format", "csv");
+    assertEquals("'a','{''$B'':''x''}'", Files.readAllLines(file).getLast().replace('"', '\''));
+    exports(0, "wraps", file, "--format", "marked-json");
+    assertEquals(json("{'id':'a','m':{'$M':{'$B':'x'}}}"), json(Files.readString(file)));
+  }
+
+  @Test
+  void aDecimalSeparatorWithoutNumberColumnsGetsAWarning() throws IOException {
+    imports(0, create("decimal"), write("prices.csv", "id;price\na;1,5"), "--decimal", "comma");
+    assertPrinted("--decimal has no effect");
+  }
 }

@@ -88,7 +88,8 @@ class TransferTest extends TransferFixture {
       imports(0, create("from-" + format), Files.write(directory.resolve("source"), lines));
       Path file = directory.resolve("exported");
       exports(0, "from-" + format, file, "--format", format);
-      imports(0, create("to-" + format), file);
+      String reading = format.equals("plain-json") ? format : "auto";
+      imports(0, create("to-" + format), file, "--format", reading);
       Map<String, JsonTree> copy = items("to-" + format);
       assertTrue(copy.size() > 250, "seed " + seed);
       items("from-" + format).forEach((id, item) -> assertEquals(item, copy.remove(id), format));

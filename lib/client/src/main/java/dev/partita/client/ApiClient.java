@@ -1,12 +1,19 @@
 package dev.partita.client;
 
+import dev.partita.base.Clock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,17 +90,44 @@ public final class ApiClient {
     if (transport != null) {
       return transport.send(operation, body);
     }
+    return post(operation, body, _ -> signer.sign(service.target(operation), body));
+  }
+
+  /** Sends STS's GetCallerIdentity, which Partita serves on the port of the API. Returns XML. */
+  public ApiAnswer callerIdentity() throws IOException {
+    if (transport != null) {
+      throw new IOException("STS needs an HTTP endpoint");
+    }
+    byte[] body = "Action=GetCallerIdentity&Version=2011-06-15".getBytes(StandardCharsets.UTF_8);
+    return post("GetCallerIdentity", body, url -> stsHeaders(url, body));
+  }
+
+  private Map<String, List<String>> stsHeaders(URL url, byte[] body) {
+    Map<String, List<String>> headers = new HashMap<>();
+    headers.put("Content-Type", List.of("application/x-www-form-urlencoded"));
+    if (endpoint.credentials().isPresent()) {
+      Credentials keys = endpoint.credentials().get().current();
+      Instant now = Instant.ofEpochMilli(Clock.SYSTEM.wallMillis());
+      SignatureV4.headers(keys, endpoint.region(), "sts", "POST", url, body, now)
+          .forEach((name, value) -> headers.put(name, List.of(value)));
+    }
+    return headers;
+  }
+
+  private ApiAnswer post(
+      String operation, byte[] body, Function<URL, Map<String, List<String>>> headers)
+      throws IOException {
     try {
-      HttpURLConnection request =
-          (HttpURLConnection) endpoint.address().resolve("/").toURL().openConnection();
+      URL url = endpoint.address().resolve("/").toURL();
+      HttpURLConnection request = (HttpURLConnection) url.openConnection();
       endpoint.trust().ifPresent(trust -> trust.configure(request));
       request.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
       request.setReadTimeout(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
       request.setDoOutput(true);
       // Also keeps the JDK from repeating the request when the connection breaks.
       request.setFixedLengthStreamingMode(body.length);
-      signer
-          .sign(service.target(operation), body)
+      headers
+          .apply(url)
           .forEach(
               (name, values) -> values.forEach(value -> request.addRequestProperty(name, value)));
       try (OutputStream out = request.getOutputStream()) {

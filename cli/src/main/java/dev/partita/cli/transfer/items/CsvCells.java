@@ -121,7 +121,9 @@ final class CsvCells {
   }
 
   private static List<JsonTree> list(List<JsonTree> elements) throws SyntaxException {
-    return PlainJson.areTyped(elements) ? elements : PlainJson.typedElements(elements);
+    return PlainJson.areTyped(elements)
+        ? elements
+        : PlainJson.typedElements(elements, /* hasMarks= */ true);
   }
 
   /** The AWS console writes sets in braces, and Partita's with a mark. */

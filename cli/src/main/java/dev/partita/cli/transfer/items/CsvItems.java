@@ -57,6 +57,9 @@ final class CsvItems {
     }
     CsvHeader header = CsvHeader.find(start, target, options.delimiter());
     CsvItems items = new CsvItems(header, target, options, records);
+    if (options.decimal() != null && !items.types.contains(ValueType.N)) {
+      records.sink().note("warning: --decimal has no effect; name the numbers with --types NAME=N");
+    }
     boolean hasTitle = false;
     for (int line = 1; line < header.line(); line++) {
       String skipped = text.readLine(Records.SIZE_MAX);

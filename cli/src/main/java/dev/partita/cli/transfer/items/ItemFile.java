@@ -25,11 +25,13 @@ public final class ItemFile {
     LINES,
     JSON,
     ION,
-    CSV;
+    CSV,
+    /** JSON in which every object below an item is a map. */
+    PLAIN_JSON;
 
     /** Whether positions and {@code --from-line} count lines; otherwise they count records. */
     public boolean countsLines() {
-      return this == AUTO || this == LINES;
+      return this == AUTO || this == LINES || this == PLAIN_JSON;
     }
   }
 
@@ -79,7 +81,7 @@ public final class ItemFile {
       } else {
         requireNoCsvOptions(options, "JSON");
       }
-      new JsonItems(text, target, records).read();
+      new JsonItems(text, target, records, format == Format.PLAIN_JSON).read();
     }
   }
 

@@ -47,9 +47,10 @@ public interface ItemWriter extends Closeable {
   /** Writes lines of plain JSON, with sets as arrays and binary values as strings. */
   static ItemWriter plainJson(OutputStream out) {
     AtomicBoolean lostType = new AtomicBoolean();
+    AtomicBoolean looksMarked = new AtomicBoolean();
     PlainJson.Marker unmarked =
-        (_, content) -> {
-          lostType.set(true);
+        (type, content) -> {
+          (type == ValueType.M ? looksMarked : lostType).set(true);
           return content;
         };
     ItemWriter lines = lines(out, item -> PlainJson.plainMembers(item, unmarked).json());
@@ -61,10 +62,14 @@ public interface ItemWriter extends Closeable {
 
       @Override
       public Optional<String> warning() {
-        return Optional.of(
-                "sets were written as arrays, and binary values as strings;"
-                    + " --format marked-json keeps their types")
-            .filter(_ -> lostType.get());
+        String losses =
+            (lostType.get() ? "sets were written as arrays, and binary values as strings; " : "")
+                + (looksMarked.get()
+                    ? "some maps look like marks, and need import --format plain-json; "
+                    : "");
+        return losses.isEmpty()
+            ? Optional.empty()
+            : Optional.of(losses + "--format marked-json keeps their types");
       }
     };
   }

@@ -38,6 +38,10 @@ final class JsonItems {
   private final JsonScanner json;
   private final TargetTable target;
   private final Records records;
+
+  /** Whether the items have neither types nor marks. */
+  private final boolean isLiteral;
+
   private final List<Position> keyless = new ArrayList<>();
   private Set<String> firstAttributes = Set.of();
   private boolean hasSeenKey;
@@ -47,7 +51,8 @@ final class JsonItems {
   private boolean inModel;
   private final Set<String> repaired = new HashSet<>();
 
-  JsonItems(TextReader text, TargetTable target, Records records) {
+  JsonItems(TextReader text, TargetTable target, Records records, boolean isLiteral) {
+    this.isLiteral = isLiteral;
     this.json = new JsonScanner(text);
     this.target = target;
     this.records = records;
@@ -278,7 +283,7 @@ final class JsonItems {
     foundKey();
     JsonTree converted;
     try {
-      if (typed) {
+      if (typed && !isLiteral) {
         converted = inModel ? repair(item) : item;
         TypedJson.requireTypes(converted);
       } else {
@@ -322,7 +327,7 @@ final class JsonItems {
   }
 
   private JsonTree typed(JsonTree plain) throws SyntaxException {
-    Map<String, JsonTree> item = PlainJson.typedMembers(plain);
+    Map<String, JsonTree> item = PlainJson.typedMembers(plain, /* hasMarks= */ !isLiteral);
     target
         .types()
         .forEach((name, type) -> {

@@ -22,7 +22,7 @@ final class PlainJson {
 
   private PlainJson() {}
 
-  /** Decides how to write a set or a binary value. */
+  /** Decides how to write a set, a binary value, or a map that looks like a mark. */
   @FunctionalInterface
   interface Marker {
     JsonTree mark(ValueType type, JsonTree content);
@@ -49,24 +49,30 @@ final class PlainJson {
     return new JsonTree(Map.of("$" + type, content));
   }
 
-  static Map<String, JsonTree> typedMembers(JsonTree object) throws SyntaxException {
+  static Map<String, JsonTree> typedMembers(JsonTree object, boolean hasMarks)
+      throws SyntaxException {
     Map<String, JsonTree> typed = new LinkedHashMap<>();
     for (Map.Entry<String, JsonTree> member : object.members().entrySet()) {
-      typed.put(member.getKey(), typed(member.getValue()));
+      typed.put(member.getKey(), typed(member.getValue(), hasMarks));
     }
     return typed;
   }
 
-  static List<JsonTree> typedElements(List<JsonTree> elements) throws SyntaxException {
+  static List<JsonTree> typedElements(List<JsonTree> elements, boolean hasMarks)
+      throws SyntaxException {
     List<JsonTree> typed = new ArrayList<>();
     for (JsonTree element : elements) {
-      typed.add(typed(element));
+      typed.add(typed(element, hasMarks));
     }
     return typed;
   }
 
   static JsonTree typed(JsonTree plain) throws SyntaxException {
-    ValueType mark = markOf(plain);
+    return typed(plain, /* hasMarks= */ true);
+  }
+
+  private static JsonTree typed(JsonTree plain, boolean hasMarks) throws SyntaxException {
+    ValueType mark = hasMarks ? markOf(plain) : null;
     if (mark != null) {
       return value(mark, content(mark, plain.get("$" + mark)));
     }
@@ -75,8 +81,8 @@ final class PlainJson {
       case Boolean truth -> value(ValueType.BOOL, truth);
       // Not toPlainString, which would expand an exponent of any size.
       case BigDecimal number -> value(ValueType.N, number.toString());
-      case List<?> _ -> value(ValueType.L, typedElements(plain.elements()));
-      case Map<?, ?> _ -> value(ValueType.M, typedMembers(plain));
+      case List<?> _ -> value(ValueType.L, typedElements(plain.elements(), hasMarks));
+      case Map<?, ?> _ -> value(ValueType.M, typedMembers(plain, hasMarks));
       default -> value(ValueType.S, plain.text());
     };
   }
@@ -89,7 +95,7 @@ final class PlainJson {
       if (!(marked.value() instanceof Map<?, ?>)) {
         throw new SyntaxException("$M must contain an object");
       }
-      return typedMembers(marked);
+      return typedMembers(marked, /* hasMarks= */ true);
     }
     if (!(marked.value() instanceof List<?>)) {
       throw new SyntaxException("$" + mark + " must contain an array");
@@ -140,7 +146,7 @@ final class PlainJson {
       case L -> new JsonTree(content.elements().stream().map(part -> plain(part, marker)).toList());
       case M -> {
         JsonTree map = plainMembers(content, marker);
-        yield markOf(map) == null ? map : marked(type, map);
+        yield markOf(map) == null ? map : marker.mark(type, map);
       }
     };
   }
