@@ -105,7 +105,7 @@ record AdminMaker(
         new AdminCommands(
             parts,
             link == null ? null : link.admin(region.catalog()),
-            new BackupRoutes(backups.host(), backups.kinesis()),
+            new BackupRoutes(backups.host(), backups.kinesis(), backups.monitoring()::definitions),
             dax);
     commands.add(
         new GrowthRoutes(

@@ -6,26 +6,30 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.features.Features;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.kinesis.KinesisDestinations;
+import dev.partita.backup.restore.RestoreSources;
 import dev.partita.engine.Engine;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.system.SystemTable;
 import dev.partita.model.api.Operation;
-import dev.partita.storage.DataDirectory;
+import dev.partita.server.region.RegionSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Connects the backup features and Kinesis destinations to the engine of a node. */
-record BackupWiring(BackupHost host, KinesisDestinations kinesis) implements AutoCloseable {
+record BackupWiring(
+    BackupHost host, KinesisDestinations kinesis, Monitoring monitoring, RestoreSources sources)
+    implements AutoCloseable {
   static BackupWiring start(
       NodeBasics basics,
-      DataDirectory directory,
+      NodeShared shared,
       DataGroups groups,
       ControlPlane controlPlane,
       SideFlows flows,
       Engine engine,
-      TableAccess tables) {
+      TableAccess tables,
+      Monitoring monitoring) {
     EngineAccess access =
         new EngineAccess(
             groups.catalog(),
@@ -49,12 +53,23 @@ record BackupWiring(BackupHost host, KinesisDestinations kinesis) implements Aut
     BackupHost host =
         new BackupHost(
             access,
-            () -> ObjectStoreWiring.open(configuration, directory),
+            () -> ObjectStoreWiring.open(configuration, shared.home()),
             ObjectStoreWiring.encryption(configuration),
             basics.scheduler(),
-            new Features(kinesis, new ServerDescription(configuration)));
+            new Features(
+                kinesis, new ServerDescription(configuration, shared.access(), monitoring)));
     host.start();
-    return new BackupWiring(host, kinesis);
+    shared.backups().put(basics.identity().region(), host);
+    if (basics.identity().region().equals(shared.served().getFirst())) {
+      shared.access().restoreWith(host);
+    }
+    RegionSettings regions = configuration.regions();
+    List<String> linked = regions == null ? List.of() : regions.linked();
+    return new BackupWiring(
+        host,
+        kinesis,
+        monitoring,
+        new RestoreSources(shared.backups(), linked, tables::checkSource));
   }
 
   /** Adds the backup operations, which replace those of the same name. */
@@ -62,7 +77,8 @@ record BackupWiring(BackupHost host, KinesisDestinations kinesis) implements Aut
     Map<String, Operation<?>> byName = new LinkedHashMap<>();
     Stream.concat(
             others,
-            Stream.concat(Features.operations(host).stream(), kinesis.operations(host).stream()))
+            Stream.concat(
+                Features.operations(host, sources).stream(), kinesis.operations(host).stream()))
         .forEach(operation -> byName.put(operation.name(), operation));
     return List.copyOf(byName.values());
   }

@@ -11,6 +11,7 @@ import dev.partita.model.api.Operation;
 import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.alarm.MinuteWatch;
 import dev.partita.monitoring.cloudwatch.CloudWatch;
+import dev.partita.monitoring.definition.Definitions;
 import dev.partita.monitoring.documents.Documents;
 import dev.partita.monitoring.history.InternalTable;
 import dev.partita.monitoring.history.MetricHistory;
@@ -181,6 +182,14 @@ final class Monitoring implements AutoCloseable {
     if (started != null) {
       started.close();
     }
+  }
+
+  /** Alarms and auto scaling, for a disaster recovery. Listing them starts no service. */
+  Definitions definitions() {
+    return new Definitions(
+        new Documents(records),
+        (operation, parameters) -> services().metrics.execute(operation, parameters),
+        (operation, parameters) -> services().scaling.execute(operation, parameters));
   }
 
   /** What auto scaling did lately. */

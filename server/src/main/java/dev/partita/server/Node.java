@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,8 @@ public final class Node implements AutoCloseable {
             links,
             gatekeeper,
             tls,
-            audit);
+            audit,
+            new ConcurrentHashMap<>());
     SequencedMap<String, RequestHandler> routes = new LinkedHashMap<>();
     for (Region region : regions) {
       services.add(new RegionServices(parts, region, shared));

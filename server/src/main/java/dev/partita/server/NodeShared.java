@@ -1,6 +1,7 @@
 package dev.partita.server;
 
 import dev.partita.access.audit.FileAuditLog;
+import dev.partita.backup.BackupHost;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.tls.ServerTls;
 import dev.partita.server.access.AccessControl;
@@ -8,6 +9,7 @@ import dev.partita.server.region.NodeLinks;
 import dev.partita.storage.DataDirectory;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param access holds the identities of all regions, in the home region
  * @param tls null if clients use plain HTTP
  * @param audit null without an audit log
+ * @param backups by region; each adds its own when it starts
  */
 record NodeShared(
     List<String> served,
@@ -33,4 +36,5 @@ record NodeShared(
     @Nullable NodeLinks links,
     AccessControl access,
     @Nullable ServerTls tls,
-    @Nullable FileAuditLog audit) {}
+    @Nullable FileAuditLog audit,
+    Map<String, BackupHost> backups) {}

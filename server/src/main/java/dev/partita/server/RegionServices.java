@@ -52,12 +52,13 @@ final class RegionServices {
         parts.open(
             BackupWiring.start(
                 basics,
-                shared.home(),
+                shared,
                 region.groups(),
                 region.controlPlane(),
                 flows,
                 engine,
-                access));
+                access,
+                monitoring));
     NodeLinks links = shared.links();
     GlobalWiring global = links == null ? null : GlobalWiring.start(parts, region, links, points);
     this.operations =

@@ -1,11 +1,18 @@
 package dev.partita.server;
 
 import dev.partita.backup.disaster.DatabaseSource;
+import dev.partita.backup.disaster.Inventory;
+import dev.partita.monitoring.wire.ServiceException;
+import dev.partita.server.access.AccessControl;
 import dev.partita.server.cluster.ClusterConfiguration;
+import dev.partita.server.disaster.InventoryCollector;
+import java.io.IOException;
 import java.nio.file.Path;
 
 /** What a disaster recovery needs to know about this server. */
-record ServerDescription(NodeConfiguration configuration) implements DatabaseSource {
+record ServerDescription(
+    NodeConfiguration configuration, AccessControl access, Monitoring monitoring)
+    implements DatabaseSource {
   @Override
   public String label() {
     ClusterConfiguration cluster = configuration.cluster();
@@ -18,5 +25,16 @@ record ServerDescription(NodeConfiguration configuration) implements DatabaseSou
             configuration.host(),
             configuration.port(),
             data == null ? "in memory" : data.toAbsolutePath().normalize());
+  }
+
+  @Override
+  public Inventory inventory() throws IOException {
+    InventoryCollector collector = new InventoryCollector();
+    try {
+      monitoring.definitions().forEach(collector::add);
+    } catch (ServiceException failed) {
+      throw new IOException(failed.getMessage(), failed);
+    }
+    return collector.finish(access.archivedIdentities());
   }
 }

@@ -10,7 +10,9 @@ import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
 import dev.partita.server.admin.AdminJson;
+import dev.partita.server.disaster.InventoryReport;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,16 @@ final class BackupSession {
 
   JsonTree post(String route, Map<String, ?> parameters) throws IOException {
     return JsonTree.parse(admin.post("backup/" + route, parameters).getBytes(UTF_8));
+  }
+
+  /** Restores one part of a database besides its tables. */
+  InventoryReport restore(String path, String database, boolean dryRun) throws IOException {
+    String response = admin.post(path, Map.of("Database", database, "DryRun", dryRun));
+    Map<String, Object> members = new HashMap<>();
+    JsonTree.parse(response.getBytes(UTF_8))
+        .members()
+        .forEach((name, member) -> members.put(name, member.value()));
+    return InventoryReport.CODEC.fromTree(members);
   }
 
   JsonTree call(String operation, Map<String, ?> request) throws IOException {

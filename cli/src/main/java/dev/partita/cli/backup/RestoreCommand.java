@@ -3,7 +3,9 @@ package dev.partita.cli.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
+import dev.partita.server.disaster.InventoryReport;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Instant;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,7 +33,7 @@ final class RestoreCommand extends BackupSubcommand {
 
   @Option(
       names = "--all",
-      description = "Restores the latest state of every table of a lost database.")
+      description = "Restores a lost database: its tables, identities, alarms and auto scaling.")
   boolean all;
 
   @Option(
@@ -45,6 +48,11 @@ final class RestoreCommand extends BackupSubcommand {
       names = "--accept-omissions",
       description = "With --all: exits with 0 although something is named as left out.")
   boolean acceptsOmissions;
+
+  @Option(
+      names = "--tables-only",
+      description = "With --all: restores no users, roles, policies, alarms or auto scaling.")
+  boolean tablesOnly;
 
   @Option(names = "--to", paramLabel = "TABLE", description = "Default: the original name.")
   @Nullable String target;
@@ -70,8 +78,8 @@ final class RestoreCommand extends BackupSubcommand {
     if (all && (target != null || time != null)) {
       throw wrongOptions("--to and --time need an id instead of --all");
     }
-    if (!all && (database != null || acceptsOmissions)) {
-      throw wrongOptions("--database and --accept-omissions need --all");
+    if (!all && (database != null || acceptsOmissions || tablesOnly)) {
+      throw wrongOptions("--database, --tables-only and --accept-omissions need --all");
     }
     JsonTree plan = session.get("plan" + query(session));
     session.reportProblems(plan);
@@ -91,10 +99,36 @@ final class RestoreCommand extends BackupSubcommand {
     plan.get("Notes").elements().forEach(note -> session.note(note.text()));
     List<String> leftOut = new ArrayList<>();
     plan.get("LeftOut").elements().forEach(each -> leftOut.add(each.text()));
+    String lost = source.get("Id").text();
+    if (!tablesOnly && Objects.equals(plan.get("HasIdentities").value(), true)) {
+      leftOut.addAll(restore(session, "users, roles and policies", "iam/restore", lost));
+    }
+    if (!tablesOnly && Objects.equals(plan.get("HasMonitoring").value(), true)) {
+      leftOut.addAll(
+          restore(session, "alarms and auto scaling", "backup/restore-monitoring", lost));
+    }
     leftOut.forEach(each -> session.note("left out: " + each));
     if (!leftOut.isEmpty() && !acceptsOmissions) {
       session.fail("the above is left out; add --accept-omissions if that is expected");
     }
+  }
+
+  /** Returns what is left out. A failure does not stop the other parts. */
+  private List<String> restore(BackupSession session, String part, String path, String lost) {
+    InventoryReport report;
+    try {
+      report = session.restore(path, lost, dryRun);
+    } catch (IOException failed) {
+      session.fail(
+          "failed to restore %s (--tables-only skips them): %s"
+              .formatted(part, failed.getMessage()));
+      return List.of();
+    }
+    for (String name : report.restored()) {
+      session.print(Printable.line(name) + (dryRun ? ": would restore" : ": restored"));
+    }
+    report.notes().forEach(session::note);
+    return report.leftOut();
   }
 
   private String query(BackupSession session) throws IOException {

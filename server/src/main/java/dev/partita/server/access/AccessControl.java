@@ -5,8 +5,11 @@ import dev.partita.access.authorization.Requester;
 import dev.partita.access.authorization.TableAccess;
 import dev.partita.access.authorization.Verdict;
 import dev.partita.access.gate.VerifiedContext;
+import dev.partita.access.identity.ArchivedIdentities;
 import dev.partita.access.identity.AuthMode;
 import dev.partita.access.signature.AuthenticationException;
+import dev.partita.backup.BackupHost;
+import dev.partita.backup.BackupService;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.metadata.AccessRecords;
@@ -20,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +41,7 @@ public final class AccessControl implements AutoCloseable {
   private final long stalenessMillisMax;
   private final Map<String, TableAccess> tables = new ConcurrentHashMap<>();
   private volatile @Nullable AccessService service;
+  private volatile @Nullable BackupHost backups;
   private volatile boolean known;
   private volatile boolean closed;
 
@@ -158,12 +163,26 @@ public final class AccessControl implements AutoCloseable {
     tables.put(region, access);
   }
 
+  /** Lets identities be restored from the object store, which the regions of a process share. */
+  public void restoreWith(BackupHost region) {
+    backups = region;
+  }
+
+  private BackupService backups() {
+    return Objects.requireNonNull(backups).service();
+  }
+
+  /** The identities without their secrets, for a disaster recovery. */
+  public Map<String, String> archivedIdentities() {
+    return ArchivedIdentities.of(records.current());
+  }
+
   /** Puts the gate in front of {@code routes}, and adds the admin API of identities. */
   public RequestHandler gate(RequestHandler routes) {
     RequestHandler all =
         (request, responder) -> {
           if (request.path().startsWith(IAM_PATH)) {
-            service().endpoint.handle(request, responder);
+            service().endpoint.handle(request, responder, this::backups);
           } else {
             routes.handle(request, responder);
           }

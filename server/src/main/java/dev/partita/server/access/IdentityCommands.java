@@ -1,6 +1,7 @@
 package dev.partita.server.access;
 
 import dev.partita.access.gate.AccessState;
+import dev.partita.access.identity.ArchivedIdentities;
 import dev.partita.access.identity.AuthMode;
 import dev.partita.access.identity.ChangedNames;
 import dev.partita.access.identity.Command;
@@ -48,6 +49,7 @@ final class IdentityCommands {
   static final String RAISE_MODE = " raise-mode";
 
   static final String RESET = " reset";
+  static final String CREATE_ARCHIVED = " create-archived";
   static final String OLD_FORMAT =
       "access control needs format 5: upgrade all nodes, then run partita cluster finalize";
 
@@ -143,6 +145,7 @@ final class IdentityCommands {
     return switch (name) {
       case RAISE_MODE -> SetupCommands.RAISE_MODE;
       case RESET -> SetupCommands.RESET;
+      case CREATE_ARCHIVED -> ArchivedIdentities.CREATE;
       default -> byName.get(name);
     };
   }

@@ -4,10 +4,10 @@ import dev.partita.access.gate.Enforcer;
 import dev.partita.access.gate.RegionParameter;
 import dev.partita.access.identity.AuthMode;
 import dev.partita.access.identity.Members;
+import dev.partita.backup.BackupService;
 import dev.partita.base.NodeId;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
-import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
 import dev.partita.server.access.IdentityCommands.Result;
 import dev.partita.server.origin.AdminAccess;
@@ -17,11 +17,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The admin API of {@code partita iam}. The gate has authorized its requests. */
-final class IdentityEndpoint implements RequestHandler {
+final class IdentityEndpoint {
   private static final int BODY_BYTES_MAX = 256 << 10;
   private static final int RUNNING_MAX = 64;
 
@@ -29,11 +30,13 @@ final class IdentityEndpoint implements RequestHandler {
   private final IdentityCommands commands;
   private final AccessUpkeep upkeep;
   private final Enforcer enforcer;
+  private final AccessHost host;
   private final Path credentials;
   private final Semaphore running = new Semaphore(RUNNING_MAX);
 
   IdentityEndpoint(
       AccessHost host, IdentityCommands commands, AccessUpkeep upkeep, Enforcer enforcer) {
+    this.host = host;
     this.access = new AdminAccess(host.host(), new InetSocketAddress(host.host(), 0));
     this.commands = commands;
     this.upkeep = upkeep;
@@ -41,8 +44,7 @@ final class IdentityEndpoint implements RequestHandler {
     this.credentials = host.directory().resolve(AccessFiles.CREDENTIALS);
   }
 
-  @Override
-  public void handle(HttpRequest request, Responder responder) {
+  void handle(HttpRequest request, Responder responder, Supplier<BackupService> backups) {
     String name = request.path().substring(AccessControl.IAM_PATH.length());
     Result refusal = refusal(request, name);
     if (refusal != null) {
@@ -53,7 +55,7 @@ final class IdentityEndpoint implements RequestHandler {
       Thread.startVirtualThread(() -> {
         Result result = Result.error(500, "internal error; see the server's log");
         try {
-          result = run(name, request);
+          result = run(name, request, backups);
         } finally {
           running.release();
           respond(responder, result);
@@ -67,7 +69,7 @@ final class IdentityEndpoint implements RequestHandler {
     if (why != null) {
       return Result.error(403, why);
     }
-    if (!commands.names().contains(name)) {
+    if (!commands.names().contains(name) && !name.equals(RestoreIdentities.NAME)) {
       return Result.error(404, "unknown command; known are " + String.join(", ", commands.names()));
     }
     if (!request.method().equals("POST")) {
@@ -83,7 +85,11 @@ final class IdentityEndpoint implements RequestHandler {
         : null;
   }
 
-  private Result run(String name, HttpRequest request) {
+  private Result run(String name, HttpRequest request, Supplier<BackupService> backups) {
+    if (name.equals(RestoreIdentities.NAME)) {
+      return new RestoreIdentities(host, commands, backups)
+          .run(request.body(), changed -> enforcer.applied(request, changed));
+    }
     Result result = commands.run(name, request.body());
     enforcer.applied(request, result.changed());
     if (result.isOk() && name.equals("set-mode")) {

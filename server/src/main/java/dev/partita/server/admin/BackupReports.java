@@ -8,7 +8,9 @@ import dev.partita.backup.archive.Skew;
 import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.disaster.DatabaseChoice;
 import dev.partita.backup.disaster.DatabaseRecord;
+import dev.partita.backup.disaster.Databases;
 import dev.partita.backup.disaster.DisasterPlan;
+import dev.partita.backup.disaster.Inventory;
 import dev.partita.backup.disaster.RestoredSettings;
 import dev.partita.backup.disaster.StoredDatabase;
 import dev.partita.backup.job.JobIds;
@@ -204,7 +206,10 @@ final class BackupReports {
     if (database == null) {
       return Map.of("Steps", List.of(), "Problems", problems);
     }
-    DisasterPlan plan = new DisasterPlan(database);
+    Databases.Contents contents =
+        database.record() == null ? null : service.databases().contents(database.id());
+    Inventory inventory = contents == null ? null : contents.inventory();
+    DisasterPlan plan = new DisasterPlan(database, inventory);
     problems.addAll(plan.problems());
     List<Map<String, ?>> steps = new ArrayList<>();
     for (BackupAdmin.Step each : admin.plan(new BackupAdmin.Stored(plan.archives(), List.of()))) {
@@ -225,7 +230,11 @@ final class BackupReports {
         "LeftOut",
         plan.leftOut(),
         "Notes",
-        plan.notes());
+        plan.notes(),
+        "HasIdentities",
+        inventory != null && !inventory.identities().isEmpty(),
+        "HasMonitoring",
+        inventory != null && !inventory.monitoring().isEmpty());
   }
 
   private String doubt(Manifest archive) {

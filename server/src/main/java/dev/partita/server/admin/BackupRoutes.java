@@ -3,11 +3,17 @@ package dev.partita.server.admin;
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.kinesis.KinesisDestinations;
+import dev.partita.monitoring.definition.Definitions;
+import dev.partita.server.disaster.InventoryReport;
+import dev.partita.server.disaster.MonitoringRecovery;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The admin routes and metrics of backups. They wait for the object store on their own threads. */
 public final class BackupRoutes implements AutoCloseable {
@@ -21,6 +27,7 @@ public final class BackupRoutes implements AutoCloseable {
 
   private final BackupHost host;
   private final KinesisDestinations kinesis;
+  private final @Nullable Supplier<Definitions> definitions;
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           THREADS,
@@ -31,6 +38,13 @@ public final class BackupRoutes implements AutoCloseable {
           Thread.ofPlatform().daemon().name("admin-backup-", 0).factory());
 
   public BackupRoutes(BackupHost host, KinesisDestinations kinesis) {
+    this(host, kinesis, null);
+  }
+
+  /** With {@code definitions}, alarms and auto scaling can be restored too. */
+  public BackupRoutes(
+      BackupHost host, KinesisDestinations kinesis, @Nullable Supplier<Definitions> definitions) {
+    this.definitions = definitions;
     this.host = host;
     this.kinesis = kinesis;
   }
@@ -50,6 +64,27 @@ public final class BackupRoutes implements AutoCloseable {
             (reports, given) -> reports.verify(given.text("Id"), given.optionalText("After")),
             "Id",
             "After"));
+    if (definitions != null) {
+      commands.put(
+          "backup/restore-monitoring",
+          route(
+              "POST",
+              (_, given) -> restoreMonitoring(definitions.get(), given),
+              "Database",
+              "DryRun"));
+    }
+  }
+
+  private Map<String, ?> restoreMonitoring(Definitions present, AdminParameters given)
+      throws IOException, AdminException {
+    boolean isDryRun =
+        switch (Objects.requireNonNullElse(given.optionalText("DryRun"), "false")) {
+          case "true" -> true;
+          case "false" -> false;
+          default -> throw AdminException.badRequest("DryRun must be true or false");
+        };
+    return InventoryReport.CODEC.toTree(
+        new MonitoringRecovery(host.service(), present, isDryRun).run(given.text("Database")));
   }
 
   /** A verification starts here, and must not succeed with a key that is only cached. */

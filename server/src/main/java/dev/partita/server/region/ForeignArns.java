@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Refuses requests that name a resource of another configured region by ARN. Without this they
- * would act on the local table of the same name. A backup of any region can be restored.
+ * would act on the local table of the same name. A restore may have its source in any region.
  */
 public final class ForeignArns implements Database {
   private final Database database;
@@ -54,8 +54,7 @@ public final class ForeignArns implements Database {
       case DescribeStreamRequest describe -> List.of(describe.streamArn());
       case GetShardIteratorRequest get -> List.of(get.streamArn());
       case ListStreamsRequest list -> Stream.ofNullable(list.tableName()).toList();
-      case OperationRequest<?> other
-          when other.operation().name().equals("RestoreTableFromBackup") ->
+      case OperationRequest<?> other when other.operation().name().startsWith("RestoreTable") ->
           List.of();
       case ApiRequest _ -> context instanceof SentRequest sent ? arns(sent) : List.of();
     };

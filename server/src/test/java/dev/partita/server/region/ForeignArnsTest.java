@@ -30,8 +30,6 @@ class ForeignArnsTest {
   private static final List<Sample> NAMING =
       List.of(
           new Sample("PutItem", "{'Item': {'TableName': {'S': 'x'}}, 'TableName': 'ARN'}"),
-          new Sample(
-              "RestoreTableToPointInTime", "{'SourceTableArn': 'ARN', 'TargetTableName': 'New'}"),
           new Sample("DescribeStream", "{'StreamArn': 'ARN/stream/2026'}"),
           new Sample(
               "GetShardIterator",
@@ -108,6 +106,8 @@ class ForeignArnsTest {
     byte[] backup = json("{'BackupArn': 'ARN/backup/1', 'TargetTableName': 'New'}", ARN);
     assertFalse(isRefused("RestoreTableFromBackup", backup));
     assertTrue(isRefused("DeleteBackup", backup));
+    byte[] table = json("{'SourceTableArn': 'ARN', 'TargetTableName': 'New'}", ARN);
+    assertFalse(isRefused("RestoreTableToPointInTime", table));
   }
 
   @Test

@@ -6,10 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Bookmark;
+import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Rows;
+import dev.partita.backup.archive.Run;
+import dev.partita.backup.archive.RunWriter;
 import dev.partita.backup.archive.Timeline;
+import dev.partita.backup.job.JobIds;
+import dev.partita.backup.restore.ArchiveArn;
 import dev.partita.backup.restore.RestoreJob;
 import dev.partita.backup.restore.Restores;
 import dev.partita.backup.transfer.exports.Exports;
@@ -163,5 +168,65 @@ class ResumeTest {
     String body = new String(response.body(), StandardCharsets.UTF_8);
     assertEquals(200, response.status(), body);
     return body;
+  }
+
+  @Test
+  @Tag("slow")
+  void aRestoreFollowsAnotherDatabaseThatReplacesItsFiles() throws Exception {
+    archive();
+    Manifest own =
+        service.archives().own(Recovery.of(backups.node.catalog().find("large")).archiveId());
+    ArchiveFiles other = service.archives().files(JobIds.next(1));
+    Manifest before = copy(own, other);
+    Manifest after = copy(own, other);
+    other.writeManifest(before, 1);
+    // The job has read the manifest when it looks for its bookmark.
+    backups.hooks.put(
+        "write bookmark",
+        () -> {
+          backups.hooks.put(
+              "read bookmark",
+              () -> {
+                backups.hooks.put("read bookmark", () -> {});
+                other.writeManifest(after, 2);
+                other.delete(other.keys(before.timeline().runs()));
+              });
+          backups.failOver();
+          try {
+            new CountDownLatch(1).await();
+          } catch (InterruptedException deposed) {
+            Thread.currentThread().interrupt();
+          }
+        });
+    backups.jobTypes.add(new Restores(service));
+    backups.send(
+        "RestoreTableFromBackup",
+        "{'TargetTableName':'copy','BackupArn':'" + ArchiveArn.of(before, before.time()) + "'}");
+    var restores = service.records(new Restores(service));
+    await(() -> restores.list(_ -> true).getFirst().endedMillis() != 0);
+    assertNull(restores.list(_ -> true).getFirst().failure());
+    assertTrue(backups.hooks.isEmpty());
+    assertEquals(ITEMS, service.engine().loads().itemCount(backups.node.catalog().find("copy")));
+  }
+
+  /** Copies the base of an archive to new runs of another. */
+  private Manifest copy(Manifest source, ArchiveFiles target) throws IOException {
+    Timeline old = source.timeline();
+    Timeline.Base base = old.bases().getFirst();
+    RunWriter writer = new RunWriter(target);
+    Rows rows = service.archives().items(source.id(), source.time());
+    for (Row row = rows.next(); row != null; row = rows.next()) {
+      writer.add(row);
+    }
+    List<Run> parts = List.of(writer.flush());
+    var bases = List.of(new Timeline.Base(base.start(), base.end(), parts));
+    return new Manifest(
+        target.id(),
+        source.kind(),
+        source.name(),
+        source.state(),
+        source.table(),
+        0,
+        new Timeline(old.earliest(), old.closed(), bases, List.of(), null));
   }
 }

@@ -225,10 +225,16 @@ final class ControlChecks {
     restoreTarget();
     for (String member : List.of("SourceTableName", "SourceTableArn")) {
       String source = optionalTable(members, member);
-      if (source != null) {
+      if (source != null && !(member.equals("SourceTableArn") && namesAnotherRegion(member))) {
         own(resources.table(source, null));
       }
     }
+  }
+
+  /** The operation finds such a source and authorizes it by {@link TableAccess#checkSource}. */
+  private boolean namesAnotherRegion(String member) {
+    Arn arn = Arn.parse(String.valueOf(members.text(member)));
+    return arn != null && !arn.region().equals(resources.identity().region());
   }
 
   private Resource restoreTarget() {

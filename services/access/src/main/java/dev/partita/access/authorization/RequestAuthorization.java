@@ -9,6 +9,7 @@ import dev.partita.engine.stream.Streams;
 import dev.partita.iam.AccessRequest;
 import dev.partita.iam.ConditionKeys;
 import dev.partita.iam.Decision;
+import dev.partita.iam.Policy;
 import dev.partita.iam.PolicyKind;
 import dev.partita.iam.Principal;
 import dev.partita.model.api.ApiError;
@@ -36,6 +37,7 @@ import dev.partita.model.api.TransactGetItemsRequest;
 import dev.partita.model.api.TransactWriteItemsRequest;
 import dev.partita.model.api.UpdateItemRequest;
 import dev.partita.model.permission.Permission;
+import dev.partita.model.permission.SourceTable;
 import dev.partita.protocol.SentMembers;
 import dev.partita.protocol.SentRequest;
 import java.util.ArrayList;
@@ -110,6 +112,25 @@ final class RequestAuthorization {
     }
     String first = needed.getFirst().action();
     return decideAll(new Call(context, requester, first.substring(first.indexOf(':') + 1)), checks);
+  }
+
+  /** The same for a source that only the restore operation can find. */
+  @Nullable ApiError checkSource(RequestContext context, Requester requester, SourceTable source) {
+    String action = "RestoreTableToPointInTime";
+    // Nobody can remove the policy of a lost table, so it must not bar the root from recovering it.
+    boolean recovers = source.keepsPolicy() && requester.principal().type() == Principal.Type.ROOT;
+    String document = recovers ? null : source.policy();
+    Resource table =
+        new Resource(
+            source.arn(),
+            source.tags(),
+            document == null ? null : Policy.stored(PolicyKind.RESOURCE, source.arn(), document));
+    Checks checks = new Checks();
+    checks.add(action, table);
+    if (!source.sharesIdentities()) {
+      checks.add(action, new Resource(source.arn(), source.tags(), null));
+    }
+    return decideAll(new Call(context, requester, action), checks);
   }
 
   private record Call(RequestContext context, Requester requester, String operation) {}

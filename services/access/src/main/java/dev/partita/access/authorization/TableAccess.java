@@ -21,6 +21,7 @@ import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
 import dev.partita.model.api.RequestContext;
 import dev.partita.model.permission.Permission;
+import dev.partita.model.permission.SourceTable;
 import dev.partita.protocol.SentRequest;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +118,16 @@ public final class TableAccess {
       return unverified.error();
     }
     return requester == null ? null : authorization().checkAll(context, requester, needed.get());
+  }
+
+  /** Authorizes reading the source of a restore. Throws an {@link ApiException} to refuse it. */
+  public void checkSource(RequestContext context, SourceTable source) {
+    Requester requester = enforcement.requester(context);
+    ApiError error =
+        requester == null ? null : authorization().checkSource(context, requester, source);
+    if (error != null) {
+      throw new ApiException(error);
+    }
   }
 
   /**

@@ -109,7 +109,8 @@ public final class Members {
     return name;
   }
 
-  boolean bool(String name, boolean absent) throws CommandException {
+  /** An optional boolean. */
+  public boolean bool(String name, boolean absent) throws CommandException {
     return has(name) ? object.required(name, Boolean.class) : absent;
   }
 

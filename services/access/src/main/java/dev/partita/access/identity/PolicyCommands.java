@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /** The commands on identity policies and their attachments. */
 final class PolicyCommands {
-  private static final int POLICIES_MAX = 1500;
+  static final int POLICIES_MAX = 1500;
   private static final int ATTACHED_MAX = 64;
   private static final String NAME = "PolicyName";
 

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** The commands on roles. */
 final class RoleCommands {
-  private static final int ROLES_MAX = 1000;
+  static final int ROLES_MAX = 1000;
   private static final int HOUR = 3600;
   private static final String TRUST = "TrustPolicy";
   private static final String SECONDS = "MaxSessionSeconds";

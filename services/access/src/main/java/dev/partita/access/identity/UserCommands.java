@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** The commands on users. */
 final class UserCommands {
-  private static final int USERS_MAX = 5000;
+  static final int USERS_MAX = 5000;
 
   private UserCommands() {}
 

@@ -4,7 +4,6 @@ import dev.partita.backup.archive.ArchivedTable;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.TableDetails;
 import dev.partita.backup.job.EngineAccess;
-import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.job.Workers;
 import dev.partita.base.signature.Sha256;
 import dev.partita.engine.metadata.MetadataLeadership;
@@ -139,7 +138,9 @@ public final class DatabaseRecorder {
     }
     long beganAt = sequence.incrementAndGet();
     DatabaseRecord record = describe(own);
-    byte[] json = RecordJson.write(record);
+    byte[] json =
+        Databases.encode(
+            record, engine.catalog().format() < Inventory.FORMAT ? null : source.inventory());
     byte[] hash = Sha256.of(json);
     long now = engine.clock().monotonicNanos();
     if (!Arrays.equals(hash, savedHash) || now - savedNanos >= REWRITE_NANOS) {

@@ -12,7 +12,9 @@ import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.system.SystemTable;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -29,6 +31,13 @@ public final class Databases {
   private final Records<String> ids;
   private final ObjectStores stores;
   private volatile @Nullable String ownId;
+
+  /**
+   * The object that describes a database.
+   *
+   * @param inventory null before format 8
+   */
+  public record Contents(DatabaseRecord record, @Nullable Inventory inventory) {}
 
   /** The id is kept beside the records of the archives, so it survives whatever they survive. */
   public Databases(SystemTable table, ObjectStores stores) {
@@ -69,6 +78,12 @@ public final class Databases {
 
   /** The record of a database; null if there is none. A corrupt one is a permanent failure. */
   public @Nullable DatabaseRecord read(String id) throws IOException {
+    Contents contents = contents(id);
+    return contents == null ? null : contents.record();
+  }
+
+  /** The same with its inventory. */
+  public @Nullable Contents contents(String id) throws IOException {
     if (!ID.matcher(id).matches()) {
       return null;
     }
@@ -82,10 +97,32 @@ public final class Databases {
     }
   }
 
-  private static DatabaseRecord decode(String id, byte[] content) throws IOException {
+  /** The inventory is a second line, which format 7 builds that share the bucket ignore. */
+  static byte[] encode(DatabaseRecord record, @Nullable Inventory inventory) throws IOException {
+    ByteArrayOutputStream lines = new ByteArrayOutputStream();
+    lines.writeBytes(RecordJson.write(record));
+    if (inventory != null) {
+      lines.write('\n');
+      lines.writeBytes(RecordJson.write(inventory));
+    }
+    return lines.toByteArray();
+  }
+
+  private static @Nullable Inventory secondLine(byte[] json) throws IOException {
+    for (int index = 0; index < json.length; index++) {
+      if (json[index] == '\n') {
+        return RecordJson.read(Arrays.copyOfRange(json, index, json.length), Inventory.class);
+      }
+    }
+    return null;
+  }
+
+  private static Contents decode(String id, byte[] content) throws IOException {
     byte[] json = HEADER.unwrap(PREFIX + id, content);
     DatabaseRecord record;
+    Inventory inventory;
     try {
+      inventory = secondLine(json);
       record = RecordJson.read(json, DatabaseRecord.class);
     } catch (IOException unknown) {
       throw ArchiveFiles.corrupt(PREFIX + id, "it has the format of a later version");
@@ -93,7 +130,7 @@ public final class Databases {
     if (!record.id().equals(id)) {
       throw ArchiveFiles.corrupt(PREFIX + id, "it belongs to another database");
     }
-    return record;
+    return new Contents(record, inventory);
   }
 
   void write(String id, byte[] json) throws IOException {
@@ -131,7 +168,7 @@ public final class Databases {
   }
 
   /** Such an archive follows the settings of its table. */
-  static boolean isLive(Manifest archive) {
+  public static boolean isLive(Manifest archive) {
     return archive.kind() == Manifest.Kind.RECOVERY && archive.state() == Manifest.State.OPEN;
   }
 }

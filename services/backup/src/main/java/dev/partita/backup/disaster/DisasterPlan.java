@@ -18,8 +18,13 @@ public final class DisasterPlan {
   private final List<String> notes = new ArrayList<>();
   private final List<Manifest> archives = new ArrayList<>();
 
-  /** Plans the tables of a database. */
+  /** Plans the tables of a database without an inventory. */
   public DisasterPlan(StoredDatabase database) {
+    this(database, null);
+  }
+
+  /** Plans the tables of a database. */
+  public DisasterPlan(StoredDatabase database, @Nullable Inventory inventory) {
     this.database = database;
     DatabaseRecord record = database.record();
     Map<String, ArchivedTable> present = new TreeMap<>();
@@ -44,10 +49,12 @@ public final class DisasterPlan {
                   database.problem(), "archive file databases/" + database.id() + " is missing")
               + "; only what the archives of the tables contain is restored");
     }
-    if (!database.unnamed()) {
+    if (inventory != null) {
+      leftOut.addAll(inventory.leftOut());
+    } else if (!database.unnamed()) {
       notes.add(
-          "users, roles, policies, alarms and auto scaling are not archived; create them again, and"
-              + " set the mode of access control before you admit clients");
+          "users, roles, policies, alarms and auto scaling need a database record of format 8;"
+              + " create them again, and set the mode of access control before you admit clients");
     }
   }
 

@@ -14,6 +14,7 @@ import dev.partita.backup.operation.ListBackups;
 import dev.partita.backup.operation.RestoreTableFromBackup;
 import dev.partita.backup.operation.RestoreTableToPointInTime;
 import dev.partita.backup.operation.UpdateContinuousBackups;
+import dev.partita.backup.restore.RestoreSources;
 import dev.partita.backup.restore.Restores;
 import dev.partita.backup.transfer.bulk.BulkOperations;
 import dev.partita.backup.transfer.exports.Exports;
@@ -45,6 +46,11 @@ public final class Features implements BackupHost.Extensions {
 
   /** The operations. They replace those of the engine with the same name. */
   public static List<Operation<?>> operations(BackupHost host) {
+    return operations(host, RestoreSources.NONE);
+  }
+
+  /** The same, for a server with regions or access control. */
+  public static List<Operation<?>> operations(BackupHost host, RestoreSources sources) {
     List<Operation<?>> all = new ArrayList<>();
     Collections.addAll(
         all,
@@ -52,10 +58,10 @@ public final class Features implements BackupHost.Extensions {
         new DescribeBackup(host),
         new ListBackups(host),
         new DeleteBackup(host),
-        new RestoreTableFromBackup(host),
+        new RestoreTableFromBackup(host, sources),
         new UpdateContinuousBackups(host),
         new DescribeRecovery(host),
-        new RestoreTableToPointInTime(host));
+        new RestoreTableToPointInTime(host, sources));
     all.addAll(Exports.operations(host));
     all.addAll(Imports.operations(host));
     all.addAll(BulkOperations.operations(host));

@@ -10,6 +10,7 @@ import dev.partita.backup.disaster.RestoredSettings;
 import dev.partita.backup.restore.ArchiveArn;
 import dev.partita.backup.restore.RestoreJob;
 import dev.partita.backup.restore.RestoreOverrides;
+import dev.partita.backup.restore.RestoreSources;
 import dev.partita.backup.restore.Restores;
 import dev.partita.base.arn.ResourcePath;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
@@ -36,8 +37,15 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
     }
   }
 
+  private final RestoreSources sources;
+
   public RestoreTableFromBackup(BackupHost host) {
+    this(host, RestoreSources.NONE);
+  }
+
+  public RestoreTableFromBackup(BackupHost host, RestoreSources sources) {
     super(host, "RestoreTableFromBackup");
+    this.sources = sources;
   }
 
   @Override
@@ -51,15 +59,21 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
   @Override
   public void execute(RequestContext context, Request request, ApiCallback callback) {
     boolean isAuthorized = context instanceof RequestContext.Verified;
-    execute(new Request(request.arn, request.overrides, isAuthorized), callback);
+    submit(context, new Request(request.arn, request.overrides, isAuthorized), callback);
   }
 
   @Override
   protected ApiResponse run(Request request, BackupService service) throws IOException {
+    return run(RequestContext.SERVICE, request, service);
+  }
+
+  @Override
+  protected ApiResponse run(RequestContext context, Request request, BackupService service)
+      throws IOException {
     service.stores().require();
     ArchiveArn archive = ArchiveArn.parse(request.arn);
-    return service.exclusive(
-        () -> archive == null ? restore(request, service) : recover(archive, request, service));
+    return service.exclusive(() ->
+        archive == null ? restore(request, service) : recover(context, archive, request, service));
   }
 
   private static AnswerMembers restore(Request request, BackupService service) throws IOException {
@@ -76,7 +90,8 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
             RestoreJob.Extras.NONE);
   }
 
-  private static AnswerMembers recover(ArchiveArn arn, Request request, BackupService service)
+  private AnswerMembers recover(
+      RequestContext context, ArchiveArn arn, Request request, BackupService service)
       throws IOException {
     Manifest archive = service.archives().find(arn.archiveId());
     if (archive == null
@@ -85,10 +100,13 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
         || !archive.timeline().covers(arn.time())) {
       throw BackupArn.notFound(request.arn);
     }
+    boolean isForeign = service.archives().own(archive.id()) == null;
+    if (isForeign && request.isAuthorized) {
+      sources.authorizeArchive(context, service, archive);
+    }
     // A table that takes the place of a lost one gets its last settings; a copy those archived.
     ArchivedTable table =
-        request.overrides.target().equals(archive.table().name())
-                && service.archives().own(archive.id()) == null
+        request.overrides.target().equals(archive.table().name()) && isForeign
             ? service.databases().lastSettings(archive)
             : archive.table();
     TableDetails details = table.details();

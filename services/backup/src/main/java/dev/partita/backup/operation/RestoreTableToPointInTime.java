@@ -3,21 +3,25 @@ package dev.partita.backup.operation;
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
-import dev.partita.backup.archive.ArchivedTable;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.RecoveryWindow;
-import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.disaster.StoredDatabase;
 import dev.partita.backup.restore.RestoreJob;
 import dev.partita.backup.restore.RestoreOverrides;
+import dev.partita.backup.restore.RestoreSources;
 import dev.partita.backup.restore.Restores;
-import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.base.arn.Arn;
+import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
+import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.RequestContext;
 import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
+import dev.partita.protocol.binding.TableNames;
 import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -25,21 +29,31 @@ import org.jspecify.annotations.Nullable;
 /** RestoreTableToPointInTime. */
 public final class RestoreTableToPointInTime
     extends BackupOperation<RestoreTableToPointInTime.Request> {
+  private static final int UPLOAD_POLLS = 40;
+  private static final long UPLOAD_POLL_MILLIS = 250;
+
   record Request(
       @Nullable String name,
-      @Nullable String nameInArn,
+      @Nullable String arn,
       @Nullable Long millis,
       @Nullable Boolean latest,
       RestoreOverrides overrides) {}
 
+  private final RestoreSources sources;
+
   public RestoreTableToPointInTime(BackupHost host) {
+    this(host, RestoreSources.NONE);
+  }
+
+  public RestoreTableToPointInTime(BackupHost host, RestoreSources sources) {
     super(host, "RestoreTableToPointInTime");
+    this.sources = sources;
   }
 
   @Override
   public StructureBinding<Request> bind(Slots slots) {
     Slot<String> name = slots.string("SourceTableName");
-    Slot<String> arn = slots.tableName("SourceTableArn");
+    Slot<String> arn = slots.string("SourceTableArn");
     Slot<Long> time = slots.timestamp("RestoreDateTime");
     Slot<Boolean> latest = slots.bool("UseLatestRestorableTime");
     StructureBinding<RestoreOverrides> overrides = RestoreOverrides.bind(slots);
@@ -53,16 +67,35 @@ public final class RestoreTableToPointInTime
   }
 
   @Override
+  public void execute(RequestContext context, Request request, ApiCallback callback) {
+    submit(context, request, callback);
+  }
+
+  @Override
   protected ApiResponse run(Request request, BackupService service) throws IOException {
+    return run(RequestContext.SERVICE, request, service);
+  }
+
+  @Override
+  protected ApiResponse run(RequestContext context, Request request, BackupService service)
+      throws IOException {
+    String nameInArn = request.arn == null ? null : new TableNames().resolve(request.arn);
     checkTime(request.millis != null, Boolean.TRUE.equals(request.latest));
-    EngineAccess engine = service.engine();
-    TableDescriptor table = engine.table(source(request.name, request.nameInArn));
-    RecoveryWindow window = service.archives().window(table);
-    if (request.millis == null || request.millis > window.latestMillis()) {
-      service.archives().now(engine.feed(table));
-      window = service.archives().window(table);
+    String name = source(request.name, nameInArn);
+    String region = service.engine().identity().region();
+    Arn arn = request.arn == null ? null : Arn.parse(request.arn);
+    // Only a source of this region was authorized with the request.
+    RestoreSources.Source source =
+        arn == null || arn.region().equals(region)
+            ? RestoreSources.live(service, name, request.millis)
+            : sources.find(context, service, arn.region(), name, request.millis);
+    boolean isCrossRegion = !StoredDatabase.region(source.table()).equals(region);
+    if (isCrossRegion && request.overrides.encryption() == null) {
+      throw ApiException.validation(
+          "Invalid Request: sseSpecificationOverride must be provided for cross-region restores");
     }
-    RecoveryWindow.Moment moment = moment(window, request.millis, table.name());
+    RecoveryWindow window = source.window();
+    RecoveryWindow.Moment moment = moment(window, request.millis, name);
     Manifest archive =
         window.archives().stream()
             .filter(each -> each.id().equals(moment.archiveId()))
@@ -70,11 +103,25 @@ public final class RestoreTableToPointInTime
             .orElseThrow();
     // The target gets the present settings of the source.
     CreateTableRequest target =
-        request.overrides.apply(
-            ArchivedTable.of(table, engine.identity(), 0, 0).definition(),
-            /* allSettings= */ false);
+        request.overrides.apply(source.table().definition(), /* allSettings= */ false);
+    if (isCrossRegion) {
+      awaitUpload(service, moment);
+    }
     return service.exclusive(() ->
         new Restores(service).start(archive, moment.time(), null, target, RestoreJob.Extras.NONE));
+  }
+
+  /** The job reads another region's archive from the store alone, and cannot wait for it. */
+  private static void awaitUpload(BackupService service, RecoveryWindow.Moment moment)
+      throws IOException {
+    for (int poll = 0; poll < UPLOAD_POLLS; poll++) {
+      Manifest stored = service.archives().foreign(moment.archiveId());
+      if (stored != null && stored.timeline().covers(moment.time())) {
+        return;
+      }
+      Blocking.pause(UPLOAD_POLL_MILLIS);
+    }
+    throw new IOException("the source region has not archived the requested time yet");
   }
 
   private static RecoveryWindow.Moment moment(

@@ -2,6 +2,7 @@ package dev.partita.backup.restore;
 
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
+import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archive.Bookmark;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.Recovery;
@@ -166,7 +167,7 @@ public final class Restores implements JobType<RestoreJob> {
     }
     long items = job.loadedItems();
     if (table.derived().load() != null) {
-      items = load(job, table);
+      items = loadUnlessReplaced(job, table);
       // Without fsync, a crash can lose items that the checkpoint counts.
       if (engine.loads().itemCount(table) != items) {
         store(job, 0, 0, null);
@@ -176,6 +177,28 @@ public final class Restores implements JobType<RestoreJob> {
     }
     store(job, items, engine.serviceClock().wallMillis(), null);
     LOGGER.info("Restored table {} with {} items", job.tableName(), items);
+  }
+
+  /**
+   * Another database does not know that its files are being read, and deletes them after a merge.
+   * The job then continues at its checkpoint with the new files.
+   */
+  private long loadUnlessReplaced(RestoreJob job, TableDescriptor table) throws IOException {
+    Archives archives = service.archives();
+    Manifest before =
+        archives.own(job.archiveId()) == null ? archives.foreign(job.archiveId()) : null;
+    try {
+      return load(job, table);
+    } catch (PermanentFailure failure) {
+      Manifest after = before == null ? null : archives.foreign(job.archiveId());
+      if (before != null
+          && after != null
+          && !after.timeline().runs().equals(before.timeline().runs())) {
+        throw new IOException(
+            failure.getMessage() + "; its database has changed the archive", failure);
+      }
+      throw failure;
+    }
   }
 
   private long load(RestoreJob job, TableDescriptor table) throws IOException {

@@ -78,13 +78,16 @@ public record Alarm(Map<String, Object> members) {
           "ComparisonOperator",
           "TreatMissingData",
           "EvaluateLowSampleCountPercentile");
-  private static final List<String> STATE =
+
+  /** The members that evaluations change. */
+  public static final List<String> STATE =
       List.of(
           "StateValue",
           "StateReason",
           "StateReasonData",
           "StateUpdatedTimestamp",
           "StateTransitionedTimestamp");
+
   private static final List<String> TIMES =
       List.of(
           "AlarmConfigurationUpdatedTimestamp",

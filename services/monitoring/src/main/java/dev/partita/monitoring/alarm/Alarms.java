@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Alarms {
   private static final Logger LOGGER = LoggerFactory.getLogger(Alarms.class);
-  private static final String KIND = "alarm";
-  private static final String TAGS = "alarm-tags";
+  public static final String KIND = "alarm";
+  public static final String TAGS = "alarm-tags";
   private static final int TAGS_MAX = 50;
 
   private final Documents documents;

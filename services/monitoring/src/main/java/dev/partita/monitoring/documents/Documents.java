@@ -146,6 +146,11 @@ public final class Documents {
     return access(() -> lenientStore(kind).find(name) != null);
   }
 
+  /** Like {@link #find}, but a damaged document is returned without members. */
+  public @Nullable Parameters findLeniently(String kind, String name) {
+    return access(() -> Optional.ofNullable(lenientStore(kind).find(name))).orElse(null);
+  }
+
   /** A document; null if there is none with this name. */
   public @Nullable Parameters find(String kind, String name) {
     return access(() -> Optional.ofNullable(store(kind).find(name))).orElse(null);

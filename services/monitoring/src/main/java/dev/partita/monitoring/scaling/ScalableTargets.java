@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * least one counts both records and retracts its own.
  */
 final class ScalableTargets {
-  private static final String TAGS = "scaling-tags";
+  private static final String TAGS = ScalingService.TAGS;
   private static final int TAGS_MAX = 50;
   private static final int ACTIONS_MAX = 200;
   private static final int ATTEMPTS_MAX = 10;

@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations of Application Auto Scaling, for DynamoDB; docs/use/capacity.md. */
 public final class ScalingService implements ServiceHandler.Service {
-  static final String TARGET = "scaling-target";
-  static final String POLICY = "scaling-policy";
-  static final String ACTION = "scaling-action";
+  public static final String TARGET = "scaling-target";
+  public static final String POLICY = "scaling-policy";
+  public static final String ACTION = "scaling-action";
+  public static final String TAGS = "scaling-tags";
   private static final double TARGET_LEAST = 10;
   private static final double TARGET_MOST = 90;
   private static final int POLICY_PAGE_MAX = 10;

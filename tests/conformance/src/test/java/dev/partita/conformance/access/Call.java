@@ -78,6 +78,10 @@ final class Call {
 
   /** Signs all headers that are set by now. The query must be in canonical form. */
   Call signed(AwsCredentials key, String service) {
+    return signed(key, service, "us-east-1");
+  }
+
+  Call signed(AwsCredentials key, String service, String region) {
     String time = Instant.now().toString().replaceAll("[-:]|\\.\\d+", "");
     headers.put("x-amz-date", time);
     if (key instanceof AwsSessionCredentials session) {
@@ -90,7 +94,7 @@ final class Call {
     signed.forEach((name, value) -> canonical.append(name + ":" + value + "\n"));
     String names = String.join(";", signed.keySet());
     canonical.append("\n" + names + "\n" + sha256(body));
-    String scope = time.substring(0, 8) + "/us-east-1/" + service + "/aws4_request";
+    String scope = time.substring(0, 8) + "/" + region + "/" + service + "/aws4_request";
     byte[] mac = ("AWS4" + key.secretAccessKey()).getBytes(StandardCharsets.UTF_8);
     for (String part : scope.split("/", -1)) {
       mac = hmac(mac, part);

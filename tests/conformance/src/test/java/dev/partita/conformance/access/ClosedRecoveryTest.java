@@ -44,7 +44,7 @@ class ClosedRecoveryTest {
             .backup(new BackupSettings(objects.toString(), "archive", "", 1 << 30)));
   }
 
-  private static String backup(ClosedServer server, int exitCode, String words) throws Exception {
+  static String backup(ClosedServer server, int exitCode, String words) throws Exception {
     String line = "backup " + words + " --endpoint " + server.endpoint();
     if (!server.node().access().isOpen()) {
       line += " --credentials " + server.node().access().credentialsFile();
@@ -54,12 +54,12 @@ class ClosedRecoveryTest {
     return run.output();
   }
 
-  private static void assertContains(String expected, String output) {
+  static void assertContains(String expected, String output) {
     assertTrue(output.contains(expected), output);
   }
 
   /** As the administrator; the JSON has single quotes. */
-  private static JsonNode call(ClosedServer server, String operation, String json) {
+  static JsonNode call(ClosedServer server, String operation, String json) {
     HttpResponse<String> response =
         server.call(server.administrator(), operation, json.replace('\'', '"'));
     assertEquals(200, response.statusCode(), response.body());
@@ -70,7 +70,7 @@ class ClosedRecoveryTest {
     return call(server, "DescribeTable", "{'TableName':'" + table + "'}").path("Table");
   }
 
-  private static void deny(ClosedServer server, String action, String arn, String resource) {
+  static void deny(ClosedServer server, String action, String arn, String resource) {
     String policy =
         "{'Statement':{'Effect':'Deny','Principal':'*','Action':'dynamodb:%s','Resource':'%s'}}"
             .formatted(action, resource)
@@ -78,7 +78,7 @@ class ClosedRecoveryTest {
     call(server, "PutResourcePolicy", "{'ResourceArn':'%s','Policy':'%s'}".formatted(arn, policy));
   }
 
-  private static void createOrders(ClosedServer server) {
+  static void createOrders(ClosedServer server) {
     call(server, "CreateTable", ORDERS);
     Patience.await(
         "the table",

@@ -1,0 +1,21 @@
+package dev.partita.backup.disaster;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a database has besides tables. It contains no secrets. Only the services that own the
+ * definitions interpret them. The names of the components are a data format.
+ *
+ * @param identities definitions by name
+ * @param monitoring likewise, for alarms and auto scaling
+ * @param leftOut what did not fit
+ */
+public record Inventory(
+    Map<String, String> identities, Map<String, String> monitoring, List<String> leftOut) {
+  /** The first format whose database records have an inventory. */
+  public static final int FORMAT = 8;
+
+  /** Of a database that has only tables. */
+  public static final Inventory EMPTY = new Inventory(Map.of(), Map.of(), List.of());
+}

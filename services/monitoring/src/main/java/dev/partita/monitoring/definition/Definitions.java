@@ -1,0 +1,118 @@
+package dev.partita.monitoring.definition;
+
+import dev.partita.monitoring.alarm.Alarm;
+import dev.partita.monitoring.alarm.Alarms;
+import dev.partita.monitoring.documents.Documents;
+import dev.partita.monitoring.scaling.ScalingService;
+import dev.partita.monitoring.wire.Parameters;
+import dev.partita.monitoring.wire.ServiceHandler;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and creates the definitions of a region. Methods block, and throw ServiceException. */
+public record Definitions(
+    Documents documents, ServiceHandler.Service cloudWatch, ServiceHandler.Service scaling) {
+  /** Visits all definitions in a stable order, each target before its parts. */
+  public void forEach(Consumer<Definition> visitor) {
+    Set<String> taggedTargets = documents.names(ScalingService.TAGS).collect(Collectors.toSet());
+    documents.stream(ScalingService.TARGET, "")
+        .forEach(target -> {
+          visitor.accept(
+              select(
+                  "RegisterScalableTarget",
+                  target,
+                  "MinCapacity",
+                  "MaxCapacity",
+                  "SuspendedState"));
+          Map<String, Object> tags =
+              tags(ScalingService.TAGS, target.optionalText("ScalableTargetARN"), taggedTargets);
+          if (!tags.isEmpty()) {
+            Definition tagging = select("TagResource", target);
+            tagging.request().put("Tags", tags);
+            visitor.accept(tagging);
+          }
+        });
+    documents.stream(ScalingService.POLICY, "")
+        .map(policy ->
+            select(
+                "PutScalingPolicy",
+                policy,
+                "PolicyName",
+                "PolicyType",
+                "TargetTrackingScalingPolicyConfiguration"))
+        .forEach(visitor);
+    documents.stream(ScalingService.ACTION, "")
+        .map(action ->
+            select(
+                "PutScheduledAction",
+                action,
+                "ScheduledActionName",
+                "Schedule",
+                "Timezone",
+                "StartTime",
+                "EndTime",
+                "ScalableTargetAction"))
+        .forEach(visitor);
+    Set<String> taggedAlarms = documents.names(Alarms.TAGS).collect(Collectors.toSet());
+    documents.stream(Alarms.KIND, "")
+        .filter(alarm -> !belongsToPolicy(alarm))
+        .map(alarm -> alarm(alarm, taggedAlarms))
+        .forEach(visitor);
+  }
+
+  /** A scaling policy creates its own alarms. */
+  private static boolean belongsToPolicy(Parameters alarm) {
+    return String.valueOf(alarm.optionalText("AlarmName")).startsWith("TargetTracking-")
+        && String.valueOf(alarm.optionalText("AlarmActions")).contains(":scalingPolicy:");
+  }
+
+  private Definition alarm(Parameters alarm, Set<String> tagged) {
+    Map<String, Object> request = alarm.members();
+    Alarm.STATE.forEach(request::remove);
+    request.remove("AlarmArn");
+    request.remove("AlarmConfigurationUpdatedTimestamp");
+    request.put(
+        "Tags",
+        tags(Alarms.TAGS, alarm.optionalText("AlarmName"), tagged).entrySet().stream()
+            .map(tag -> Map.of("Key", tag.getKey(), "Value", tag.getValue()))
+            .toList());
+    return new Definition("PutMetricAlarm", request);
+  }
+
+  /** Damaged tags must not stop all backups. */
+  private Map<String, Object> tags(String kind, @Nullable String owner, Set<String> tagged) {
+    Parameters tags =
+        owner != null && tagged.contains(owner) ? documents.findLeniently(kind, owner) : null;
+    return tags == null ? Map.of() : new TreeMap<>(tags.members());
+  }
+
+  private static Definition select(String operation, Parameters document, String... members) {
+    Set<String> kept =
+        new HashSet<>(List.of("ServiceNamespace", "ResourceId", "ScalableDimension"));
+    Collections.addAll(kept, members);
+    Map<String, Object> request = document.members();
+    request.keySet().retainAll(kept);
+    return new Definition(operation, request);
+  }
+
+  /** Sends the request, which is validated like a client's. */
+  public void create(Definition definition) {
+    Map<String, Object> request = new HashMap<>(definition.request());
+    if (definition.operation().equals("TagResource")) {
+      request.put("ResourceIds", List.of(String.valueOf(request.remove("ResourceId"))));
+      new Parameters(scaling.execute("DescribeScalableTargets", new Parameters(request)))
+          .structures("ScalableTargets")
+          .forEach(target -> request.put("ResourceARN", target.text("ScalableTargetARN")));
+    }
+    (definition.table() == null ? cloudWatch : scaling)
+        .execute(definition.operation(), new Parameters(request));
+  }
+}
