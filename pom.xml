@@ -67,8 +67,8 @@
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <ion.version>1.12.1</ion.version>
-    <jackson.version>2.22.4</jackson.version>
-    <jline.version>4.6.0</jline.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jline.version>4.7.0</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <netty.version>4.2.22.Final</netty.version>

@@ -31,7 +31,7 @@
       <!-- Not available in the SDK version of these tests. -->
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws-sdk.shipped.version}</version></dependency>
       <!-- The version that the server ships with; the KCL would select an older one. -->
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version></dependency>
     </dependencies>
   </dependencyManagement>
 
