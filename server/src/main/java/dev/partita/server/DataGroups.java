@@ -186,7 +186,14 @@ final class DataGroups implements AutoCloseable {
     host.start();
     NodeId node = link == null ? SINGLE_SERVER : link.access().seat().node();
     GroupHosts hosts = link == null ? host : new GroupRequests(node, host, link.network());
-    changes = new GroupChanges(node, catalog, hosts, basics.scheduler(), clock);
+    changes =
+        new GroupChanges(
+            node,
+            catalog,
+            hosts,
+            replicas == null ? _ -> false : replicas::hasFullDisk,
+            basics.scheduler(),
+            clock);
     changes.start();
   }
 

@@ -52,6 +52,9 @@ public final class Layout {
 
     int leaderships;
 
+    /** It keeps its replicas, but gets more only if the zones leave no choice. */
+    boolean hasFullDisk;
+
     private Holder(ClusterNode node, boolean isAvailable) {
       this.node = node;
       this.isAvailable = isAvailable;
@@ -252,8 +255,8 @@ public final class Layout {
   }
 
   /**
-   * The best node for one more replica: in the zone with the least share, then with few replicas.
-   * Null if none has room.
+   * The best node for one more replica: in the zone with the least share, then with disk space,
+   * then with few replicas. Null if none has room.
    *
    * @param nodes those that have a replica of the group
    * @param gone whose replica it takes; null if it takes none
@@ -261,16 +264,17 @@ public final class Layout {
   @Nullable NodeId candidate(boolean isData, List<NodeId> nodes, @Nullable NodeId gone) {
     int least = leastShare(nodes, gone);
     NodeId best = null;
-    int bestShare = Integer.MAX_VALUE;
+    int bestRank = Integer.MAX_VALUE;
     for (Holder holder : byReplicas) {
       if (!nodes.contains(holder.id()) && (!isData || holder.hasRoomFor(1))) {
         int share = share(nodes, gone, holder.node.zone());
-        if (share == least) {
+        int rank = 2 * (share - least) + (holder.hasFullDisk ? 1 : 0);
+        if (rank == 0) {
           return holder.id();
         }
-        if (share < bestShare) {
+        if (rank < bestRank) {
           best = holder.id();
-          bestShare = share;
+          bestRank = rank;
         }
       }
     }

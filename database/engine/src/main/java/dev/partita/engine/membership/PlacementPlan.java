@@ -37,6 +37,12 @@ public final class PlacementPlan {
    * @param away nodes that have been out of reach for so long that others should take over
    */
   public static Membership next(Membership membership, int groups, Collection<NodeId> away) {
+    return next(membership, groups, away, Set.of());
+  }
+
+  /** The same, avoiding the nodes whose disks are {@code full}. */
+  public static Membership next(
+      Membership membership, int groups, Collection<NodeId> away, Set<NodeId> full) {
     Collection<ClusterNode> members = membership.members();
     Set<NodeId> absent = Set.copyOf(away);
     List<NodeId> available =
@@ -50,6 +56,7 @@ public final class PlacementPlan {
             membership,
             groups,
             available.isEmpty() ? members.stream().map(ClusterNode::id).toList() : available);
+    plan.layout.available().forEach(holder -> holder.hasFullDisk = full.contains(holder.id()));
     // A move can make room on a node at its limit, and so allow a repair that was impossible.
     long edits;
     do {
@@ -167,7 +174,7 @@ public final class PlacementPlan {
         return false;
       }
       String zone = to.node.zone();
-      if (closedZones.contains(zone)) {
+      if (to.hasFullDisk || closedZones.contains(zone)) {
         continue;
       }
       boolean isZoneOpen = false;

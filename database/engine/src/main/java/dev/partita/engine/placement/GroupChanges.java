@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +52,7 @@ public final class GroupChanges {
   private final NodeId here;
   private final TableCatalog catalog;
   private final GroupHosts hosts;
+  private final Predicate<ClusterNode> hasFullDisk;
   private final Scheduler scheduler;
   private final Clock clock;
 
@@ -60,6 +62,18 @@ public final class GroupChanges {
   /** {@link #start} begins the background work. */
   public GroupChanges(
       NodeId here, TableCatalog catalog, GroupHosts hosts, Scheduler scheduler, Clock clock) {
+    this(here, catalog, hosts, _ -> false, scheduler, clock);
+  }
+
+  /** The same for a cluster, which founds no group on a node with a full disk. */
+  public GroupChanges(
+      NodeId here,
+      TableCatalog catalog,
+      GroupHosts hosts,
+      Predicate<ClusterNode> hasFullDisk,
+      Scheduler scheduler,
+      Clock clock) {
+    this.hasFullDisk = hasFullDisk;
     this.here = here;
     this.catalog = catalog;
     this.hosts = hosts;
@@ -122,7 +136,8 @@ public final class GroupChanges {
       throw new GroupChangeException("all " + ID_MAX + " group ids are used up");
     }
     if (!latest.nodes().isEmpty()) {
-      return new NewGroup(last + 1, new VoterChoice(latest, capacities).choose(preferredLeader));
+      return new NewGroup(
+          last + 1, new VoterChoice(latest, capacities, hasFullDisk).choose(preferredLeader));
     }
     if (preferredLeader != null && !preferredLeader.equals(here)) {
       throw new GroupChangeException("there is no node " + preferredLeader);

@@ -1,5 +1,6 @@
 package dev.partita.engine.placement;
 
+import dev.partita.engine.membership.ClusterNode;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,4 +18,10 @@ public interface LocalReplicas {
 
   /** The members of a group, or of the metadata group 0; null if there is no replica here. */
   @Nullable GroupMembers members(int group);
+
+  /** Whether a node of the cluster is known to have a full disk. */
+  default boolean hasFullDisk(ClusterNode node) {
+    GroupMembers metadata = members(0);
+    return metadata != null && metadata.hasFullDisk(node);
+  }
 }

@@ -57,7 +57,9 @@ public final class PlacementKeeper {
         new TaskRunner<>(
             TaskSettings.of("replica placement", scheduler),
             catalog.taskOwner(),
-            (_, context) -> new PlacementLoop(catalog, isReachable, context, clock, settings));
+            (_, context) ->
+                new PlacementLoop(
+                    catalog, isReachable, replicas::hasFullDisk, context, clock, settings));
     this.replicaLoop = new ReplicaLoop(here, replicas, background);
   }
 

@@ -11,7 +11,9 @@ import dev.partita.engine.task.TaskContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,7 @@ final class PlacementLoop implements Task {
 
   private final TableCatalog catalog;
   private final Predicate<NodeId> isReachable;
+  private final Predicate<ClusterNode> hasFullDisk;
   private final TaskContext context;
   private final Clock clock;
   private final long intervalMillis;
@@ -38,11 +41,13 @@ final class PlacementLoop implements Task {
   PlacementLoop(
       TableCatalog catalog,
       Predicate<NodeId> isReachable,
+      Predicate<ClusterNode> hasFullDisk,
       TaskContext context,
       Clock clock,
       PlacementSettings settings) {
     this.catalog = catalog;
     this.isReachable = isReachable;
+    this.hasFullDisk = hasFullDisk;
     this.context = context;
     this.clock = clock;
     this.intervalMillis = settings.interval().toMillis();
@@ -64,14 +69,21 @@ final class PlacementLoop implements Task {
     if (present.equals(settled) && away.isEmpty()) {
       return;
     }
-    Membership next = PlacementPlan.next(present, catalog.groupCount(), away);
+    Set<NodeId> full =
+        present.members().stream()
+            .filter(hasFullDisk)
+            .map(ClusterNode::id)
+            .collect(Collectors.toSet());
+    Membership next = PlacementPlan.next(present, catalog.groupCount(), away, full);
     if (next.equals(present)) {
-      settled = away.isEmpty() ? present : Membership.NONE;
+      settled = away.isEmpty() && full.isEmpty() ? present : Membership.NONE;
     } else {
       // The change goes to the current leadership, which may be a later one.
       catalog.changeMembership(
           latest ->
-              context.isOver() ? latest : PlacementPlan.next(latest, catalog.groupCount(), away),
+              context.isOver()
+                  ? latest
+                  : PlacementPlan.next(latest, catalog.groupCount(), away, full),
           _ -> {});
     }
   }

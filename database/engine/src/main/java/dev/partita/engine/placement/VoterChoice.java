@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the nodes that found a group: in different zones first, then those with few replicas. */
@@ -18,11 +19,14 @@ final class VoterChoice {
 
   private final Membership membership;
   private final Map<NodeId, Capacity> capacities;
+  private final Predicate<ClusterNode> hasFullDisk;
   private final Map<NodeId, Integer> replicas = new HashMap<>();
   private final Map<NodeId, Integer> leaderships = new HashMap<>();
 
   /** {@code capacities} are those of the nodes that responded. */
-  VoterChoice(Membership membership, Map<NodeId, Capacity> capacities) {
+  VoterChoice(
+      Membership membership, Map<NodeId, Capacity> capacities, Predicate<ClusterNode> hasFullDisk) {
+    this.hasFullDisk = hasFullDisk;
     this.membership = membership;
     this.capacities = capacities;
     membership
@@ -100,6 +104,9 @@ final class VoterChoice {
     }
     if (capacity == null) {
       return "node " + node.id() + " does not respond";
+    }
+    if (hasFullDisk.test(node)) {
+      return "node " + node.id() + " has a full disk";
     }
     return replicas.getOrDefault(node.id(), 0) < capacity.replicasMax()
         ? null

@@ -54,8 +54,15 @@ class GroupChangesTest {
   private final FaultyNetwork network = new FaultyNetwork(node.scheduler, 1);
   private final Hosts hosts = new Hosts();
   private final Transport port = network.port(A);
+  private final Set<NodeId> knownFull = new HashSet<>();
   private final GroupChanges changes =
-      new GroupChanges(A, catalog, new GroupRequests(A, hosts, port), node.scheduler, node.clock);
+      new GroupChanges(
+          A,
+          catalog,
+          new GroupRequests(A, hosts, port),
+          member -> knownFull.contains(member.id()),
+          node.scheduler,
+          node.clock);
 
   /** The replicas of all nodes. The first founder of a group leads it. */
   private static final class Hosts implements GroupHosts {
@@ -174,6 +181,16 @@ class GroupChangesTest {
     Membership before = catalog.membership();
     node.restart();
     assertEquals(before, node.catalog().membership());
+  }
+
+  @Test
+  void noGroupIsFoundedOnAFullDisk() throws Exception {
+    finalizeUpgrade();
+    knownFull.add(C);
+    done(changes.add(null));
+    assertEquals(Set.of(D, A, NODES.get(1)), hosts.replicas.get(3));
+    knownFull.add(D);
+    assertTrue(refusal(changes.add(null)).contains("node d has a full disk"));
   }
 
   @Test

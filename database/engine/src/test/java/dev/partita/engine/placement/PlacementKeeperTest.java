@@ -231,6 +231,21 @@ class PlacementKeeperTest {
   }
 
   @Test
+  void aFullDiskGetsNoDataReplicaWhileItsZoneHasAnotherNode() {
+    fullDisks.add(new NodeId("d"));
+    start("d", "c", Set.of());
+    pass(Duration.ofMinutes(2));
+    assertEquals(List.of("abc", "abc"), List.of(voters(1), voters(2)));
+    start("e", "c", Set.of());
+    in(State.DRAINING, "c");
+    pass(Duration.ofMinutes(2));
+    assertEquals(List.of("abe", "abe"), List.of(voters(1), voters(2)));
+    fullDisks.clear();
+    pass(Duration.ofMinutes(2));
+    assertEquals(1, open(new NodeId("d")).size());
+  }
+
+  @Test
   void aFullDiskGetsNoLeadershipUntilItHasSpace() {
     NodeId full = new NodeId("b");
     fullDisks.add(full);
