@@ -26,10 +26,13 @@ import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.metadata.AccessRecords;
 import dev.partita.http.RequestHandler;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The parts of access control on a node that uses it, and the state that they share. */
 final class AccessService implements AccessState {
@@ -59,8 +62,7 @@ final class AccessService implements AccessState {
     this.control = control;
     this.clock = host.clock();
     this.identities = new Identities(records.current(), null);
-    Path keyFile = host.settings().keyFile();
-    this.ring = new KeyRing(keyFile == null ? host.directory().resolve(AccessFiles.KEYS) : keyFile);
+    this.ring = openKeys(host);
     this.daxScope = new Scope("dax", Set.copyOf(host.regions()));
     this.authenticator = new Authenticator(this, ring, host.accountId(), clock);
     this.enforcer = new Enforcer(this, authenticator, host.accountId(), clock, host.audit());
@@ -74,6 +76,26 @@ final class AccessService implements AccessState {
         new IdentityCommands(host, records, this, ring, byName, RetryPolicy.VIRTUAL_THREADS);
     this.upkeep = new AccessUpkeep(host, this, ring, commands);
     this.endpoint = new IdentityEndpoint(host, commands, upkeep, enforcer);
+  }
+
+  /**
+   * A cluster's node sets its own damaged key file aside, and then fetches the keys from others.
+   */
+  private static KeyRing openKeys(AccessHost host) throws IOException {
+    Path given = host.settings().keyFile();
+    Path file = given == null ? host.directory().resolve(AccessFiles.KEYS) : given;
+    try {
+      return new KeyRing(file);
+    } catch (IOException damaged) {
+      if (given != null || host.transport() == null || !Files.isReadable(file)) {
+        throw damaged;
+      }
+      Path kept = file.resolveSibling(AccessFiles.KEYS + ".damaged");
+      Files.move(file, kept, StandardCopyOption.REPLACE_EXISTING);
+      LoggerFactory.getLogger(AccessService.class)
+          .warn("Moved the damaged key file to {}: {}", kept, damaged.getMessage());
+      return new KeyRing(file);
+    }
   }
 
   private Map<String, Object> status(Edit edit) {

@@ -88,6 +88,9 @@ public final class Gate {
     Entrance found = Entrance.of(head);
     // Public requests have no use for a body.
     Entrance entrance = found.service.isEmpty() ? Entrance.UNKNOWN : found;
+    if (!state.isCurrent() && !isForRecovery(entrance, head, /* isRequired= */ true)) {
+      return refusals.of(entrance, head, new AuthenticationException(Kind.UNAVAILABLE, STALE));
+    }
     try {
       authenticator.verifyHead(head, scope(entrance));
       return null;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /** Three nodes in this process go from open to required, and then lose their quorum. */
@@ -136,9 +137,18 @@ class ClosedClusterTest {
     awaitEverywhere(key, 200);
 
     nodes.removeLast().close();
+    Files.writeString(directory.resolve("n2/access.key"), "truncat");
+    nodes.add(start(2, null));
+    awaitEverywhere(key, 200);
+
+    nodes.removeLast().close();
     nodes.removeLast().close();
     AwsCredentials administrator = first.administrator();
     awaitEverywhere(administrator, 503);
+    // The key may be newer than what this node knows. A large request is judged by its head.
+    Call.dynamoDb(first.endpoint(), "ListTables", "{}" + " ".repeat(400_000))
+        .signed(AwsBasicCredentials.create("AKIAUNKNOWN", "secret"), "dynamodb")
+        .expect(503, "cannot check access");
     Call status = new Call(first.endpoint(), "GET", "/_partita/cluster");
     status.expect(403, MISSING);
     status.signed(administrator, "partita").expect(200, "n0");
