@@ -179,7 +179,7 @@ public final class MemoryCluster implements AutoCloseable {
   public final class Node {
     private final InternalTable records =
         new InternalTable(MemoryCluster.this::execute, storage.catalog(), memory.controlPlane);
-    private final Documents documents = new Documents(records);
+    public final Documents documents = new Documents(records);
     public final Alarms alarms = new Alarms(documents, IDENTITY, storage.clock);
     private final Scaler scaler =
         new Scaler(

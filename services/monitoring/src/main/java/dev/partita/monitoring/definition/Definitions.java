@@ -5,6 +5,7 @@ import dev.partita.monitoring.alarm.Alarms;
 import dev.partita.monitoring.documents.Documents;
 import dev.partita.monitoring.scaling.ScalingService;
 import dev.partita.monitoring.wire.Parameters;
+import dev.partita.monitoring.wire.ServiceException;
 import dev.partita.monitoring.wire.ServiceHandler;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,15 @@ public record Definitions(
     Documents documents, ServiceHandler.Service cloudWatch, ServiceHandler.Service scaling) {
   /** Visits all definitions in a stable order, each target before its parts. */
   public void forEach(Consumer<Definition> visitor) {
+    try {
+      visit(visitor);
+    } catch (CompletionException unavailable) {
+      throw new ServiceException(
+          ServiceException.Kind.INTERNAL, "Failed to read records: " + unavailable.getMessage());
+    }
+  }
+
+  private void visit(Consumer<Definition> visitor) {
     Set<String> taggedTargets = documents.names(ScalingService.TAGS).collect(Collectors.toSet());
     documents.stream(ScalingService.TARGET, "")
         .forEach(target -> {
