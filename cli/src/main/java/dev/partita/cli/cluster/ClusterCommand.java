@@ -290,11 +290,16 @@ public final class ClusterCommand {
               description =
                   "Exits with 0 if healthy, 3 if degraded, 4 if unavailable. With --watch, waits"
                       + " until healthy.")
-          boolean check)
+          boolean check,
+      @Option(
+              names = "--ignore-clocks",
+              description = "Leaves wrong clocks and groups that are ahead out of the verdict.")
+          boolean ignoreClocks)
       throws InterruptedException {
     return ask(client -> {
       while (true) {
-        ClusterStatus status = new ClusterStatus(client.get("cluster"));
+        ClusterStatus status =
+            new ClusterStatus(client.get(ignoreClocks ? "cluster?IgnoreClocks=true" : "cluster"));
         out().print(json ? status.json() : status.text());
         out().println();
         out().flush();

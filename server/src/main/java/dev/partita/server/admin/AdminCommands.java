@@ -103,7 +103,9 @@ public final class AdminCommands implements AutoCloseable {
       Supplier<Set<String>> fullDisks = replicas == null ? Set::of : replicas::fullDisks;
       byName.put(
           "cluster",
-          AdminCommand.get(
+          new AdminCommand(
+              "GET",
+              List.of(ClusterStatusCommand.IGNORE_CLOCKS),
               new ClusterStatusCommand(parts, status, this::activity, fullDisks, control)));
       addChanges(control);
     }

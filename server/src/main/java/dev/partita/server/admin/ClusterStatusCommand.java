@@ -20,13 +20,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code GET /_partita/cluster}: the nodes of the cluster, each with what it says of itself. */
 final class ClusterStatusCommand implements AdminCommand.Action {
+  /** Lists the problems of clocks, which can last for years, but leaves them out of the verdict. */
+  static final String IGNORE_CLOCKS = "IgnoreClocks";
+
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterStatusCommand.class);
 
   private final NodeParts parts;
@@ -54,7 +56,15 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   }
 
   @Override
-  public void run(AdminParameters parameters, AdminReply reply) {
+  public void run(AdminParameters parameters, AdminReply reply) throws AdminException {
+    boolean ignoresClocks =
+        switch (parameters.optionalText(IGNORE_CLOCKS) == null
+            ? "false"
+            : parameters.word(IGNORE_CLOCKS)) {
+          case "true" -> true;
+          case "false" -> false;
+          default -> throw AdminException.badRequest(IGNORE_CLOCKS + " must be true or false");
+        };
     List<ClusterNode> members =
         parts.catalog().membership().members().stream()
             .sorted(Comparator.comparing(ClusterNode::id))
@@ -69,7 +79,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
               statuses.put(node.id(), reported);
             }
             if (missing.decrementAndGet() == 0) {
-              reply.done(ClusterReport.CODEC.toTree(report(members, statuses)));
+              reply.done(ClusterReport.CODEC.toTree(report(members, statuses, ignoresClocks)));
             }
           });
     }
@@ -93,21 +103,17 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     }
   }
 
-  private ClusterReport report(List<ClusterNode> members, Map<NodeId, NodeStatus> statuses) {
+  private ClusterReport report(
+      List<ClusterNode> members, Map<NodeId, NodeStatus> statuses, boolean ignoresClocks) {
     List<ClusterReport.Member> nodes = new ArrayList<>();
     Map<NodeId, Map<Integer, ClusterVerdict.Replica>> replicas = new TreeMap<>();
     Activity ofLeader = Activity.NONE;
-    List<String> clocks = new ArrayList<>();
+
     for (ClusterNode node : members) {
       NodeStatus reported = statuses.get(node.id());
       if (reported != null) {
         replicas.put(node.id(), ReplicaAdmin.replicasOf(reported));
-        if (reported.clock() != null) {
-          reported
-              .clock()
-              .problems()
-              .forEach(text -> clocks.add("node " + node.id() + ": " + text));
-        }
+
         Activity own = reported.leaderActivity();
         if (own != null && own.moves() != null) {
           ofLeader = own;
@@ -123,9 +129,11 @@ final class ClusterStatusCommand implements AdminCommand.Action {
               reported == null ? null : reported.withLeaderActivity(null)));
     }
     ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), replicas);
-    verdict = GroupsAhead.add(verdict, statuses.values());
+
     verdict =
         DiskVerdict.add(verdict, parts.catalog().membership(), replicas.keySet(), fullDisks.get());
+    ClusterVerdict withClocks = ClockVerdict.add(verdict, new TreeMap<>(statuses).values());
+    verdict = ignoresClocks ? verdict : withClocks;
     LossTolerance tolerance = LossTolerance.of(parts.catalog().membership(), replicas);
     return new ClusterReport(
         parts.catalog().format(),
@@ -133,7 +141,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
         GrowthRoutes.groupStates(parts.catalog()),
         ofLeader,
         verdict.verdict(),
-        Stream.concat(verdict.problems().stream(), clocks.stream()).toList(),
+        withClocks.problems(),
         verdict.nextStep(),
         new ClusterReport.Tolerance(
             tolerance.text(), tolerance.criticalNodes(), tolerance.criticalZones()));

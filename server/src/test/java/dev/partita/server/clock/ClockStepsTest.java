@@ -160,6 +160,11 @@ class ClockStepsTest {
     String stream = first.createTable("items");
     await(() -> first.metric(AHEAD), ahead -> Math.abs(ahead - (double) STEP.toSeconds()) < 60);
     await(() -> nodes.getLast().admin("cluster"), status -> status.contains("node a: the machine"));
+    String healthy = "(?s).*\"Verdict\" ?: ?\"healthy\".*";
+    await(
+        () -> first.admin("cluster?IgnoreClocks=true"),
+        status -> status.matches(healthy) && status.contains("node a: the machine"));
+    assertFalse(first.admin("cluster").matches(healthy));
     String puts =
         IntStream.range(0, 12)
             .mapToObj(key -> "{'Put':{" + SteppedNode.item("kept" + key, DAY) + "}}")

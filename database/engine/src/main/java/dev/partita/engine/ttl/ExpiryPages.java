@@ -97,6 +97,11 @@ final class ExpiryPages {
     }
     long now = serviceClock.expiryMillis() / MILLIS_PER_SECOND;
     long oldest = serviceClock.wallMillis() / MILLIS_PER_SECOND - FIVE_YEARS_SECONDS;
+    if (oldest > now) {
+      // The step is not confirmed, so the items are neither deleted nor skipped as too old.
+      done.accept(new Page(0, true, firstSecond));
+      return;
+    }
     long first = Math.max(firstSecond, Math.max(oldest, EXPIRY_SECOND_MIN));
     CompletableFuture<ExpiryCursor.Page> read =
         group.readExpiring(partition, first, now, pageItems);

@@ -119,6 +119,18 @@ class ExpirySweeperTest {
   }
 
   @Test
+  void anUnconfirmedStepOfManyYearsSkipsNoItem() {
+    TableDescriptor table = node.create("abc", 1, expiring());
+    start();
+    put(table, "soon", number(String.valueOf(NOW + 5)));
+    node.clock.stepUnconfirmed(Duration.ofDays(10 * 365));
+    node.scheduler.advance(Duration.ofSeconds(10));
+    node.clock.stepUnconfirmed(Duration.ofDays(-10 * 365));
+    node.scheduler.advance(ROUND);
+    assertFalse(exists(table, "soon"));
+  }
+
+  @Test
   void aClockThatIsSetBackDoesNotPutDeletesOff() {
     TableDescriptor table = node.create("abc", 1, expiring());
     start();

@@ -9,9 +9,9 @@ import java.util.OptionalLong;
  * The clock of a node: the machine's clock, without the steps that nothing has confirmed. Until a
  * step is confirmed, time continues from before it at the pace of the monotonic clock.
  *
- * <p>{@link #wallMillis} follows the majority of a cluster; on a single server it follows a step
- * that has lasted. {@link #expiryMillis} waits longer, also in a cluster. A suspension that the
- * system reports is elapsed time, not a step. Thread-safe.
+ * <p>{@link #wallMillis} follows the majority of a cluster forward at once; otherwise it follows a
+ * step that has lasted. {@link #expiryMillis} waits longer, also in a cluster. A suspension that
+ * the system reports is elapsed time, not a step. Thread-safe.
  */
 public final class ConfirmedClock implements Clock {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -201,6 +201,10 @@ public final class ConfirmedClock implements Clock {
       followMajority(new Majority(now, votes));
     }
     deletion.observe(sourceOffset, elapsedMillis);
+    if (votes.peers() > 0 && isAnchored) {
+      // A backward step waits: whatever it dated would expire early after a correction.
+      timestamps.follow(Math.max(sourceOffset, deletion.offset()));
+    }
     isRestartGap &= deletion.offset() < sourceOffset;
     lacksMajority = votes.peers() > 0 && !isAnchored && elapsedMillis < waitMillis;
     long expiryOffset = Math.min(sourceOffset, Math.min(timestamps.offset(), deletion.offset()));
@@ -224,8 +228,9 @@ public final class ConfirmedClock implements Clock {
   }
 
   private void followMajority(Majority majority) {
-    boolean isNear = Math.abs(machineOffset - timestamps.offset()) <= StepFilter.TOLERANCE;
-    long current = elapsedMillis + (isNear ? machineOffset : timestamps.offset());
+    long followed = Math.min(sourceOffset, timestamps.offset());
+    boolean isNear = Math.abs(machineOffset - followed) <= StepFilter.TOLERANCE;
+    long current = elapsedMillis + (isNear ? machineOffset : followed);
     long time = isAnchored ? majority.correct(current) : majority.estimate(current);
     sourceOffset = time - elapsedMillis;
     timestamps.follow(sourceOffset);

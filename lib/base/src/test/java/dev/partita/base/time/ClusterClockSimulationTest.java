@@ -142,6 +142,29 @@ class ClusterClockSimulationTest {
     nodes.forEach(node -> assertEquals(0, node.expiryError()));
   }
 
+  /** Whatever is dated in the past would expire early once the clocks are corrected. */
+  @Test
+  void timestampsFollowABackwardStepOfAllOnlyAfterTheWait() {
+    start(0, 0, 0);
+    nodes.forEach(node -> node.machine.errorMillis = -HOUR);
+    run(10);
+    for (Node node : nodes) {
+      assertEquals(List.of(0L, -HOUR), List.of(node.error(), node.expiryError()));
+    }
+    run(Machine.WAIT.toSeconds());
+    nodes.forEach(node -> assertEquals(-HOUR, node.error()));
+  }
+
+  @Test
+  void theCorrectionOfAForwardStepOfAllDoesNotWait() {
+    start(0, 0, 0);
+    nodes.forEach(node -> node.machine.errorMillis = HOUR);
+    run(10);
+    nodes.forEach(node -> node.machine.errorMillis = 0);
+    run(1);
+    nodes.forEach(node -> assertEquals(0, node.error()));
+  }
+
   @Test
   void clocksThatAllDifferAgreeOnTheMedian() {
     start(-HOUR, 5_000, HOUR);

@@ -10,15 +10,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Adds the groups whose time is ahead of their leader's clock to a cluster's verdict. */
-final class GroupsAhead {
+/** Adds doubted clocks, and groups that are ahead of their leader's clock, to a verdict. */
+final class ClockVerdict {
   private static final long MILLIS_PER_SECOND = 1_000;
 
-  private GroupsAhead() {}
+  private ClockVerdict() {}
 
   static ClusterVerdict add(ClusterVerdict verdict, Collection<NodeStatus> nodes) {
     Map<Long, Long> aheadMillis = new TreeMap<>();
+    List<String> problems = new ArrayList<>(verdict.problems());
     for (NodeStatus node : nodes) {
+      if (node.clock() != null) {
+        node.clock()
+            .problems()
+            .forEach(text -> problems.add("node " + node.place().node() + ": " + text));
+      }
       for (ReplicaStatus replica : node.groups()) {
         Long ahead = replica.timeAheadMillis();
         if (ahead != null && Objects.equals(replica.replication().leader(), node.place().node())) {
@@ -26,20 +32,18 @@ final class GroupsAhead {
         }
       }
     }
-    if (aheadMillis.isEmpty()) {
-      return verdict;
-    }
-    List<String> problems = new ArrayList<>(verdict.problems());
+
     aheadMillis.forEach((group, millis) ->
         problems.add(
             ("group %d: its time is %d s ahead of the clock, so restores to a time in this"
                     + " period are refused")
                 .formatted(group, millis / MILLIS_PER_SECOND)));
-    return verdict.verdict().equals("healthy")
+    return verdict.verdict().equals("healthy") && !problems.isEmpty()
         ? new ClusterVerdict(
             "degraded",
             problems,
-            "correct the clocks and wait until they catch up. Besides that: " + verdict.nextStep())
+            "correct any wrong clock and wait, or check with --ignore-clocks. Besides that: "
+                + verdict.nextStep())
         : new ClusterVerdict(verdict.verdict(), problems, verdict.nextStep());
   }
 }

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class GroupsAheadTest {
+class ClockVerdictTest {
   private static final ClusterVerdict HEALTHY = new ClusterVerdict("healthy", List.of(), "none");
 
   /** Node a, by whose clock group 1 is an hour ahead. */
@@ -28,17 +28,17 @@ class GroupsAheadTest {
 
   @Test
   void aGroupThatIsAheadOfItsLeadersClockIsNotHealthy() throws Exception {
-    ClusterVerdict verdict = GroupsAhead.add(HEALTHY, nodes("a"));
+    ClusterVerdict verdict = ClockVerdict.add(HEALTHY, nodes("a"));
     assertEquals("degraded", verdict.verdict());
     assertEquals(1, verdict.problems().size());
     assertTrue(verdict.problems().getFirst().startsWith("group 1: its time is 3600 s ahead"));
-    assertEquals(HEALTHY, GroupsAhead.add(HEALTHY, nodes("b")));
+    assertEquals(HEALTHY, ClockVerdict.add(HEALTHY, nodes("b")));
   }
 
   @Test
   void aWorseVerdictKeepsItsNextStep() throws Exception {
     ClusterVerdict verdict =
-        GroupsAhead.add(new ClusterVerdict("unavailable", List.of("down"), "start b"), nodes("a"));
+        ClockVerdict.add(new ClusterVerdict("unavailable", List.of("down"), "start b"), nodes("a"));
     assertEquals("unavailable", verdict.verdict());
     assertEquals("start b", verdict.nextStep());
     assertEquals(2, verdict.problems().size());
