@@ -40,7 +40,7 @@ command -v shellcheck >/dev/null || install_packages shellcheck || fail "no shel
 command -v pyflakes3 >/dev/null || install_packages pyflakes3 || fail "no pyflakes"
 command -v mypy >/dev/null || install_packages mypy || fail "no mypy"
 command -v npm >/dev/null || install_packages npm || fail "no npm"
-! runs lint || command -v promtool >/dev/null || unpack_promtool || fail "no promtool"
+! { runs lint || runs slow; } || command -v promtool >/dev/null || unpack_promtool || fail "no promtool"
 # Only root on Linux can run every test: full disks need mounts, network faults need nft.
 # With CI=true, tests fail instead of skipping when they cannot mount or preload.
 privileged=

@@ -6,6 +6,7 @@
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -57,4 +58,21 @@ time_t time(time_t *result) {
   clock_gettime(CLOCK_REALTIME, &exact);
   if (result) *result = exact.tv_sec;
   return exact.tv_sec;
+}
+
+/* A later deadline is a wall time; an earlier one is a time since the boot. */
+#define UPTIME_SECONDS_MAX 500000000
+
+/* The kernel compares a deadline with the true clock, so a short wait could take years. */
+int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex,
+                           const struct timespec *restrict deadline) {
+  typedef int (*timed_wait)(pthread_cond_t *, pthread_mutex_t *, const struct timespec *);
+  static timed_wait real;
+  if (!real) {
+    void *current = dlvsym(RTLD_NEXT, "pthread_cond_timedwait", "GLIBC_2.3.2");
+    real = (timed_wait) (current ? current : dlsym(RTLD_NEXT, "pthread_cond_timedwait"));
+  }
+  struct timespec corrected = *deadline;
+  if (offset && corrected.tv_sec > UPTIME_SECONDS_MAX) corrected.tv_sec -= *offset / SECOND;
+  return real(condition, mutex, &corrected);
 }

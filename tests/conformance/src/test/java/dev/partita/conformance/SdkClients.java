@@ -4,6 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
@@ -51,6 +52,13 @@ public final class SdkClients {
         .build();
   }
 
+  /** A client without retries that signs with a key. */
+  public static DynamoDbClient of(URI address, AwsCredentials key) {
+    return configured(DynamoDbClient.builder(), address, "us-east-1")
+        .credentialsProvider(StaticCredentialsProvider.create(key))
+        .build();
+  }
+
   static DynamoDbClient of(URI address, String region) {
     return configured(DynamoDbClient.builder(), address, region).build();
   }
@@ -58,6 +66,13 @@ public final class SdkClients {
   /** A client of DynamoDB Streams without retries. */
   public static DynamoDbStreamsClient streams(URI address) {
     return configured(DynamoDbStreamsClient.builder(), address, "us-east-1").build();
+  }
+
+  /** The same, with the credentials of another client. */
+  static DynamoDbStreamsClient streams(URI address, DynamoDbClient other) {
+    return configured(DynamoDbStreamsClient.builder(), address, "us-east-1")
+        .credentialsProvider(other.serviceClientConfiguration().credentialsProvider())
+        .build();
   }
 
   /** A client of Amazon CloudWatch without retries. */

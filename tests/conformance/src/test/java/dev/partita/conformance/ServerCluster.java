@@ -1,5 +1,6 @@
 package dev.partita.conformance;
 
+import dev.partita.conformance.access.ClosedServer;
 import dev.partita.testing.Directories;
 import dev.partita.testing.FreePorts;
 import java.io.IOException;
@@ -13,12 +14,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The nodes of a cluster, each a server in a JVM of its own, which can be killed. */
 public final class ServerCluster implements AutoCloseable {
   /** Each node listens for others at two ports, one after the other. */
   private static final int PORTS_PER_NODE = 2;
+
+  /** A variable of a {@link Host} that names its zone. */
+  public static final String ZONE = "TEST_ZONE";
 
   private static final String CLUSTER = "test";
   private static final String CERTIFICATES = "certificates";
@@ -51,8 +56,10 @@ public final class ServerCluster implements AutoCloseable {
   private final int founders;
   private final List<Host> hosts;
 
-  /** Where each node is for others. */
-  private final List<String> addresses;
+  /** The first peer port of each node. */
+  private final List<Integer> ports = new CopyOnWriteArrayList<>();
+
+  private volatile Signer signer = Signer.OPEN;
 
   private final String[] options;
   private final List<ServerProcess> nodes = new CopyOnWriteArrayList<>();
@@ -64,12 +71,39 @@ public final class ServerCluster implements AutoCloseable {
     this.directory = directory;
     this.options = options;
     int port = FreePorts.first(hosts.size() * PORTS_PER_NODE);
-    this.addresses =
-        IntStream.range(0, hosts.size())
-            .mapToObj(node ->
-                "node%d=%s:%d"
-                    .formatted(node, hosts.get(node).host(), port + PORTS_PER_NODE * node))
-            .toList();
+    IntStream.range(0, hosts.size()).forEach(node -> ports.add(port + PORTS_PER_NODE * node));
+  }
+
+  private String peerAddress(int node) {
+    Host host = hosts.get(node);
+    String zone = host.environment().get(ZONE);
+    return "node%d%s=%s:%d"
+        .formatted(node, zone == null ? "" : "/" + zone, host.host(), ports.get(node));
+  }
+
+  /** Gives a stopped node other peer ports. Each node is configured with them at its next start. */
+  public void changePeerPort(int node) {
+    ports.set(
+        node,
+        IntStream.generate(() -> FreePorts.first(PORTS_PER_NODE))
+            .filter(
+                port -> ports.stream().allMatch(used -> Math.abs(used - port) >= PORTS_PER_NODE))
+            .findFirst()
+            .orElseThrow());
+  }
+
+  /** Makes {@link #signer} use the administrator's key, once every node has written it. */
+  public void signAsAdministrator() {
+    for (int node = 0; node < nodes.size(); node++) {
+      Path file = dataDirectory(node).resolve("administrator.credentials");
+      Patience.await(file + " exists", () -> Files.exists(file));
+      signer = new Signer(ClosedServer.read(file));
+    }
+  }
+
+  /** Signs the requests of this cluster's clients. */
+  public Signer signer() {
+    return signer;
   }
 
   /**
@@ -143,7 +177,9 @@ public final class ServerCluster implements AutoCloseable {
     environment.put("PARTITA_NODE", "node" + node);
     environment.put(
         "PARTITA_NODES",
-        String.join(",", node < founders ? addresses.subList(0, founders) : addresses));
+        IntStream.range(0, node < founders ? founders : hosts.size())
+            .mapToObj(this::peerAddress)
+            .collect(Collectors.joining(",")));
     try {
       Path objects = Files.createDirectories(directory.resolve("objects"));
       environment.putIfAbsent("PARTITA_OBJECT_STORE", objects.toString());
@@ -178,6 +214,12 @@ public final class ServerCluster implements AutoCloseable {
   /** Kills a node with SIGKILL. */
   public void kill(int node) {
     nodes.get(node).kill();
+  }
+
+  /** Kills several nodes at the same moment. */
+  public void kill(List<Integer> victims) {
+    victims.forEach(node -> nodes.get(node).sendKill());
+    victims.forEach(node -> nodes.get(node).awaitExit());
   }
 
   /** Starts a node that was killed, and waits until it is ready. */

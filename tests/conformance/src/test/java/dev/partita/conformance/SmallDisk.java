@@ -59,6 +59,11 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
+  /** Changes the size, which takes no memory. Returns false if the files need more. */
+  public boolean resize(long bytes) {
+    return run("mount", "-o", "remount,size=" + bytes, directory.toString()) == 0;
+  }
+
   /** The exit code; -1 if the command does not exist. */
   private static int run(String... command) {
     try {

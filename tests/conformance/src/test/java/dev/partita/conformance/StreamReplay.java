@@ -29,7 +29,7 @@ public final class StreamReplay {
     StreamReplay replay = new StreamReplay();
     TableDescription description = client.describeTable(r -> r.tableName(table)).table();
     String arn = description.latestStreamArn();
-    try (DynamoDbStreamsClient streams = SdkClients.streams(address)) {
+    try (DynamoDbStreamsClient streams = SdkClients.streams(address, client)) {
       new StreamReader(streams, arn).next().forEach(record -> replay.follow(record, context));
     }
     Map<Map<String, AttributeValue>, Map<String, AttributeValue>> stored = new HashMap<>();

@@ -79,7 +79,8 @@ public final class ClosedServer implements AutoCloseable {
     return read(node.access().credentialsFile());
   }
 
-  static AwsCredentials read(Path credentialsFile) {
+  /** The key in a credentials file. */
+  public static AwsCredentials read(Path credentialsFile) {
     try {
       List<String> lines = Files.readAllLines(credentialsFile);
       return AwsBasicCredentials.create(

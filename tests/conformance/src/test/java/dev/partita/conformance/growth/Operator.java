@@ -9,6 +9,7 @@ import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.conformance.Signer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -54,7 +55,7 @@ public final class Operator implements AutoCloseable {
 
     /** Whether an election or a fault can be the cause. */
     public boolean isRetryable() {
-      return status == 0 || status >= 500;
+      return status == 0 || status >= 500 || Signer.isSkewed(body);
     }
   }
 
@@ -109,7 +110,10 @@ public final class Operator implements AutoCloseable {
             .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
             .build();
     try {
-      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response =
+          http.send(
+              cluster.signer().sign(request, body.replace('\'', '"')),
+              HttpResponse.BodyHandlers.ofString());
       return new Response(response.statusCode(), response.body());
     } catch (IOException failed) {
       return new Response(0, failed.toString());

@@ -3,10 +3,8 @@ package dev.partita.conformance.nemesis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.partita.conformance.Patience;
-import dev.partita.conformance.RawClient;
 import dev.partita.conformance.SdkClients;
 import dev.partita.conformance.ServerCluster;
-import dev.partita.conformance.ServerProcess;
 import dev.partita.conformance.StreamReplay;
 import dev.partita.testing.reference.Json;
 import java.net.URI;
@@ -20,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
@@ -39,23 +38,24 @@ final class Aftermath {
 
   private final Random random = new Random(1);
   private final ServerCluster cluster;
+  private final Control control;
   private final String context;
 
   Aftermath(ServerCluster cluster, String context) {
     this.cluster = cluster;
+    this.control = new Control(cluster);
     this.context = context;
   }
 
   /** Indexes match the items, the stream leads to them, and all replicas are equal. */
   void check() {
     URI address = cluster.nodes().getFirst().address();
-    try (RawClient client = new RawClient(address);
-        DynamoDbClient sdk = SdkClients.of(address)) {
-      RawClient.Answer indexes = client.postToAdmin("check-index", "{}");
+    try (DynamoDbClient sdk = SdkClients.of(address, cluster.signer().key())) {
+      Json.ObjectOf indexes = control.command(0, "check-index");
       assertEquals(
           Optional.of(Json.flag(true)),
-          indexes.json().member("Consistent"),
-          () -> context + indexes.text());
+          indexes.member("Consistent"),
+          () -> context + indexes.print());
       Patience.await("the stream can be read, " + context, () -> replay(address, sdk));
     }
     checkReplicas();
@@ -71,11 +71,9 @@ final class Aftermath {
   /** The last entry and the checksum of each replica, and what each node knows of the others. */
   private String differences() {
     StringBuilder text = new StringBuilder();
-    for (ServerProcess node : cluster.nodes()) {
-      text.append("\n").append(node.address()).append(" ").append(replicas(node));
-      try (RawClient client = new RawClient(node.address())) {
-        text.append("\n").append(client.getFromAdmin("cluster").text());
-      }
+    for (int node = 0; node < cluster.nodes().size(); node++) {
+      text.append("\n").append(Control.name(node)).append(" ").append(replicas(node));
+      text.append("\n").append(control.status(node).map(Json::print).orElse("no status"));
     }
     return text.toString();
   }
@@ -100,7 +98,7 @@ final class Aftermath {
    */
   private boolean areEqual() {
     List<CompletableFuture<Map<String, Replica>>> responses =
-        cluster.nodes().stream().map(this::askSoon).toList();
+        IntStream.range(0, cluster.nodes().size()).mapToObj(this::askSoon).toList();
     Map<String, Map<Integer, Replica>> byGroup = new TreeMap<>();
     for (int node = 0; node < responses.size(); node++) {
       for (Map.Entry<String, Replica> held : responses.get(node).join().entrySet()) {
@@ -115,7 +113,7 @@ final class Aftermath {
   }
 
   /** The delay is random because nodes with different groups reach a group at different times. */
-  private CompletableFuture<Map<String, Replica>> askSoon(ServerProcess node) {
+  private CompletableFuture<Map<String, Replica>> askSoon(int node) {
     return CompletableFuture.supplyAsync(
         () -> replicas(node),
         CompletableFuture.delayedExecutor(
@@ -142,20 +140,16 @@ final class Aftermath {
   }
 
   /** The replicas of a node by their groups. */
-  private static Map<String, Replica> replicas(ServerProcess node) {
+  private Map<String, Replica> replicas(int node) {
     Map<String, Replica> replicas = new TreeMap<>();
-    try (RawClient client = new RawClient(node.address())) {
-      RawClient.Answer answer = client.postToAdmin("checksum", "{}");
-      Json groups =
-          answer.json().member("Groups").orElseThrow(() -> new AssertionError(answer.text()));
-      for (Json group : ((Json.ArrayOf) groups).elements()) {
-        Json.ObjectOf replica = (Json.ObjectOf) group;
-        replicas.put(
-            replica.member("Group").orElseThrow().print(),
-            new Replica(
-                replica.member("Entry").orElseThrow().print(),
-                replica.text("Checksum").orElseThrow()));
-      }
+    Json groups = control.command(node, "checksum").member("Groups").orElseThrow();
+    for (Json group : ((Json.ArrayOf) groups).elements()) {
+      Json.ObjectOf replica = (Json.ObjectOf) group;
+      replicas.put(
+          replica.member("Group").orElseThrow().print(),
+          new Replica(
+              replica.member("Entry").orElseThrow().print(),
+              replica.text("Checksum").orElseThrow()));
     }
     return replicas;
   }

@@ -3,6 +3,7 @@ package dev.partita.conformance.nemesis;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.conformance.Signer;
 import dev.partita.testing.comparison.Endpoint;
 import dev.partita.testing.comparison.EndpointUnavailableException;
 import dev.partita.testing.comparison.HttpEndpoint;
@@ -18,6 +19,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /**
  * Sends each request once, to a node that is ready. Each client has a node that it prefers: if that
@@ -38,7 +43,15 @@ final class Clients implements Endpoint {
   /** One request in this many goes to another node than the preferred one. */
   private static final int ELSEWHERE = 5;
 
+  /**
+   * Rejections that are immediate and last long. Without a pause they would flood the histories.
+   */
+  private static final Pattern OUTAGE = Pattern.compile("cannot check access|the disk is full");
+
+  private static final Duration BACKOFF = Duration.ofMillis(200);
+
   private final ServerCluster cluster;
+  private final BooleanSupplier areClocksWrong;
   private final AtomicInteger next = new AtomicInteger();
 
   /** The number of each client, which is a thread. */
@@ -53,6 +66,12 @@ final class Clients implements Endpoint {
   private long start = System.nanoTime();
 
   Clients(ServerCluster cluster) {
+    this(cluster, () -> false);
+  }
+
+  /** While {@code areClocksWrong}, a request is repeated if its signing time is rejected. */
+  Clients(ServerCluster cluster, BooleanSupplier areClocksWrong) {
+    this.areClocksWrong = areClocksWrong;
     this.cluster = cluster;
   }
 
@@ -67,7 +86,14 @@ final class Clients implements Endpoint {
       try {
         Reply reply = node(isRead(operation)).send(operation);
         count(operation, reply.succeeded() ? SUCCEEDED : reply.status() + " " + reply.errorType());
-        return reply;
+        String error = reply.message();
+        boolean isRepeated = Signer.isSkewed(error) && areClocksWrong.getAsBoolean();
+        if (isRepeated || OUTAGE.matcher(error).find()) {
+          LockSupport.parkNanos(BACKOFF.toNanos());
+        }
+        if (!isRepeated) {
+          return reply;
+        }
       } catch (EndpointUnavailableException lost) {
         boolean isConnected =
             !(lost.getCause() instanceof ConnectException
@@ -115,9 +141,13 @@ final class Clients implements Endpoint {
         if (node.isReady() && node.isAlive()) {
           Duration patience =
               !faults ? Patience.MAX : isRead ? PATIENCE_OF_READS : PATIENCE_AMONG_FAULTS;
+          AwsCredentials key = cluster.signer().key();
           return endpoints.computeIfAbsent(
               node.address() + " " + patience,
-              _ -> new HttpEndpoint(node.address(), "key", "secret", patience).once());
+              _ ->
+                  new HttpEndpoint(
+                          node.address(), key.accessKeyId(), key.secretAccessKey(), patience)
+                      .once());
         }
       }
       Patience.pause();

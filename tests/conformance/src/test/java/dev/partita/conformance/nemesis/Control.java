@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +26,11 @@ final class Control {
   private static final Json METADATA = Json.number(0);
   private static final Optional<Json> YES = Optional.of(Json.flag(true));
 
-  /** Of each data group. All nodes of a small cluster have one of the metadata. */
+  /** The least number of voters of any group. */
   private static final int REPLICAS = 3;
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+  private static final Duration SCRAPE_MAX = Duration.ofSeconds(10);
 
   private final ServerCluster cluster;
   private final HttpClient http =
@@ -136,7 +136,8 @@ final class Control {
         votes.merge(group.member("Group").orElseThrow(), vote, Integer::sum);
       }
     }
-    return Objects.equals(votes.get(METADATA), cluster.nodes().size())
+    return !votes.isEmpty()
+        && problems(asked) == null
         && votes.values().stream().allMatch(count -> count >= REPLICAS);
   }
 
@@ -160,13 +161,63 @@ final class Control {
           .header("Content-Type", "application/json")
           .POST(HttpRequest.BodyPublishers.ofString(body));
     }
-    HttpResponse<String> response = send(request);
+    HttpResponse<String> response =
+        send(cluster.signer().sign(request.build(), body == null ? "" : body));
     return response != null && response.statusCode() == 200 ? Json.parse(response.body()) : null;
   }
 
-  /** Why the cluster is not healthy, as one node sees it; null if it is. */
+  /** Posts an idempotent admin command until it succeeds. */
+  Json.ObjectOf command(int node, String path) {
+    return (Json.ObjectOf)
+        Patience.awaitValue(
+            () -> name(node) + " completes " + path,
+            () -> Optional.ofNullable(ask(node, path, "{}", Patience.MAX)));
+  }
+
+  /** The cluster's status as one node reports it; empty if it does not. */
+  Optional<Json.ObjectOf> status(int asked) {
+    return Optional.ofNullable((Json.ObjectOf) ask(asked, "cluster", null));
+  }
+
+  /** Whether a node responds and reports no problem with its clock. */
+  boolean trustsClock(int node) {
+    return ask(node, "status", null) instanceof Json.ObjectOf status
+        && status.member("Clock").isEmpty();
+  }
+
+  /** Creates a bearer token for {@link #scrape}. */
+  String createMetricsToken() {
+    Json created =
+        Patience.awaitValue(
+            () -> "a metrics token",
+            () ->
+                Optional.ofNullable(
+                    ask(
+                        0,
+                        "iam/create-metrics-token",
+                        Json.object("TokenName", Json.text("t" + System.nanoTime())).print(),
+                        Patience.MAX)));
+    return ((Json.ObjectOf) created).text("Token").orElseThrow();
+  }
+
+  /** A node's metrics as Prometheus gets them; empty if the scrape fails. */
+  String scrape(int node, String token) {
+    ServerProcess process = cluster.nodes().get(node);
+    if (!process.isReady() || !process.isAlive()) {
+      return "";
+    }
+    HttpResponse<String> response =
+        send(
+            HttpRequest.newBuilder(process.address().resolve("/_partita/metrics"))
+                .timeout(SCRAPE_MAX)
+                .header("Authorization", "Bearer " + token)
+                .build());
+    return response != null && response.statusCode() == 200 ? response.body() : "";
+  }
+
+  /** Why the cluster is not healthy apart from its clocks, as one node sees it; null if it is. */
   @Nullable String problems(int asked) {
-    if (!(ask(asked, "cluster", null) instanceof Json.ObjectOf status)) {
+    if (!(ask(asked, "cluster?IgnoreClocks=true", null) instanceof Json.ObjectOf status)) {
       return name(asked) + " does not answer";
     }
     return status.text("Verdict").orElseThrow().equals("healthy")
@@ -185,14 +236,17 @@ final class Control {
     if (!process.isReady() || !process.isAlive()) {
       return null;
     }
-    return send(
+    String json = body.replace('\'', '"');
+    HttpRequest request =
         HttpRequest.newBuilder(process.address())
             .timeout(timeout)
             .header("X-Amz-Target", "DynamoDB_20120810." + operation)
             .header("Content-Type", "application/x-amz-json-1.0")
             .header("X-Amz-Date", "20260101T000000Z")
             .header("Authorization", RawClient.AUTHORIZATION)
-            .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))));
+            .POST(HttpRequest.BodyPublishers.ofString(json))
+            .build();
+    return send(cluster.signer().sign(request, json));
   }
 
   /** The body of a CreateTable request with the string key {@code p} and more members. */
@@ -218,9 +272,9 @@ final class Control {
         });
   }
 
-  private @Nullable HttpResponse<String> send(HttpRequest.Builder request) {
+  private @Nullable HttpResponse<String> send(HttpRequest request) {
     try {
-      return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      return http.send(request, HttpResponse.BodyHandlers.ofString());
     } catch (IOException noAnswer) {
       return null;
     } catch (InterruptedException interrupted) {

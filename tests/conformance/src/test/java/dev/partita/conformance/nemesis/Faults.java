@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +30,17 @@ final class Faults {
   /** Faults that need all other nodes, or harm them too. */
   private static final Set<String> EXCLUSIVE =
       Set.of(
-          "kill all", "power loss", "power loss of all", "old directory", "kill during snapshot");
+          "kill all",
+          "power loss",
+          "power loss of all",
+          "old directory",
+          "kill during snapshot",
+          "zone loss",
+          "all clocks ahead",
+          "all clocks behind");
 
   private static final int REPLICAS = 3;
 
-  private static final int CLOCK_SECONDS_MAX = 600;
   private static final String FILLER = "filler";
 
   /** Each may double the partitions of a table. */
@@ -53,7 +58,10 @@ final class Faults {
 
   /** All faults of processes and members, and those that the surroundings of the nodes allow. */
   static Map<String, Fault> of(
-      ServerCluster cluster, Surroundings surroundings, Consumer<ServerProcess> onFullDisk) {
+      ServerCluster cluster,
+      Surroundings surroundings,
+      Liveness liveness,
+      Consumer<ServerProcess> onFullDisk) {
     Faults faults = new Faults(cluster);
     faults.addProcesses();
     faults.addMembers();
@@ -61,9 +69,8 @@ final class Faults {
     if (surroundings.network() != null) {
       faults.addNetwork(surroundings.network());
     }
-    if (surroundings.clocks() != null) {
-      faults.addClocks(surroundings.clocks());
-    }
+    faults.addZones(liveness);
+    faults.addObjectStore(surroundings.objectStore());
     if (!surroundings.disks().isEmpty()) {
       faults.addDisks(surroundings.disks(), onFullDisk);
     }
@@ -80,8 +87,16 @@ final class Faults {
   }
 
   /** Whether two faults may happen at the same time, to different nodes. */
-  static boolean mayOverlap(String first, String second) {
-    return !EXCLUSIVE.contains(first)
+  static boolean mayOverlap(String first, String second, int nodes) {
+    boolean isClockMajority =
+        nodes <= REPLICAS && first.equals("wrong clock") && second.equals(first);
+    // A leader that cannot reach a node accepts its removal, which a departure expects to fail.
+    boolean isRemovable = first.equals("cut between two") && second.equals("departure");
+    return !isClockMajority
+        && !isRemovable
+        && !Outages.includes(first)
+        && !Outages.includes(second)
+        && !EXCLUSIVE.contains(first)
         && !EXCLUSIVE.contains(second)
         && !(WITH_LOSS.contains(first) && WITH_LOSS.contains(second));
   }
@@ -139,6 +154,13 @@ final class Faults {
 
   private void addMembers() {
     byName.put(
+        "address change",
+        (node, _) -> {
+          cluster.kill(node);
+          cluster.changePeerPort(node);
+          return once(() -> cluster.relaunch(node));
+        });
+    byName.put(
         "lost disk",
         (node, _) -> {
           cluster.loseDisk(node);
@@ -168,14 +190,30 @@ final class Faults {
     };
   }
 
-  private void addClocks(SteppedClocks clocks) {
+  /** The other zones must accept writes before the lost one returns. */
+  private void addZones(Liveness liveness) {
     byName.put(
-        "wrong clock",
-        (node, random) -> {
-          int seconds = random.nextInt(-CLOCK_SECONDS_MAX, CLOCK_SECONDS_MAX);
-          clocks.set(node, Duration.ofSeconds(seconds));
-          return once(() -> clocks.set(node, Duration.ZERO));
+        "zone loss",
+        (node, _) -> {
+          int zone = node % Surroundings.ZONES;
+          int survivor = (zone + 1) % Surroundings.ZONES;
+          List<Integer> lost =
+              IntStream.range(0, cluster.nodes().size())
+                  .filter(each -> each % Surroundings.ZONES == zone)
+                  .boxed()
+                  .toList();
+          // A group depends on a zone for a moment while it replaces a voter there.
+          Liveness.await(() -> control.problems(survivor));
+          cluster.kill(lost);
+          liveness.write(survivor);
+          return once(() -> lost.forEach(cluster::relaunch));
         });
+  }
+
+  private void addObjectStore(UnreliableS3 store) {
+    byName.put("cut store", (_, _) -> store.fail(UnreliableS3.Failure.CUT));
+    byName.put("stalled store", (_, _) -> store.fail(UnreliableS3.Failure.STALLED));
+    byName.put("failing store", (_, _) -> store.fail(UnreliableS3.Failure.FAILING));
   }
 
   /** The server may halt, and must go on from its disk once there is space. */
@@ -228,7 +266,7 @@ final class Faults {
     byName.put("slow network", (node, _) -> apply(network, network.both(node, Treatment.SLOW)));
   }
 
-  private static Fault.Cure apply(PacketFilter network, List<Rule> rules) {
+  static Fault.Cure apply(PacketFilter network, List<Rule> rules) {
     network.add(rules);
     return once(() -> network.remove(rules));
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
+import dev.partita.conformance.Signer;
 import dev.partita.testing.reference.Json;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -170,7 +171,7 @@ final class LargeWrites implements AutoCloseable {
     HttpResponse<String> response =
         control.call(
             random.nextInt(nodes), isSingle ? action + "Item" : transaction, body, REQUEST_MAX);
-    if (response == null || response.statusCode() >= 500) {
+    if (response == null || response.statusCode() >= 500 || Signer.isSkewed(response.body())) {
       return null;
     }
     if (response.statusCode() == 200) {

@@ -73,12 +73,7 @@ final class Liveness {
   /** Writes to the table's data groups and to the metadata group, through one node. */
   void write(int node) {
     writes++;
-    String puts =
-        IntStream.range(0, KEYS)
-            .mapToObj(key ->
-                "{'PutRequest':{'Item':{'p':{'S':'%d'},'n':{'N':'%d'}}}}".formatted(key, writes))
-            .collect(Collectors.joining(","));
-    awaitSuccess(node, "BatchWriteItem", "{'RequestItems':{'probes':[" + puts + "]}}");
+    await(() -> probe(node));
     awaitSuccess(
         node,
         "TagResource",
@@ -86,15 +81,28 @@ final class Liveness {
             + "'Tags':[{'Key':'n','Value':'%d'}]}".formatted(writes));
   }
 
+  /** Writes once to the table's data groups. Returns the failure, or null. Thread-safe. */
+  @Nullable String probe(int node) {
+    String puts =
+        IntStream.range(0, KEYS)
+            .mapToObj(key ->
+                "{'PutRequest':{'Item':{'p':{'S':'%d'},'n':{'N':'%d'}}}}"
+                    .formatted(key, System.nanoTime()))
+            .collect(Collectors.joining(","));
+    return attempt(node, "BatchWriteItem", "{'RequestItems':{'probes':[" + puts + "]}}");
+  }
+
   private void awaitSuccess(int node, String operation, String body) {
-    await(() -> {
-      HttpResponse<String> response = control.call(node, operation, body, REQUEST_MAX);
-      if (response == null) {
-        return operation + " got no response";
-      }
-      return response.statusCode() == 200 && !response.body().contains("PutRequest")
-          ? null
-          : operation + ": " + response.body();
-    });
+    await(() -> attempt(node, operation, body));
+  }
+
+  private @Nullable String attempt(int node, String operation, String body) {
+    HttpResponse<String> response = control.call(node, operation, body, REQUEST_MAX);
+    if (response == null) {
+      return operation + " got no response";
+    }
+    return response.statusCode() == 200 && !response.body().contains("PutRequest")
+        ? null
+        : operation + ": " + response.body();
   }
 }

@@ -28,6 +28,9 @@ final class Nemesis {
   private static final int SHORT_MILLIS_MAX = 3_000;
   private static final int LONG_MILLIS_MAX = 10_000;
 
+  /** After the first round, no outage starts with less time left: it would prolong the run. */
+  private static final Duration OUTAGE_ROOM = Duration.ofMinutes(2);
+
   /** A fault that has not been healed. */
   private record Wound(String fault, int node, long endNanos, Fault.Cure cure) {}
 
@@ -35,6 +38,8 @@ final class Nemesis {
   private final ServerCluster cluster;
   private final Control control;
   private final Liveness liveness;
+  private final Truthfulness truthfulness;
+  private final BooleanSupplier mayStayAhead;
   private final RandomGenerator random;
   private final List<Wound> wounds = new ArrayList<>();
 
@@ -45,7 +50,14 @@ final class Nemesis {
   private final long start = System.nanoTime();
 
   Nemesis(
-      Map<String, Fault> faults, ServerCluster cluster, Liveness liveness, RandomGenerator random) {
+      Map<String, Fault> faults,
+      ServerCluster cluster,
+      Liveness liveness,
+      Truthfulness truthfulness,
+      BooleanSupplier mayStayAhead,
+      RandomGenerator random) {
+    this.truthfulness = truthfulness;
+    this.mayStayAhead = mayStayAhead;
     this.liveness = liveness;
     this.faults = faults;
     this.cluster = cluster;
@@ -58,18 +70,36 @@ final class Nemesis {
     liveness.awaitHealthy();
     long end = System.nanoTime() + length.toNanos();
     while (System.nanoTime() < end && !hasFailed.getAsBoolean()) {
-      round();
+      round(next(end - System.nanoTime() > OUTAGE_ROOM.toNanos()));
     }
   }
 
-  private void round() throws InterruptedException, IOException {
-    if (ahead.isEmpty()) {
+  /** A run starts with an outage, and has that of the clocks as soon as it may. */
+  private String next(boolean hasRoom) {
+    List<String> allowed =
+        faults.keySet().stream()
+            .filter(name ->
+                counts.isEmpty() ? Outages.includes(name) : hasRoom || !Outages.includes(name))
+            .filter(name -> !name.equals(Outages.OF_CLOCKS) || mayStayAhead.getAsBoolean())
+            .toList();
+    if (allowed.contains(Outages.OF_CLOCKS) && !counts.containsKey(Outages.OF_CLOCKS)) {
+      return Outages.OF_CLOCKS;
+    }
+    List<String> choices = allowed.isEmpty() ? List.copyOf(faults.keySet()) : allowed;
+    if (choices.stream().noneMatch(ahead::contains)) {
+      ahead.clear();
       ahead.addAll(faults.keySet());
     }
-    String first = choose(ahead);
+    return choose(choices.stream().filter(ahead::contains).toList());
+  }
+
+  private void round(String first) throws InterruptedException, IOException {
+    truthfulness.awaitRecovery();
     strike(first);
     List<String> overlapping =
-        faults.keySet().stream().filter(name -> Faults.mayOverlap(first, name)).toList();
+        faults.keySet().stream()
+            .filter(name -> Faults.mayOverlap(first, name, cluster.nodes().size()))
+            .toList();
     if (!overlapping.isEmpty() && random.nextInt(SECOND_ONE_IN) == 0) {
       TimeUnit.MILLISECONDS.sleep(random.nextInt(PAUSE_MILLIS_MAX));
       List<String> unused = overlapping.stream().filter(ahead::contains).toList();
@@ -80,6 +110,7 @@ final class Nemesis {
       heal(System.nanoTime());
       return wounds.isEmpty() ? null : wounds.toString();
     });
+    truthfulness.awaitRecovery();
     liveness.check(other);
     say("recovered, and writable without node" + other);
   }
@@ -109,7 +140,10 @@ final class Nemesis {
     List<Integer> leaders = leaders(unharmed);
     int node = choose(random.nextBoolean() || leaders.isEmpty() ? unharmed : leaders);
     ahead.remove(name);
-    long millis = random.nextInt(random.nextBoolean() ? LONG_MILLIS_MAX : SHORT_MILLIS_MAX);
+    long millis =
+        Outages.includes(name)
+            ? 0
+            : random.nextInt(random.nextBoolean() ? LONG_MILLIS_MAX : SHORT_MILLIS_MAX);
     say("%s of node%d for %d ms".formatted(name, node, millis));
     Fault.Cure cure = Objects.requireNonNull(faults.get(name)).strike(node, random);
     wounds.add(

@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -66,40 +69,83 @@ final class NemesisRun {
                     .toList(),
                 directory,
                 "--replication-groups",
-                "2",
+                NODES > 2 * Surroundings.ZONES ? "3" : "2",
+                "--auth=required",
                 "--test-controls")) {
-      Clients clients = new Clients(cluster);
-      Workloads workloads = new Workloads(clients);
-      Map<String, Fault> faults = Faults.of(cluster, surroundings, filled::add);
-      Liveness liveness = new Liveness(cluster);
-      StorageFaults storage =
-          new StorageFaults(cluster, liveness, surroundings.slowDisks(), directory);
-      faults.putAll(storage.byName());
-      faults.keySet().removeIf(isWanted.negate());
-      assertFalse(faults.isEmpty(), "none of the selected faults is available");
-      Nemesis nemesis = new Nemesis(faults, cluster, liveness, new Random(seed));
-      try (LargeWrites large = new LargeWrites(cluster, seed, length);
-          RestoredBackups backups = new RestoredBackups(cluster);
-          RandomMoves moves = new RandomMoves(cluster, seed)) {
-        clients.expectFaults();
-        workloads.start(seed);
-        nemesis.run(length, () -> backups.hasFailed() || !errors(cluster, storage).isEmpty());
-        Patience.await(
-            "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
-        workloads.stop();
-        assertAll(
-            () -> System.out.println(moves.settle()),
-            () -> System.out.println(large.judge()),
-            () -> System.out.println(backups.judge()),
-            () -> System.out.println(workloads.judge("seed " + seed)),
-            () -> new Aftermath(cluster, "seed " + seed).check(),
-            () -> assertEquals(List.of(), errors(cluster, storage)));
+      try {
+        cluster.signAsAdministrator();
+        attack(cluster, surroundings, isWanted);
       } finally {
-        System.out.println("faults: " + nemesis.counts());
-        System.out.println("damaged files: " + storage.damageCounts());
-        System.out.println("answers: " + clients.summary());
         writeLogs(cluster);
       }
+    }
+  }
+
+  private void attack(ServerCluster cluster, Surroundings surroundings, Predicate<String> isWanted)
+      throws Exception {
+    ClockHistory history = new ClockHistory();
+    Clients clients = new Clients(cluster, history::areWrongNow);
+    Workloads workloads =
+        new Workloads(operation -> {
+          yieldToStartingNodes(cluster);
+          return clients.send(operation);
+        });
+    Liveness liveness = new Liveness(cluster);
+    StorageFaults storage = new StorageFaults(cluster, liveness, surroundings, directory);
+    try (LargeWrites large = new LargeWrites(cluster, seed, length);
+        RestoredBackups backups = new RestoredBackups(cluster, history);
+        ExpiringItems expiring = new ExpiringItems(cluster, history);
+        Truthfulness truthfulness = Truthfulness.of(cluster, liveness, directory);
+        RandomMoves moves = new RandomMoves(cluster, seed)) {
+      long lastThird = System.nanoTime() + length.toNanos() / 3 * 2;
+      BooleanSupplier mayStayAhead = () -> System.nanoTime() > lastThird;
+      Map<String, Fault> faults = Faults.of(cluster, surroundings, liveness, filled::add);
+      faults.putAll(storage.byName());
+      ClockFaults clocks = null;
+      if (surroundings.clocks() != null) {
+        clocks = new ClockFaults(cluster, surroundings.clocks(), history, mayStayAhead);
+        faults.putAll(clocks.byName());
+      }
+      faults.putAll(new Outages(cluster, surroundings, clocks, truthfulness, filled::add).byName());
+      faults.keySet().removeIf(isWanted.negate());
+      assertFalse(faults.isEmpty(), "none of the selected faults is available");
+      Nemesis nemesis =
+          new Nemesis(faults, cluster, liveness, truthfulness, mayStayAhead, new Random(seed));
+      clients.expectFaults();
+      workloads.start(seed);
+      nemesis.run(
+          length,
+          () ->
+              backups.hasFailed()
+                  || expiring.hasFailed()
+                  || truthfulness.hasFailed()
+                  || workloads.haveFailed()
+                  || !errors(cluster, storage).isEmpty());
+      System.out.println("faults: " + nemesis.counts());
+      Patience.await(
+          "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
+      workloads.stop();
+      assertAll(
+          () -> System.out.println(truthfulness.judge()),
+          () -> System.out.println(moves.settle()),
+          () -> System.out.println(large.judge()),
+          () -> System.out.println(backups.judge()),
+          () -> System.out.println(expiring.judge()),
+          () -> System.out.println(workloads.judge("seed " + seed)),
+          () -> new Aftermath(cluster, "seed " + seed).check(),
+          () -> assertEquals(List.of(), errors(cluster, storage)));
+    } finally {
+      workloads.stop();
+      System.out.println("damaged files: " + storage.damageCounts());
+      System.out.println("failed store requests: " + surroundings.objectStore().counts());
+      System.out.println("answers: " + clients.summary());
+    }
+  }
+
+  /** A start runs on one thread, which clients at full speed would starve on a small machine. */
+  private static void yieldToStartingNodes(ServerCluster cluster) {
+    if (cluster.nodes().stream().anyMatch(node -> node.isAlive() && !node.isReady())) {
+      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
     }
   }
 

@@ -31,6 +31,7 @@ final class RandomMoves implements AutoCloseable {
   private static final int READY_GROUPS_MIN = 3;
 
   private final Operator operator;
+  private final Control control;
   private final Random random;
   private final Map<String, Integer> counts = new TreeMap<>();
   private final Set<Long> completed = ConcurrentHashMap.newKeySet();
@@ -39,6 +40,7 @@ final class RandomMoves implements AutoCloseable {
 
   RandomMoves(ServerCluster cluster, long seed) {
     this.operator = new Operator(cluster);
+    this.control = new Control(cluster);
     this.random = new Random(seed);
     this.run = CompletableFuture.runAsync(this::run, Thread::startVirtualThread);
   }
@@ -120,12 +122,15 @@ final class RandomMoves implements AutoCloseable {
 
   private void post(String command, String body) {
     Response response = operator.postOnce("cluster/" + command, body);
-    assertTrue(response.status() != 500 && response.status() != 400, () -> body + ": " + response);
+    assertTrue(
+        response.status() != 500 && (response.status() != 400 || response.isRetryable()),
+        () -> body + ": " + response);
     counts.merge(command + " " + response.status(), 1, Integer::sum);
   }
 
   /** Stops the commands and the balancer, and waits until every move and founding has ended. */
   String settle() {
+    Patience.await("a move completes", () -> !completed.isEmpty() || run.isDone());
     isStopped = true;
     run.join();
     operator.post("cluster/pause-balancer", "{}");
@@ -133,7 +138,7 @@ final class RandomMoves implements AutoCloseable {
     Patience.await(
         () -> "no group is being founded: " + operator.get("cluster/groups"),
         () -> !operator.get("cluster/groups").toString().contains("FOUNDING"));
-    operator.awaitHealthy();
+    Liveness.await(() -> control.problems(operator.anyNode()));
     noteEndings(operator.get("cluster/moves"));
     assertTrue(!completed.isEmpty(), "no move has completed: " + counts);
     return "commands by status: %s; at least %d moves completed; %s"

@@ -1,8 +1,11 @@
 package dev.partita.conformance.nemesis;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.replication.FatalErrorHandler;
 import dev.partita.testing.Directories;
 import dev.partita.testing.powerloss.FileSystemKind;
 import dev.partita.testing.powerloss.PowerLoss;
@@ -34,16 +37,17 @@ final class StorageFaults {
   private final Control control;
   private final Liveness liveness;
   private final @Nullable SlowDisks slowDisks;
+  private final @Nullable ReadOnlyDisks readOnlyDisks;
   private final Path scratch;
   private final Map<String, Integer> damageCounts = new TreeMap<>();
   private final Set<ServerProcess> damaged = new HashSet<>();
 
-  StorageFaults(
-      ServerCluster cluster, Liveness liveness, @Nullable SlowDisks slowDisks, Path scratch) {
+  StorageFaults(ServerCluster cluster, Liveness liveness, Surroundings surroundings, Path scratch) {
     this.cluster = cluster;
     this.control = new Control(cluster);
     this.liveness = liveness;
-    this.slowDisks = slowDisks;
+    this.slowDisks = surroundings.slowDisks();
+    this.readOnlyDisks = surroundings.readOnlyDisks();
     this.scratch = scratch;
   }
 
@@ -53,6 +57,9 @@ final class StorageFaults {
     faults.put("truncation", (node, random) -> damage(node, true, random));
     faults.put("old directory", (node, _) -> restoreOldCopy(node));
     faults.put("kill during snapshot", this::killDuringSnapshot);
+    if (readOnlyDisks != null) {
+      faults.put("read-only disk", (node, _) -> makeReadOnly(node, readOnlyDisks));
+    }
     if (PowerLoss.isAvailable()) {
       List<Integer> all = IntStream.range(0, cluster.nodes().size()).boxed().toList();
       faults.put(
@@ -63,7 +70,7 @@ final class StorageFaults {
     return faults;
   }
 
-  /** Whether a process started with damaged files, and so has a reason to log errors. */
+  /** Whether a process had damaged files or a failing disk, and so has a reason to log errors. */
   boolean wasDamaged(ServerProcess process) {
     return damaged.contains(process);
   }
@@ -123,6 +130,22 @@ final class StorageFaults {
       }
       Liveness.assertAlive(cluster.nodes().get(node));
       return control.scrub(node);
+    };
+  }
+
+  /** The node must halt at its next write, and continue from its files afterwards. */
+  private Fault.Cure makeReadOnly(int node, ReadOnlyDisks disks) {
+    ServerProcess process = cluster.nodes().get(node);
+    damaged.add(process);
+    disks.setReadOnly(node, true);
+    return () -> {
+      if (process.isAlive()) {
+        return false;
+      }
+      assertEquals(FatalErrorHandler.EXIT_STATUS, process.awaitExit(), process.output()::toString);
+      disks.setReadOnly(node, false);
+      cluster.relaunch(node);
+      return true;
     };
   }
 

@@ -1,5 +1,6 @@
 package dev.partita.conformance.nemesis;
 
+import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerCluster.Host;
 import dev.partita.conformance.SmallDisk;
 import java.io.IOException;
@@ -13,14 +14,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the nodes of a cluster depend on and a test can harm: the network between them, their
- * clocks, and their disks. What this machine does not support is left out, with a line that says
- * so.
+ * clocks, their disks, and the object store. What this machine does not support is left out, with a
+ * line that says so.
  */
 final class Surroundings implements AutoCloseable {
   /** Enough for the stores and logs of a short run; memory is used only for what they hold. */
   private static final int DISK_MEBIBYTES = 768;
 
+  /** The nodes are assigned to the zones in turn. */
+  static final int ZONES = 3;
+
   private final int size;
+  private final UnreliableS3 objectStore = new UnreliableS3();
+  private final @Nullable ReadOnlyDisks readOnlyDisks;
   private final @Nullable PacketFilter network;
   private final @Nullable SteppedClocks clocks;
   private final @Nullable SlowDisks slowDisks;
@@ -33,6 +39,7 @@ final class Surroundings implements AutoCloseable {
    */
   Surroundings(int size, Path directory, Duration length) throws IOException {
     this.size = size;
+    this.readOnlyDisks = ReadOnlyDisks.make(size, directory);
     this.slowDisks = SlowDisks.make(directory);
     this.network = PacketFilter.make(size, directory);
     this.clocks = SteppedClocks.make(size, directory);
@@ -53,6 +60,9 @@ final class Surroundings implements AutoCloseable {
     for (int node = 0; node < size; node++) {
       Host host = network == null ? new Host("127.0.0.1", Map.of()) : network.host(node);
       host = clocks == null ? host : host.with(clocks.environment(node));
+      host = readOnlyDisks == null ? host : host.with(readOnlyDisks.environment(node));
+      host = host.with(objectStore.environment());
+      host = host.with(Map.of(ServerCluster.ZONE, "zone" + node % ZONES));
       hosts.add(slowDisks == null ? host : host.with(slowDisks.environment(node)));
     }
     return hosts;
@@ -73,6 +83,15 @@ final class Surroundings implements AutoCloseable {
     return slowDisks;
   }
 
+  /** Null if writes cannot be made to fail. */
+  @Nullable ReadOnlyDisks readOnlyDisks() {
+    return readOnlyDisks;
+  }
+
+  UnreliableS3 objectStore() {
+    return objectStore;
+  }
+
   /** One for each node; empty if they cannot be harmed. */
   List<SmallDisk> disks() {
     return disks;
@@ -80,6 +99,7 @@ final class Surroundings implements AutoCloseable {
 
   @Override
   public void close() {
+    objectStore.close();
     disks.forEach(SmallDisk::close);
     if (network != null) {
       network.close();
