@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -165,6 +166,30 @@ class BulkPutTest {
     new Refusals(jobs.raw(), table)
         .invalidWith("CancelBulkOperation", cancel, "already in terminal state: CANCELLED")
         .verify();
+  }
+
+  @Test
+  @Tag("slow")
+  void theManifestIsExactIfAnObjectDisappears() throws IOException {
+    jobs.write(table + "/c", records(0, 1));
+    int count = 600;
+    String arn;
+    // Repeats with a longer load if the deletion came too late.
+    do {
+      count *= 2;
+      jobs.write(table + "/a", records(0, count));
+      jobs.write(table + "/b", records(0, 1));
+      String started = jobs.startBulk(request.replace("token-", Tables.name()));
+      Patience.await(
+          "the listing", () -> jobs.describeBulk(started).get("TotalInputBytes").isThere());
+      Files.delete(jobs.bucket().resolve(table + "/b"));
+      arn = started;
+    } while (outcome(jobs.awaitBulk(arn)).equals("COMPLETED " + (count + 2) + " 0"));
+    assertEquals("FAILED " + count + " 0", outcome(jobs.awaitBulk(arn)));
+    assertEquals(count, jobs.items(table).size());
+    assertEquals(
+        List.of("FULLY_PROCESSED[[0," + (count - 1) + "]]", "NOT_AVAILABLE[]", "NOT_PROCESSED[]"),
+        manifest(arn));
   }
 
   private String failureOf(String variant) {

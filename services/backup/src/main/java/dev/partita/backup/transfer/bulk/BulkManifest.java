@@ -8,6 +8,7 @@ import dev.partita.backup.transfer.load.InputObjects;
 import dev.partita.backup.transfer.load.LoadProgress;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Writes manifest-files.json, which tells how much of each object was processed. */
@@ -24,10 +25,18 @@ final class BulkManifest {
     return "arn:aws:s3:::" + job.request().input().source().bucket() + "/" + key;
   }
 
-  static void write(BulkJob job, BackupService service) throws IOException {
+  /**
+   * @param isMissing whether the object at the job's checkpoint no longer exists
+   */
+  static void write(BulkJob job, BackupService service, boolean isMissing) throws IOException {
+    int missing = isMissing ? job.progress().object() : -1;
+    AtomicInteger position = new AtomicInteger();
     OutputBuffer lines = new OutputBuffer(1024);
     new InputObjects(service, job.state())
-        .forEach(job.progress(), (object, result) -> lines.writeLine(line(job, object, result)));
+        .forEach(
+            job.progress(),
+            (object, result) ->
+                lines.writeLine(line(job, object, result, position.getAndIncrement() == missing)));
     BulkRequest.Output output = job.request().output();
     String root = output.root(service.engine().identity().accountId(), job.id());
     lines.upload(
@@ -35,9 +44,13 @@ final class BulkManifest {
   }
 
   private static Line line(
-      BulkJob job, ObjectStore.Entry object, LoadProgress.@Nullable ObjectResult result) {
+      BulkJob job,
+      ObjectStore.Entry object,
+      LoadProgress.@Nullable ObjectResult result,
+      boolean isMissing) {
     long records = result == null ? 0 : result.records();
-    String incomplete = records == 0 ? "NOT_PROCESSED" : "PARTIALLY_PROCESSED";
+    String unread = isMissing ? "NOT_AVAILABLE" : "NOT_PROCESSED";
+    String incomplete = records == 0 ? unread : "PARTIALLY_PROCESSED";
     return new Line(
         objectArn(job, object.key()),
         object.etag(),

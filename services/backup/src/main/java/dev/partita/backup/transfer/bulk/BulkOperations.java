@@ -4,6 +4,7 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.JobIds;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.transfer.Failure;
 import dev.partita.backup.transfer.JobCaller;
 import dev.partita.backup.transfer.JobState;
@@ -182,7 +183,7 @@ public final class BulkOperations extends TransferJobs<BulkJob> {
     }
     if (job.cancelled() || progress.hasFinished()) {
       if (progress.listing() != null) {
-        BulkManifest.write(job, service);
+        BulkManifest.write(job, service, /* isMissing= */ false);
       }
       end(job, progress.undecompressable() ? UNREAD : null);
     } else {
@@ -217,7 +218,11 @@ public final class BulkOperations extends TransferJobs<BulkJob> {
     Failure failure = Failure.of(cause);
     try {
       if (job.progress().listing() != null) {
-        BulkManifest.write(job, service);
+        BulkManifest.write(
+            job,
+            service,
+            cause instanceof ObjectStoreException rejected
+                && rejected.reason() == ObjectStoreException.Reason.NO_SUCH_KEY);
       }
     } catch (IOException | ApiException unavailable) {
       failure = new Failure(failure.code(), failure.message() + ". Manifest is not available.");

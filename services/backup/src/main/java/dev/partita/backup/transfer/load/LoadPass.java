@@ -2,6 +2,7 @@ package dev.partita.backup.transfer.load;
 
 import dev.partita.backup.BackupService;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.transfer.JobCaller;
 import dev.partita.backup.transfer.JobState;
 import dev.partita.backup.transfer.TimeSlice;
@@ -24,6 +25,7 @@ import dev.partita.model.expression.ExpressionBinding;
 import dev.partita.model.expression.ExpressionCompiler;
 import dev.partita.model.expression.ExpressionException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -113,7 +115,7 @@ public final class LoadPass {
       finishObject(Amount.ZERO, new ObjectResult(0, true));
       return;
     }
-    CountingInput stored = new CountingInput(store.open(entry));
+    CountingInput stored = new CountingInput(open(entry));
     try (RecordReader reader = target.open(input.compression().decompress(stored))) {
       long index = 0;
       try {
@@ -145,6 +147,16 @@ public final class LoadPass {
             new Amount(index + 1, stored.count(), reader.bytesRead()),
             new ObjectResult(index, false));
       }
+    }
+  }
+
+  private InputStream open(ObjectStore.Entry entry) throws IOException {
+    try {
+      return store.open(entry);
+    } catch (ObjectStoreException permanent) {
+      // The job fails, and reports its last checkpoint.
+      checkpoint();
+      throw permanent;
     }
   }
 
