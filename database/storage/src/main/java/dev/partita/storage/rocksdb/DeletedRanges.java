@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +65,11 @@ final class DeletedRanges implements AutoCloseable {
     this.leases = leases;
     this.deadSpace = new DeadSpace(database, families);
     scheduleSweep(SWEEP.initialMillis());
+  }
+
+  /** The thread of the store's manual compactions, which {@link #cancel} stops. */
+  ScheduledExecutorService thread() {
+    return thread;
   }
 
   private void scheduleSweep(long delayMillis) {

@@ -4,6 +4,7 @@ import dev.partita.base.Invariant;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Cursor;
 import dev.partita.storage.Direction;
+import dev.partita.storage.rocksdb.DeletedRanges.DeletedRange;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -15,6 +16,9 @@ import org.rocksdb.Snapshot;
 
 /** A {@link Cursor} on a RocksDB iterator. RocksDB enforces the bounds. */
 final class RocksDbCursor implements Cursor {
+  /** Later steps are not timed, so long scans do not pay for reading the clock. */
+  private static final int TIMED_STEPS = 16;
+
   private final RocksDbStore store;
   private final ColumnFamily family;
   private final Leases leases;
@@ -24,6 +28,11 @@ final class RocksDbCursor implements Cursor {
   private final Slice upperBound;
   private final ReadOptions options;
   private final RocksIterator iterator;
+  private int timedSteps;
+
+  /** The present key, if the caller has read it. */
+  private byte @Nullable [] key;
+
   private boolean valid;
   private boolean closed;
 
@@ -55,12 +64,15 @@ final class RocksDbCursor implements Cursor {
       options.setSnapshot(snapshot);
     }
     this.iterator = database.newIterator(handle, options);
+    this.timedSteps = TombstoneRuns.watches(family) ? TIMED_STEPS : 0;
     try {
+      long started = startStep();
       switch (direction) {
         case FORWARD -> iterator.seekToFirst();
         case BACKWARD -> iterator.seekToLast();
       }
       arrive();
+      endStep(started, direction == Direction.FORWARD ? startInclusive : endExclusive);
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -76,17 +88,21 @@ final class RocksDbCursor implements Cursor {
   @Override
   public void next() {
     checkValid();
+    byte[] from = key;
+    long started = startStep();
     switch (direction) {
       case FORWARD -> iterator.next();
       case BACKWARD -> iterator.prev();
     }
     arrive();
+    endStep(started, from);
   }
 
   @Override
   public byte[] key() {
     checkValid();
-    return iterator.key();
+    key = iterator.key();
+    return key;
   }
 
   @Override
@@ -98,11 +114,35 @@ final class RocksDbCursor implements Cursor {
   @Override
   public void seek(byte[] key) {
     checkOpen();
+    long started = startStep();
     switch (direction) {
       case FORWARD -> iterator.seek(key);
       case BACKWARD -> iterator.seekForPrev(key);
     }
     arrive();
+    endStep(started, key);
+  }
+
+  private long startStep() {
+    return timedSteps > 0 ? System.nanoTime() : 0;
+  }
+
+  /** Reports the keys that a slow step has skipped. */
+  private void endStep(long started, byte @Nullable [] from) {
+    if (timedSteps == 0) {
+      return;
+    }
+    timedSteps--;
+    long nanos = System.nanoTime() - started;
+    if (from != null && store.tombstones.isSlowest(nanos)) {
+      boolean forward = direction == Direction.FORWARD;
+      byte[] to = valid ? iterator.key() : (forward ? upperBound : lowerBound).data();
+      byte[] start = forward ? from.clone() : to;
+      byte[] end = forward ? to : from.clone();
+      store.tombstones.report(
+          new DeletedRange(family, start, end.length == 0 ? RocksDbStore.ABOVE_EVERY_KEY : end),
+          nanos);
+    }
   }
 
   @Override
@@ -119,6 +159,7 @@ final class RocksDbCursor implements Cursor {
 
   /** Checks for errors: an iterator also becomes invalid when a read fails, not only at the end. */
   private void arrive() {
+    key = null;
     valid = iterator.isValid();
     if (!valid) {
       try {

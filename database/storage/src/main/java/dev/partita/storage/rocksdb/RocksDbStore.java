@@ -62,7 +62,7 @@ public final class RocksDbStore implements WritableStore {
   private static final long CLOSE_NANOS_MAX = 30_000_000_000L;
 
   /** Above every possible key, for ranges without an end. */
-  private static final byte[] ABOVE_EVERY_KEY = new byte[256];
+  static final byte[] ABOVE_EVERY_KEY = new byte[256];
 
   static {
     Arrays.fill(ABOVE_EVERY_KEY, (byte) 0xff);
@@ -79,6 +79,7 @@ public final class RocksDbStore implements WritableStore {
   private final DamagedRanges damagedRanges;
   private final Leases leases;
   private final DeletedRanges deletedRanges;
+  final TombstoneRuns tombstones;
   private final AtomicLong writes = new AtomicLong();
   private final AtomicLong logBytes = new AtomicLong();
   private boolean closed;
@@ -104,6 +105,9 @@ public final class RocksDbStore implements WritableStore {
     this.uncompacted = new UncompactedFamilies(directory, database, families, damagedRanges);
     this.leases = new Leases(directory.toString());
     this.deletedRanges = new DeletedRanges(database, families, leases);
+    this.tombstones =
+        new TombstoneRuns(
+            directory, database, families, leases, uncompacted, deletedRanges.thread());
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
       // The records of write sets contain families as ids.
@@ -419,9 +423,11 @@ public final class RocksDbStore implements WritableStore {
     if (closed) {
       return;
     }
+    tombstones.cancel();
     deletedRanges.cancel();
     leases.drain(clock, CLOSE_NANOS_MAX);
     closed = true;
+    tombstones.close();
     deletedRanges.close();
     uncompacted.close();
     try {

@@ -87,6 +87,10 @@ final class UncompactedFamilies implements AutoCloseable {
     return damage.file().endsWith(".sst") ? damage : uncompacted.getOrDefault(family, damage);
   }
 
+  boolean contains(ColumnFamily family) {
+    return uncompacted.containsKey(family);
+  }
+
   /** Adds the families of all data files that RocksDB cannot open. */
   void addUnreadable() {
     for (LiveFileMetaData file : database.getLiveFilesMetaData()) {

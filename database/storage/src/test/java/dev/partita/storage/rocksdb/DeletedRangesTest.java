@@ -43,6 +43,10 @@ class DeletedRangesTest {
   }
 
   private long fileBytes() throws IOException {
+    return fileBytes(directory);
+  }
+
+  static long fileBytes(Path directory) throws IOException {
     long bytes = 0;
     try (var files = Files.newDirectoryStream(directory, "*.sst")) {
       for (Path file : files) {

@@ -1,0 +1,175 @@
+package dev.partita.storage.rocksdb;
+
+import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.StoreClosedException;
+import dev.partita.storage.rocksdb.DeletedRanges.DeletedRange;
+import java.nio.file.Path;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.Status;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compacts runs of tombstones that slow down reads, such as the head of a queue. RocksDB compacts
+ * only in response to writes, so a run could otherwise stay forever.
+ *
+ * <p>Cursors report slow steps. Only the slowest one waits, because a run that matters is reported
+ * again. Disk reads and preemption are slow too, so the tombstones are counted before compacting.
+ */
+final class TombstoneRuns implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(TombstoneRuns.class);
+
+  /** Less than the time to skip {@link #ENTRIES_MIN} entries. */
+  private static final long SLOW_NANOS = 50_000;
+
+  /** Counts tombstones and the values that they hide. */
+  private static final long ENTRIES_MIN = 4_000;
+
+  private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+
+  /** Limits this work to a tenth of the time. */
+  private static final int PAUSE_FACTOR = 9;
+
+  /** Room for rewriting the upper levels and a few files of each lower one. */
+  private static final long REWRITE_BYTES_MAX = 2L << 30;
+
+  private final Path directory;
+  private final RocksDB database;
+  private final ColumnFamilyHandle[] families;
+  private final Leases leases;
+  private final UncompactedFamilies uncompacted;
+  private final ScheduledExecutorService thread;
+
+  /** By default, a file that is only moved to the last level keeps its tombstones. */
+  private final CompactRangeOptions options =
+      new CompactRangeOptions()
+          .setExclusiveManualCompaction(false)
+          .setBottommostLevelCompaction(
+              CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+
+  // Written under this lock.
+  private volatile long slowestNanos = SLOW_NANOS;
+  private @Nullable DeletedRange slowest;
+  private boolean isScheduled;
+
+  TombstoneRuns(
+      Path directory,
+      RocksDB database,
+      ColumnFamilyHandle[] families,
+      Leases leases,
+      UncompactedFamilies uncompacted,
+      ScheduledExecutorService thread) {
+    this.directory = directory;
+    this.database = database;
+    this.families = families;
+    this.leases = leases;
+    this.uncompacted = uncompacted;
+    this.thread = thread;
+  }
+
+  /** Whether clients query a family. The others delete constantly, which would force flushes. */
+  static boolean watches(ColumnFamily family) {
+    return family == ColumnFamily.ITEMS || family == ColumnFamily.LOCAL_INDEX_ROWS;
+  }
+
+  /** Whether a step of this duration should be reported. */
+  boolean isSlowest(long nanos) {
+    return nanos > slowestNanos;
+  }
+
+  /** Reports a step over a range without live keys after its start. */
+  synchronized void report(DeletedRange range, long nanos) {
+    slowest = range;
+    slowestNanos = nanos;
+    if (!isScheduled) {
+      isScheduled = true;
+      schedule(PAUSE_NANOS_MIN);
+    }
+  }
+
+  private void schedule(long delayNanos) {
+    var _ = thread.schedule(this::step, delayNanos, TimeUnit.NANOSECONDS);
+  }
+
+  private synchronized @Nullable DeletedRange take() {
+    DeletedRange range = slowest;
+    slowest = null;
+    slowestNanos = SLOW_NANOS;
+    isScheduled = range != null;
+    return range;
+  }
+
+  private void step() {
+    DeletedRange range = take();
+    if (range == null) {
+      return;
+    }
+    int lease;
+    try {
+      lease = leases.enter();
+    } catch (StoreClosedException closing) {
+      return;
+    }
+    long start = System.nanoTime();
+    try {
+      if (!uncompacted.contains(range.family()) && isRun(range) && hasSpace()) {
+        database.compactRange(families[range.family().id()], range.start(), range.end(), options);
+      }
+    } catch (RocksDBException e) {
+      LOGGER.info("store {}: failed to compact tombstones: {}", directory, e.getMessage());
+    } finally {
+      leases.exit(lease);
+      schedule(Math.max(PAUSE_NANOS_MIN, PAUSE_FACTOR * (System.nanoTime() - start)));
+    }
+  }
+
+  private boolean isRun(DeletedRange range) throws RocksDBException {
+    try (Slice end = new Slice(range.end());
+        ReadOptions read =
+            new ReadOptions()
+                .setFillCache(false)
+                .setIterateUpperBound(end)
+                .setMaxSkippableInternalKeys(ENTRIES_MIN);
+        RocksIterator keys = database.newIterator(families[range.family().id()], read)) {
+      keys.seek(range.start());
+      if (keys.isValid()) {
+        keys.next();
+      }
+      keys.status();
+      return false;
+    } catch (RocksDBException e) {
+      if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
+        throw e;
+      }
+      return true;
+    }
+  }
+
+  /** A read must not fill the disk. */
+  private boolean hasSpace() throws RocksDBException {
+    long bytes =
+        database.getAggregatedLongProperty("rocksdb.total-sst-files-size")
+            + database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
+    return directory.toFile().getUsableSpace() > 2 * Math.min(bytes, REWRITE_BYTES_MAX);
+  }
+
+  /** Cancels a running compaction without waiting for it. */
+  void cancel() {
+    options.setCanceled(true);
+  }
+
+  /** Call this only when no other thread is using the store. */
+  @Override
+  public void close() {
+    options.close();
+  }
+}
