@@ -78,7 +78,6 @@ public final class ResourcePolicies {
   }
 
   private PolicyHolder find(String text) {
-
     ResourceArn arn = ResourceArn.parse(text);
     String name = arn == null ? null : arn.table();
     if (arn == null || name == null || !(arn.kind().isEmpty() || arn.kind().equals("stream"))) {

@@ -390,7 +390,8 @@ class AuthenticatorTest {
   private String assumeRole(int format, String parameters) throws AuthenticationException {
     Draft draft = new Draft();
     draft.body =
-        "Action=AssumeRole&RoleSessionName=job&RoleArn=arn:aws:iam::000000000000:role/job"
+        "Version=2011-06-15&"
+            + "Action=AssumeRole&RoleSessionName=job&RoleArn=arn:aws:iam::000000000000:role/job"
             + parameters;
     HttpRequest request = draft.request();
     request.verified(verify(signed()));
