@@ -124,7 +124,7 @@ final class RocksDbCursor implements Cursor {
   }
 
   private long startStep() {
-    return timedSteps > 0 ? System.nanoTime() : 0;
+    return timedSteps > 0 ? store.clock.monotonicNanos() : 0;
   }
 
   /** Reports the keys that a slow step has skipped. */
@@ -133,7 +133,7 @@ final class RocksDbCursor implements Cursor {
       return;
     }
     timedSteps--;
-    long nanos = System.nanoTime() - started;
+    long nanos = store.clock.monotonicNanos() - started;
     if (from != null && store.tombstones.isSlowest(nanos)) {
       boolean forward = direction == Direction.FORWARD;
       byte[] to = valid ? iterator.key() : (forward ? upperBound : lowerBound).data();

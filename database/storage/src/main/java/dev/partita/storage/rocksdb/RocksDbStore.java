@@ -70,7 +70,7 @@ public final class RocksDbStore implements WritableStore {
 
   private final Path directory;
   private final Durability durability;
-  private final Clock clock;
+  final Clock clock;
   private final SharedMemory memory;
   private final StoreOptions options;
   private final RocksDB database;
@@ -107,7 +107,7 @@ public final class RocksDbStore implements WritableStore {
     this.deletedRanges = new DeletedRanges(database, families, leases);
     this.tombstones =
         new TombstoneRuns(
-            directory, database, families, leases, uncompacted, deletedRanges.thread());
+            directory, database, families, leases, uncompacted, deletedRanges.thread(), clock);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
       // The records of write sets contain families as ids.

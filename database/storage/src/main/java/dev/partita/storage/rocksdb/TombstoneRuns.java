@@ -1,5 +1,6 @@
 package dev.partita.storage.rocksdb;
 
+import dev.partita.base.Clock;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.rocksdb.DeletedRanges.DeletedRange;
@@ -42,6 +43,7 @@ final class TombstoneRuns implements AutoCloseable {
   /** Room for rewriting the upper levels and a few files of each lower one. */
   private static final long REWRITE_BYTES_MAX = 2L << 30;
 
+  private final Clock clock;
   private final Path directory;
   private final RocksDB database;
   private final ColumnFamilyHandle[] families;
@@ -67,7 +69,9 @@ final class TombstoneRuns implements AutoCloseable {
       ColumnFamilyHandle[] families,
       Leases leases,
       UncompactedFamilies uncompacted,
-      ScheduledExecutorService thread) {
+      ScheduledExecutorService thread,
+      Clock clock) {
+    this.clock = clock;
     this.directory = directory;
     this.database = database;
     this.families = families;
@@ -119,7 +123,7 @@ final class TombstoneRuns implements AutoCloseable {
     } catch (StoreClosedException closing) {
       return;
     }
-    long start = System.nanoTime();
+    long start = clock.monotonicNanos();
     try {
       if (!uncompacted.contains(range.family()) && isRun(range) && hasSpace()) {
         database.compactRange(families[range.family().id()], range.start(), range.end(), options);
@@ -128,7 +132,7 @@ final class TombstoneRuns implements AutoCloseable {
       LOGGER.info("store {}: failed to compact tombstones: {}", directory, e.getMessage());
     } finally {
       leases.exit(lease);
-      schedule(Math.max(PAUSE_NANOS_MIN, PAUSE_FACTOR * (System.nanoTime() - start)));
+      schedule(Math.max(PAUSE_NANOS_MIN, PAUSE_FACTOR * (clock.monotonicNanos() - start)));
     }
   }
 
