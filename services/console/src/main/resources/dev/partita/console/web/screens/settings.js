@@ -144,7 +144,7 @@ function TimeToLive({ table: { TableName } }) {
 function Deletion({ table, update }) {
   const api = useApi();
   const { element, open, close } = useDialog();
-  const { error, run } = useAction();
+  const { busy, error, run } = useAction();
   const { TableName, DeletionProtectionEnabled: isProtected } = table;
   const confirmation = h(Confirmation, {
     title: `Delete table ${TableName}?`,
@@ -157,8 +157,10 @@ function Deletion({ table, update }) {
   return card(
     'Deletion',
     [
-      action(isProtected ? 'Remove protection' : 'Protect', () =>
-        run(() => update({ DeletionProtectionEnabled: !isProtected })),
+      action(
+        isProtected ? 'Remove protection' : 'Protect',
+        () => run(() => update({ DeletionProtectionEnabled: !isProtected })),
+        { 'aria-busy': busy },
       ),
       action('Delete table', () => open(confirmation), { class: 'danger', disabled: isProtected }),
     ],
