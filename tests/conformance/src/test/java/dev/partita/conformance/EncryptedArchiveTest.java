@@ -131,11 +131,19 @@ class EncryptedArchiveTest {
         DynamoDbClient sdk = SdkClients.of(server.address())) {
       backup(server, 1, "restore --all --accept-omissions", "needs key " + key);
       assertEquals(List.of(), sdk.listTables().tableNames());
-      backup(server, 1, "list", "AVAILABLE");
+      backup(server, 1, "list", "needs key " + key);
       Files.writeString(file, rotated);
       backup(server, 0, "verify", "intact");
       backup(server, 0, "restore --all", "restored 2 items");
       expected.forEach((table, items) -> assertEquals(items, new Backups(sdk).items(table)));
+    }
+
+    // Not the first backup: a restart with a key may have rewritten its manifest.
+    try (ServerProcess server = start("other");
+        DynamoDbClient sdk = SdkClients.of(server.address())) {
+      Backups backups = new Backups(sdk);
+      backups.awaitAvailable(backups.create(Tables.withGlobalIndex(sdk)));
+      backup(server, 1, "list", "AVAILABLE");
     }
   }
 }
