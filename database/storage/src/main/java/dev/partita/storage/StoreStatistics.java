@@ -12,6 +12,7 @@ package dev.partita.storage;
  * @param liveDataBytes estimated bytes of live data in files
  * @param stall whether writes are slowed down by background work
  * @param damagedFiles data files that could not be read completely
+ * @param background the work of flushes and compactions
  */
 public record StoreStatistics(
     long writes,
@@ -22,7 +23,43 @@ public record StoreStatistics(
     long writeBufferBytes,
     long liveDataBytes,
     Stall stall,
-    int damagedFiles) {
+    int damagedFiles,
+    Background background) {
+
+  /** Statistics without background work. */
+  public StoreStatistics(
+      long writes,
+      long fsyncs,
+      long walBytes,
+      long blockCacheBytes,
+      long blockCacheBytesMax,
+      long writeBufferBytes,
+      long liveDataBytes,
+      Stall stall,
+      int damagedFiles) {
+    this(
+        writes,
+        fsyncs,
+        walBytes,
+        blockCacheBytes,
+        blockCacheBytesMax,
+        writeBufferBytes,
+        liveDataBytes,
+        stall,
+        damagedFiles,
+        new Background(0, 0, 0, 0));
+  }
+
+  /**
+   * The work of flushes and compactions.
+   *
+   * @param flushBytes of the data files that flushes wrote
+   * @param compactionBytes of the data files that compactions wrote
+   * @param pendingCompactionBytes estimated bytes that compactions still have to rewrite
+   * @param stallMicros how long writes have waited for flushes and compactions
+   */
+  public record Background(
+      long flushBytes, long compactionBytes, long pendingCompactionBytes, long stallMicros) {}
 
   /** How background work slows down writes. */
   public enum Stall {

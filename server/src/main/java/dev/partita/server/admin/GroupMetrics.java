@@ -15,6 +15,7 @@ final class GroupMetrics {
   private static final String GROUP = "group";
   private static final String METADATA_GROUP = "0";
   private static final double MILLIS_PER_SECOND = 1_000;
+  private static final double MICROS_PER_SECOND = 1_000_000;
 
   private final MetricsText text;
   private final TableCatalog catalog;
@@ -51,6 +52,7 @@ final class GroupMetrics {
     replication();
     writer();
     store();
+    background();
   }
 
   private void replication() {
@@ -136,6 +138,25 @@ final class GroupMetrics {
           "Maximum size of the block cache.",
           shared.blockCacheBytesMax());
     }
+  }
+
+  private void background() {
+    counter(
+        "partita_group_flush_written_bytes_total",
+        "Data files written by flushes.",
+        of -> of.store.background().flushBytes());
+    counter(
+        "partita_group_compaction_written_bytes_total",
+        "Data files written by compactions.",
+        of -> of.store.background().compactionBytes());
+    gauge(
+        "partita_group_pending_compaction_bytes",
+        "Data that compactions still have to rewrite, estimated.",
+        of -> of.store.background().pendingCompactionBytes());
+    counter(
+        "partita_group_stall_seconds_total",
+        "Time that writes have waited for flushes and compactions.",
+        of -> of.store.background().stallMicros() / MICROS_PER_SECOND);
   }
 
   private static int severity(StoreStatistics.Stall stall) {

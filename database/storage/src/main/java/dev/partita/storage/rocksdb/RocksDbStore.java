@@ -28,12 +28,9 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.MutableDBOptions;
-import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.SizeApproximationFlag;
-import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -293,18 +290,9 @@ public final class RocksDbStore implements WritableStore {
   public KeyRangeSize approximateSize(
       ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {
     int lease = leases.enter();
-    ColumnFamilyHandle handle = families[family.id()];
-    try (Slice start = new Slice(startInclusive);
-        Slice end = new Slice(endExclusive.length == 0 ? ABOVE_EVERY_KEY : endExclusive)) {
-      Range range = new Range(start, end);
-      long fileBytes =
-          database
-              .getApproximateSizes(handle, List.of(range), SizeApproximationFlag.INCLUDE_FILES)[0];
-      var buffered = database.getApproximateMemTableStats(handle, range);
-      long allFileBytes = database.getLongProperty(handle, "rocksdb.total-sst-files-size");
-      long allKeys = database.getLongProperty(handle, "rocksdb.estimate-num-keys");
-      long fileKeys = allFileBytes == 0 ? 0 : (long) ((double) fileBytes / allFileBytes * allKeys);
-      return new KeyRangeSize(fileBytes + buffered.size, fileKeys + buffered.count);
+    try {
+      byte[] end = endExclusive.length == 0 ? ABOVE_EVERY_KEY : endExclusive;
+      return StoreProperties.approximateSize(database, families[family.id()], startInclusive, end);
     } catch (RocksDBException e) {
       throw RocksDbErrors.translate(directory, e);
     } finally {
@@ -392,8 +380,9 @@ public final class RocksDbStore implements WritableStore {
           memory.bytesMax(),
           database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"),
           database.getAggregatedLongProperty("rocksdb.estimate-live-data-size"),
-          stall(),
-          damagedRanges.fileCount());
+          StoreProperties.stall(database),
+          damagedRanges.fileCount(),
+          StoreProperties.background(database, options.written));
     } catch (RocksDBException e) {
       throw RocksDbErrors.translate(directory, e);
     } finally {
@@ -466,15 +455,6 @@ public final class RocksDbStore implements WritableStore {
     try (FlushOptions flushOptions = new FlushOptions().setWaitForFlush(true)) {
       database.flush(flushOptions, List.of(families));
     }
-  }
-
-  private StoreStatistics.Stall stall() throws RocksDBException {
-    if (database.getLongProperty("rocksdb.is-write-stopped") != 0) {
-      return StoreStatistics.Stall.STOPPED;
-    }
-    return database.getLongProperty("rocksdb.actual-delayed-write-rate") != 0
-        ? StoreStatistics.Stall.DELAYED
-        : StoreStatistics.Stall.NONE;
   }
 
   /**

@@ -24,6 +24,9 @@ import org.rocksdb.WriteOptions;
  * All RocksDB options that a store sets, with their reasons, and the native objects that hold them.
  */
 final class StoreOptions implements AutoCloseable {
+  /** A system property for benchmarks: if true, reads of data files bypass the page cache. */
+  static final String DIRECT_READS = "partita.test.direct-reads";
+
   /**
    * Write buffers grow in steps of this size. Every column family of every group has one: with
    * RocksDB's default of 1 MiB, nearly empty buffers would use up a small limit.
@@ -49,6 +52,7 @@ final class StoreOptions implements AutoCloseable {
   private final ColumnFamilyOptions pointFamily;
 
   final CompactionGuard guard;
+  final WrittenFiles written = new WrittenFiles();
   final DBOptions database = new DBOptions();
   final ReadOptions read = new ReadOptions();
   final ReadOptions readCached = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
@@ -65,7 +69,8 @@ final class StoreOptions implements AutoCloseable {
         .setCreateIfMissing(true)
         .setCreateMissingColumnFamilies(true)
         .setParanoidChecks(true)
-        .setListeners(List.of(guard))
+        .setListeners(List.of(guard, written))
+        .setUseDirectReads(Boolean.getBoolean(DIRECT_READS))
         // The log ends at a write that was torn by a crash. LogFileCheck checks everything before
         // it, because RocksDB alone can mistake a damaged record for a torn one.
         .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
@@ -148,6 +153,7 @@ final class StoreOptions implements AutoCloseable {
     read.close();
     database.close();
     guard.close();
+    written.close();
     pointFamily.close();
     family.close();
     filter.close();
