@@ -5,13 +5,25 @@ import dev.partita.bench.compare.Comparison;
 import dev.partita.bench.compare.ComparisonReport;
 import dev.partita.bench.compare.ComparisonSettings;
 import dev.partita.bench.compare.Row;
+import dev.partita.bench.latency.LatencyComparison;
+import dev.partita.bench.latency.LatencyReport;
+import dev.partita.bench.latency.LatencyRow;
+import dev.partita.bench.latency.LatencySettings;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,8 +45,10 @@ public final class CompareCommand extends BenchSubcommand {
       split = ",",
       description =
           "few (8 connections), many (256), paced (1,000 puts per second), ceiling (the bare"
-              + " server), large (data of 10 times the memory). Default: all.")
-  private @Nullable Set<Row> rows;
+              + " server), large (data of 10 times the memory). Default: these five. Latency of one"
+              + " node: neighbours (or one of neighbour-batch, neighbour-scan, neighbour-backfill,"
+              + " neighbour-backup), overload (overload-put, overload-batch).")
+  private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")
   private @Nullable Path etcd;
@@ -79,6 +93,12 @@ public final class CompareCommand extends BenchSubcommand {
   private int largeItemBytes = 200;
 
   @Option(
+      names = "--busy-items",
+      paramLabel = "N",
+      description = "Items of the busy table in the rows neighbours.")
+  private long busyItems = 500_000;
+
+  @Option(
       names = "--by-thread",
       description = "Also prints CPU time and context switches by thread (Linux).")
   private boolean profile;
@@ -96,23 +116,59 @@ public final class CompareCommand extends BenchSubcommand {
 
   @Override
   Measurement prepare() {
-    ComparisonSettings settings =
-        new ComparisonSettings(
-            rows == null ? EnumSet.allOf(Row.class) : rows,
-            new ComparisonSettings.Programs(
-                surroundings.program(), executable(baseline), executable(etcd), data, port),
-            new ComparisonSettings.Timing(seconds(warmUpSeconds), seconds(durationSeconds), rounds),
-            new ComparisonSettings.Sizes(
-                memory,
-                groups == null ? OptionalInt.empty() : OptionalInt.of(groups),
-                keys,
-                largeMemory,
-                largeItemBytes),
-            profile);
-    return () -> {
-      ComparisonReport report = new Comparison(settings, Clock.SYSTEM, System.err).run();
-      return new Result(report.text(), report.json(), report.withinErrorBound());
-    };
+    Set<Row> systemRows = rows == null ? EnumSet.allOf(Row.class) : EnumSet.noneOf(Row.class);
+    Set<LatencyRow> latencyRows = EnumSet.noneOf(LatencyRow.class);
+    for (String word : rows == null ? List.<String>of() : rows) {
+      List<Row> named =
+          Stream.of(Row.values()).filter(row -> row.name().equalsIgnoreCase(word)).toList();
+      if (named.isEmpty() && LatencyRow.named(word).isEmpty()) {
+        throw new IllegalArgumentException("there is no row '" + word + "'; see --help");
+      }
+      systemRows.addAll(named);
+      latencyRows.addAll(LatencyRow.named(word));
+    }
+    if (systemRows.isEmpty() && (profile || etcd != null || groups != null)) {
+      throw new IllegalArgumentException(
+          "--by-thread, --etcd and --replication-groups do not apply to these rows");
+    }
+    ComparisonSettings.Programs programs =
+        new ComparisonSettings.Programs(
+            surroundings.program(), executable(baseline), executable(etcd), data, port);
+    ComparisonSettings.Timing timing =
+        new ComparisonSettings.Timing(seconds(warmUpSeconds), seconds(durationSeconds), rounds);
+    ComparisonSettings.Sizes sizes =
+        new ComparisonSettings.Sizes(
+            memory,
+            groups == null ? OptionalInt.empty() : OptionalInt.of(groups),
+            keys,
+            largeMemory,
+            largeItemBytes);
+    Optional<ComparisonSettings> systems =
+        systemRows.isEmpty() && !latencyRows.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new ComparisonSettings(systemRows, programs, timing, sizes, profile));
+    LatencySettings latency = new LatencySettings(latencyRows, programs, timing, sizes, busyItems);
+    return () -> run(systems, latency);
+  }
+
+  private static Result run(Optional<ComparisonSettings> systems, LatencySettings latency)
+      throws IOException, InterruptedException {
+    StringJoiner text = new StringJoiner("\n");
+    Map<String, Object> json = new LinkedHashMap<>();
+    boolean succeeded = true;
+    if (systems.isPresent()) {
+      ComparisonReport report = new Comparison(systems.get(), Clock.SYSTEM, System.err).run();
+      text.add(report.text());
+      json.putAll(JsonTree.parse(report.json().getBytes(StandardCharsets.UTF_8)).members());
+      succeeded = report.withinErrorBound();
+    }
+    if (!latency.rows().isEmpty()) {
+      LatencyReport report = new LatencyComparison(latency, Clock.SYSTEM, System.err).run();
+      text.add(report.text());
+      json.putAll(report.members());
+      succeeded &= report.isValid();
+    }
+    return new Result(text.toString(), new JsonTree(json).json() + "\n", succeeded);
   }
 
   private static Optional<Path> executable(@Nullable Path file) {

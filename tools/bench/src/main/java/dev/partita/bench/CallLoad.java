@@ -41,7 +41,7 @@ public final class CallLoad {
         IntStream.range(0, threads)
             .mapToObj(i -> new FillRequests(settings.workload(), i, threads))
             .toList();
-    try (LoadRun run = newRun()) {
+    try (LoadRun run = newRun(false)) {
       run.run("fill", i -> new Filling(shares.get(i), write), true, 0, LoadRun.UNTIL_DONE_NANOS);
     }
     for (FillRequests share : shares) {
@@ -64,7 +64,7 @@ public final class CallLoad {
       throws IOException, InterruptedException {
     long startedAtMillis = clock.wallMillis();
     SplittableRandom seeds = new SplittableRandom(settings.workload().seed());
-    try (LoadRun run = newRun()) {
+    try (LoadRun run = newRun(false)) {
       LoadRun.Outcome outcome =
           run.run(
               label,
@@ -76,8 +76,65 @@ public final class CallLoad {
     }
   }
 
-  private LoadRun newRun() throws IOException {
-    return new LoadRun(settings, clock, progress, () -> new CallEncoder(settings.target(), clock));
+  /** Measures {@code calls} for the duration of the pace, or until they are exhausted. */
+  public BenchmarkReport measure(CheckedCalls calls) throws IOException, InterruptedException {
+    return run(calls, settings.pace().warmUp().toNanos(), settings.pace().duration().toNanos());
+  }
+
+  /** Measures {@code calls} from the first one until they are exhausted. */
+  public BenchmarkReport runToEnd(CheckedCalls calls) throws IOException, InterruptedException {
+    return run(calls, 0, LoadRun.UNTIL_DONE_NANOS);
+  }
+
+  private BenchmarkReport run(CheckedCalls calls, long warmUpNanos, long lengthNanos)
+      throws IOException, InterruptedException {
+    if (settings.pace().threads() != 1) {
+      throw new IllegalArgumentException("checked calls need exactly one event loop");
+    }
+    long startedAtMillis = clock.wallMillis();
+    try (LoadRun run = newRun(true)) {
+      LoadRun.Outcome outcome =
+          run.run("load", _ -> new Checking(calls), false, warmUpNanos, lengthNanos);
+      return BenchmarkReport.of(settings, startedAtMillis, outcome, Optional.empty());
+    }
+  }
+
+  private LoadRun newRun(boolean keepsTails) throws IOException {
+    return new LoadRun(
+        settings, clock, progress, () -> new CallEncoder(settings.target(), clock), keepsTails);
+  }
+
+  private record Checking(CheckedCalls calls) implements RequestSource {
+    @Override
+    public boolean next(PlannedRequest slot) {
+      Call call = calls.next();
+      if (call == null) {
+        return false;
+      }
+      slot.call = call;
+      slot.operation = call.countedAs();
+      return true;
+    }
+
+    @Override
+    public boolean isExhausted() {
+      return calls.isExhausted();
+    }
+
+    @Override
+    public @Nullable String check(PlannedRequest request, ReplyReader reply) {
+      return calls.check(Objects.requireNonNull(request.call), reply.tail());
+    }
+
+    @Override
+    public long backoffNanos() {
+      return calls.backoffNanos();
+    }
+
+    @Override
+    public void answered(PlannedRequest request, @Nullable String error) {
+      calls.finished(Objects.requireNonNull(request.call), error);
+    }
   }
 
   private record Endless(CallSource calls) implements RequestSource {

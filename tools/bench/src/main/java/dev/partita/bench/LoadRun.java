@@ -52,16 +52,20 @@ final class LoadRun implements AutoCloseable {
   /** Creates the encoder of each connection; null for the templates of the workload. */
   private final @Nullable Supplier<RequestEncoder> encoders;
 
+  private final boolean keepsTails;
+
   LoadRun(BenchmarkSettings settings, Clock clock, Progress progress) throws IOException {
-    this(settings, clock, progress, null);
+    this(settings, clock, progress, null, false);
   }
 
   LoadRun(
       BenchmarkSettings settings,
       Clock clock,
       Progress progress,
-      @Nullable Supplier<RequestEncoder> encoders)
+      @Nullable Supplier<RequestEncoder> encoders,
+      boolean keepsTails)
       throws IOException {
+    this.keepsTails = keepsTails;
     this.encoders = encoders;
     this.settings = settings;
     this.clock = clock;
@@ -149,7 +153,8 @@ final class LoadRun implements AutoCloseable {
     BenchmarkSettings.Target target = settings.target();
     if (encoders != null) {
       return pipeline(
-          new Connection(worker, encoders.get(), new ResponseReader(), target.encrypted()));
+          new Connection(
+              worker, encoders.get(), new ResponseReader(keepsTails), target.encrypted()));
     }
     if (target.dax().isPresent()) {
       RequestEncoder requests = new DaxRequests(settings, daxAttributeList, clock);

@@ -15,6 +15,11 @@ interface ReplyReader {
   /** The name of the error in the completed reply; null for a success. */
   @Nullable String error();
 
+  /** The last bytes of a successful reply's body; empty unless the reader keeps them. */
+  default String tail() {
+    return "";
+  }
+
   /** Whether the connection can be used for another request. */
   boolean keepAlive();
 }

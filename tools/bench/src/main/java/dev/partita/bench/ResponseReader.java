@@ -28,6 +28,9 @@ final class ResponseReader implements ReplyReader {
     TRAILER
   }
 
+  private final boolean keepsTail;
+  private byte[] tail = new byte[0];
+  private int tailLength;
   private byte[] head = new byte[2048];
   private int headLength;
   private Part part = Part.HEAD;
@@ -39,6 +42,20 @@ final class ResponseReader implements ReplyReader {
   private long bodyLength;
   private byte[] errorBody = new byte[0];
   private int errorLength;
+
+  ResponseReader() {
+    this(false);
+  }
+
+  /** A reader that keeps the {@link #tail} of each successful response if {@code keepsTail}. */
+  ResponseReader(boolean keepsTail) {
+    this.keepsTail = keepsTail;
+  }
+
+  @Override
+  public String tail() {
+    return new String(tail, 0, tailLength, StandardCharsets.ISO_8859_1);
+  }
 
   /** The HTTP status of the response that {@link #read} completed. */
   int status() {
@@ -90,6 +107,7 @@ final class ResponseReader implements ReplyReader {
     if (headLength == 0) {
       bodyLength = 0;
       errorLength = 0;
+      tailLength = 0;
     }
     int before = headLength;
     int taken = Math.min(in.readableBytes(), head.length - headLength);
@@ -210,6 +228,9 @@ final class ResponseReader implements ReplyReader {
   private int skip(ByteBuf in) {
     int count = (int) Math.min(remaining, in.readableBytes());
     if (status == 200) {
+      if (keepsTail) {
+        keepTail(in, count);
+      }
       in.skipBytes(count);
     } else {
       int kept = Math.min(count, ERROR_BYTES_MAX - errorLength);
@@ -220,6 +241,17 @@ final class ResponseReader implements ReplyReader {
     }
     remaining -= count;
     return count;
+  }
+
+  private void keepTail(ByteBuf in, int count) {
+    int added = Math.min(count, CheckedCalls.TAIL_BYTES_MAX);
+    int kept = Math.min(tailLength, CheckedCalls.TAIL_BYTES_MAX - added);
+    if (tail.length < kept + added) {
+      tail = Arrays.copyOf(tail, kept + added);
+    }
+    System.arraycopy(tail, tailLength - kept, tail, 0, kept);
+    in.getBytes(in.readerIndex() + count - added, tail, kept, added);
+    tailLength = kept + added;
   }
 
   private boolean readChunkSize(ByteBuf in) throws MalformedResponseException {

@@ -220,6 +220,9 @@ final class Worker {
 
   void answered(Connection connection, ReplyReader response) {
     String error = response.error();
+    if (error == null) {
+      error = source.check(connection.request(), response);
+    }
     if (error == null && connection.request().advanceToFollowUp()) {
       if (response.keepAlive()) {
         connection.send(connection.dueNanos(), connection.sentNanos());
@@ -243,7 +246,12 @@ final class Worker {
     } else {
       recordFailure(connection, error);
     }
-    if (response.keepAlive()) {
+    if (!response.keepAlive()) {
+      return;
+    }
+    if (error != null && source.backoffNanos() > 0) {
+      after(source.backoffNanos(), () -> free(connection, clock.monotonicNanos()));
+    } else {
       free(connection, now);
     }
   }

@@ -1,9 +1,12 @@
 package dev.partita.bench.compare;
 
+import static dev.partita.bench.harness.ReportTables.number;
+import static dev.partita.bench.harness.ReportTables.table;
+
 import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.harness.ReportTables;
 import dev.partita.client.JsonTree;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +70,7 @@ public final class ComparisonReport {
       Map<String, Object> row = row(ratio.load(), ratio.subject());
       row.put("against", ratio.reference().label);
       row.put("metric", ratio.metric().name().toLowerCase(Locale.ROOT));
-      row.put("ratio", number(median(sorted), 2));
+      row.put("ratio", number(ReportTables.median(sorted), 2));
       row.put("lowest", number(sorted[0], 2));
       row.put("highest", number(sorted[sorted.length - 1], 2));
       rows.add(row);
@@ -124,36 +127,6 @@ public final class ComparisonReport {
   }
 
   private static double median(Series series, ToDoubleFunction<BenchmarkReport> figure) {
-    return median(series.rounds().stream().mapToDouble(figure).sorted().toArray());
-  }
-
-  private static double median(double[] sorted) {
-    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
-  }
-
-  /** A dash if a round had no successful request to divide by. */
-  private static Object number(double value, int decimals) {
-    return Double.isFinite(value)
-        ? BigDecimal.valueOf(value).setScale(decimals, RoundingMode.HALF_UP)
-        : "-";
-  }
-
-  /** Aligns rows that have the same keys below these keys. */
-  private static String table(List<Map<String, Object>> rows) {
-    List<StringBuilder> lines = new ArrayList<>();
-    IntStream.rangeClosed(0, rows.size()).forEach(_ -> lines.add(new StringBuilder()));
-    for (String key : rows.getFirst().keySet()) {
-      List<String> cells = new ArrayList<>(List.of(key));
-      rows.forEach(row -> cells.add(String.valueOf(row.get(key))));
-      int width = cells.stream().mapToInt(String::length).max().orElseThrow();
-      boolean isNumeric = rows.stream().anyMatch(row -> row.get(key) instanceof BigDecimal);
-      String format = (isNumeric ? "%" : "%-") + width + "s  ";
-      for (int i = 0; i < cells.size(); i++) {
-        lines.get(i).append(format.formatted(cells.get(i)));
-      }
-    }
-    StringBuilder text = new StringBuilder();
-    lines.forEach(line -> text.append(line.toString().stripTrailing()).append('\n'));
-    return text.toString();
+    return ReportTables.median(series.rounds().stream().mapToDouble(figure).sorted().toArray());
   }
 }

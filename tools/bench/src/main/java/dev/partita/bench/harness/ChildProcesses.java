@@ -1,0 +1,198 @@
+package dev.partita.bench.harness;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.partita.base.Clock;
+import dev.partita.bench.ceiling.CeilingProcess;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Servers with their data in a temporary directory. Closing ends them and deletes it. */
+public final class ChildProcesses implements AutoCloseable {
+  private static final long START_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
+  private static final int POLL_MILLIS = 100;
+  private static final int LOG_LINES_SHOWN = 5;
+  private static final String READY = "ready ";
+
+  private final Clock clock;
+  private final PrintStream progress;
+  private final Path directory;
+  private final Thread onSignal = new Thread(this::endAll);
+  private final List<Child> children = new ArrayList<>();
+  private @Nullable CeilingProcess bare;
+  private boolean isEnded;
+
+  /** A process and the file with its output. */
+  public record Child(Process process, Path log) {}
+
+  /** Throws while its condition does not hold yet. */
+  public interface Check<T> {
+    T run() throws IOException;
+  }
+
+  /** Creates a temporary directory below {@code parent}. */
+  public ChildProcesses(Path parent, Clock clock, PrintStream progress) throws IOException {
+    this.clock = clock;
+    this.progress = progress;
+    if (!Files.isDirectory(parent)) {
+      throw new IOException(parent + " is not a directory");
+    }
+    this.directory = Files.createTempDirectory(parent.toAbsolutePath(), "partita-bench");
+    Runtime.getRuntime().addShutdownHook(onSignal);
+  }
+
+  /** The temporary directory. */
+  public Path directory() {
+    return directory;
+  }
+
+  /** Starts Partita on a free loopback port. */
+  public Child partita(String launcher, Path home, int mebibytes, List<String> options)
+      throws IOException {
+    return partita(launcher, home, mebibytes, options, "");
+  }
+
+  /** The same with one more option for its JVM, unless that is empty. */
+  public Child partita(
+      String launcher, Path home, int mebibytes, List<String> options, String javaOption)
+      throws IOException {
+    List<String> command = new ArrayList<>(List.of(launcher, "start", "--port=0"));
+    command.addAll(List.of("--data=" + home, "--memory=" + mebibytes + "M"));
+    command.addAll(options);
+    return launch(home, command, javaOption);
+  }
+
+  /** Waits until {@code node}, one of Partita's {@code nodes}, is ready; returns its address. */
+  public URI awaitReady(List<Child> nodes, Child node) throws IOException, InterruptedException {
+    return await(nodes, () -> readyAddress(node));
+  }
+
+  private static URI readyAddress(Child node) throws IOException {
+    for (String line : Files.readAllLines(node.log, ISO_8859_1)) {
+      if (line.startsWith(READY)) {
+        URI address = URI.create(line.substring(READY.length()).strip());
+        ServerPages.fetch(address.resolve("/_partita/health/ready"), null);
+        return address;
+      }
+    }
+    throw new IOException("it is not ready");
+  }
+
+  /** Starts the bare server. Called at most once. */
+  public synchronized CeilingProcess bare(Path home) throws IOException {
+    requireRunning();
+    CeilingProcess started = new CeilingProcess(home);
+    bare = started;
+    return started;
+  }
+
+  /** Starts a program, whose output goes to a file beside {@code home}. */
+  public Child launch(Path home, List<String> command) throws IOException {
+    return launch(home, command, "");
+  }
+
+  private synchronized Child launch(Path home, List<String> command, String javaOption)
+      throws IOException {
+    requireRunning();
+    Path log = Path.of(home + ".log");
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().keySet().removeIf(ChildProcesses::isSetting);
+    if (!javaOption.isEmpty()) {
+      builder.environment().merge("PARTITA_JAVA_OPTIONS", javaOption, (a, b) -> a + " " + b);
+    }
+    children.add(new Child(builder.start(), log));
+    return children.getLast();
+  }
+
+  private static boolean isSetting(String variable) {
+    return variable.startsWith("ETCD_")
+        || (variable.startsWith("PARTITA_") && !variable.startsWith("PARTITA_JAVA_"));
+  }
+
+  private void requireRunning() throws IOException {
+    if (isEnded) {
+      throw new IOException("the benchmark was stopped");
+    }
+  }
+
+  /** Repeats {@code check} until it passes; throws if one of {@code nodes} ends first. */
+  public <T> T await(List<Child> nodes, Check<T> check) throws IOException, InterruptedException {
+    long start = clock.monotonicNanos();
+    while (true) {
+      for (Child node : nodes) {
+        if (!node.process.isAlive()) {
+          throw new IOException("a server failed to start:\n" + endOfLog(node));
+        }
+      }
+      try {
+        return check.run();
+      } catch (IOException notYet) {
+        if (clock.monotonicNanos() - start > START_NANOS_MAX) {
+          throw new IOException(
+              "a server did not start within 2 minutes:\n" + endOfLog(nodes.getFirst()), notYet);
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  private static String endOfLog(Child node) throws IOException {
+    List<String> lines = Files.readAllLines(node.log, ISO_8859_1);
+    return String.join(
+        "\n", lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));
+  }
+
+  /**
+   * The bytes below {@code file}. Unlike a walk, tolerates files that a compaction deletes
+   * meanwhile.
+   */
+  public static long size(File file) {
+    File[] entries = file.listFiles();
+    return entries == null
+        ? file.length()
+        : Stream.of(entries).mapToLong(ChildProcesses::size).sum();
+  }
+
+  @Override
+  public void close() {
+    endAll();
+    try {
+      Runtime.getRuntime().removeShutdownHook(onSignal);
+    } catch (IllegalStateException _) {
+      // The process is ending, and the hook has nothing left to do.
+    }
+  }
+
+  private synchronized void endAll() {
+    if (isEnded) {
+      return;
+    }
+    isEnded = true;
+    children.forEach(child -> child.process.destroyForcibly());
+    children.forEach(child -> child.process.onExit().join());
+    try {
+      if (bare != null) {
+        bare.close();
+      }
+      try (Stream<Path> files = Files.walk(directory)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(file);
+        }
+      }
+    } catch (IOException | UncheckedIOException failed) {
+      progress.println("failed to delete " + directory + ": " + failed);
+    }
+  }
+}

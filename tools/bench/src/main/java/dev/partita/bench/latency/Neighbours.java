@@ -1,0 +1,91 @@
+package dev.partita.bench.latency;
+
+import dev.partita.bench.BenchmarkReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts and gets on a quiet table, first alone and then beside work on a busy table. */
+final class Neighbours {
+  private static final Items QUIET = new Items("quiet", 10_000, Items.USUAL_BYTES);
+  private static final double QUIET_RATE = 500;
+  private static final double WARM_UP_RATE = 4_000;
+
+  private final Rounds rounds;
+  private final Items busy;
+
+  private record Quiet(BenchmarkReport puts, BenchmarkReport gets) {}
+
+  Neighbours(Rounds rounds) {
+    this.rounds = rounds;
+    this.busy = new Items("busy", rounds.settings().busyItems(), Items.USUAL_BYTES);
+  }
+
+  void run(List<LatencyRow> rows) throws IOException, InterruptedException {
+    rounds.once(
+        rows.getFirst(),
+        (server, sheet) -> {
+          sheet.say("filling the tables");
+          server.fill(QUIET);
+          server.fill(busy);
+          quiet(server, WARM_UP_RATE, rounds.warmUp(2));
+        });
+    for (LatencyRow row : rows) {
+      rounds.once(
+          row,
+          (server, sheet) -> {
+            sheet.say("warming up");
+            Background work = start(row, server);
+            quiet(server, QUIET_RATE, rounds.warmUp(2));
+            var _ = work.end();
+          });
+      rounds.repeat(row, this::measure);
+    }
+  }
+
+  private void measure(Server server, Sheet sheet) throws IOException, InterruptedException {
+    Quiet idle = quiet(server, QUIET_RATE, rounds.duration());
+    Background work = start(sheet.row, server);
+    Quiet beside = quiet(server, QUIET_RATE, rounds.duration());
+    Background.Outcome outcome = work.end();
+    outcome.problem().ifPresent(sheet::problem);
+    compare(sheet, "put", beside.puts, idle.puts);
+    compare(sheet, "get", beside.gets, idle.gets);
+    sheet.add("other work, items/s", 0, outcome.itemsPerSecond());
+  }
+
+  private static void compare(
+      Sheet sheet, String operation, BenchmarkReport beside, BenchmarkReport idle) {
+    long p99 = sheet.latency(beside).p99();
+    long idleP99 = sheet.latency(idle).p99();
+    sheet.ratio(operation + " p99 against idle", (double) p99, (double) idleP99);
+    sheet.millis(operation + " p99", p99);
+    sheet.millis(operation + " p99 idle", idleP99);
+    sheet.millis(operation + " p50", beside.latency().p50());
+  }
+
+  /** Each operation has its own connections, so that slow puts do not delay gets in the client. */
+  private static Quiet quiet(Server server, double rate, Duration duration)
+      throws IOException, InterruptedException {
+    Parallel<BenchmarkReport> puts =
+        new Parallel<>(
+            () -> server.paced(QUIET.puts(server.random()), rate, Server.CONNECTIONS, duration));
+    BenchmarkReport gets =
+        server.paced(QUIET.gets(server.random()), rate, Server.CONNECTIONS, duration);
+    return new Quiet(puts.join(), gets);
+  }
+
+  private Background start(LatencyRow row, Server server) throws IOException, InterruptedException {
+    if (row == LatencyRow.NEIGHBOUR_BATCH) {
+      Work batches = BatchWrites.overwrite(busy, server.random());
+      return Background.of(server, batches, Server.CONNECTIONS, Optional.empty());
+    }
+    if (row == LatencyRow.NEIGHBOUR_SCAN) {
+      return Background.of(server, new SegmentScans(busy), SegmentScans.SEGMENTS, Optional.empty());
+    }
+    boolean isBackup = row == LatencyRow.NEIGHBOUR_BACKUP;
+    return new RepeatedJobs(
+        server, busy, isBackup ? RepeatedJobs.Kind.BACKUP : RepeatedJobs.Kind.BACKFILL);
+  }
+}

@@ -1,0 +1,132 @@
+package dev.partita.bench.latency;
+
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Jobs of the server over a whole table, one after another until the measurement ends. */
+final class RepeatedJobs implements Background {
+  /** A table has at most 20 global indexes. */
+  private static final int JOBS_MAX = 20;
+
+  /** Shorter jobs consist too much of starting and finishing, which disturb nobody. */
+  private static final double JOB_SECONDS_MIN = 1;
+
+  private final Server server;
+  private final Items items;
+  private final Kind kind;
+  private final List<String> results = new ArrayList<>();
+  private final Parallel<Double> running;
+  private volatile boolean isStopped;
+
+  /** A kind of job, which leaves a named result. */
+  enum Kind {
+    BACKFILL,
+    BACKUP
+  }
+
+  RepeatedJobs(Server server, Items items, Kind kind) {
+    this.server = server;
+    this.items = items;
+    this.kind = kind;
+    this.running = new Parallel<>(this::repeat);
+  }
+
+  /** Returns the seconds that all jobs took. */
+  private double repeat() throws IOException, InterruptedException {
+    long start = server.clock.monotonicNanos();
+    do {
+      String name = "job" + results.size();
+      results.add(
+          switch (kind) {
+            case BACKFILL -> backfill(name);
+            case BACKUP -> backUp(name);
+          });
+    } while (!isStopped && results.size() < JOBS_MAX);
+    return (server.clock.monotonicNanos() - start) / 1e9;
+  }
+
+  @Override
+  public Outcome end() throws IOException, InterruptedException {
+    boolean endedEarly = running.isDone();
+    isStopped = true;
+    double seconds = running.join();
+    for (String result : results) {
+      switch (kind) {
+        case BACKFILL -> deleteIndex(result);
+        case BACKUP -> server.call("DeleteBackup", "{\"BackupArn\":\"" + result + "\"}");
+      }
+    }
+    return outcome(items.count(), results.size(), seconds, endedEarly);
+  }
+
+  static Outcome outcome(long itemsPerJob, int jobs, double seconds, boolean endedEarly) {
+    return new Outcome(
+        itemsPerJob * jobs / seconds,
+        endedEarly || seconds / jobs < JOB_SECONDS_MIN
+            ? Optional.of("the other work ended early; raise --busy-items")
+            : Optional.empty());
+  }
+
+  private String backfill(String index) throws IOException, InterruptedException {
+    server.call(
+        "UpdateTable",
+        items.head()
+            + """
+            "AttributeDefinitions":[{"AttributeName":"%2$s","AttributeType":"S"}],
+            "GlobalSecondaryIndexUpdates":[{"Create":{"IndexName":"%1$s",
+              "KeySchema":[{"AttributeName":"%2$s","KeyType":"HASH"}],
+              "Projection":{"ProjectionType":"ALL"}}}]}
+            """
+                .formatted(index, Items.INDEX_KEY));
+    awaitIndex(index, "ACTIVE");
+    return index;
+  }
+
+  private void deleteIndex(String index) throws IOException, InterruptedException {
+    server.call(
+        "UpdateTable",
+        items.head()
+            + "\"GlobalSecondaryIndexUpdates\":[{\"Delete\":{\"IndexName\":\"%s\"}}]}"
+                .formatted(index));
+    awaitIndex(index, "");
+  }
+
+  /** Waits for a status of an index, which is empty once the index is gone. */
+  private void awaitIndex(String name, String status) throws IOException, InterruptedException {
+    server.await(
+        "index " + name,
+        () -> {
+          JsonTree table = server.describe(items.table());
+          return table.get("TableStatus").is("ACTIVE")
+              && table.get("GlobalSecondaryIndexes").elements().stream()
+                  .filter(index -> index.get("IndexName").is(name))
+                  .map(index -> index.get("IndexStatus").text())
+                  .findFirst()
+                  .orElse("")
+                  .equals(status);
+        });
+  }
+
+  /** Returns the backup's ARN. The server deletes a backup that fails, so describing it throws. */
+  private String backUp(String name) throws IOException, InterruptedException {
+    String arn =
+        server
+            .call("CreateBackup", items.head() + "\"BackupName\":\"" + name + "\"}")
+            .get("BackupDetails")
+            .get("BackupArn")
+            .text();
+    server.await(
+        "backup " + name,
+        () ->
+            server
+                .call("DescribeBackup", "{\"BackupArn\":\"" + arn + "\"}")
+                .get("BackupDescription")
+                .get("BackupDetails")
+                .get("BackupStatus")
+                .is("AVAILABLE"));
+    return arn;
+  }
+}

@@ -1,0 +1,153 @@
+package dev.partita.bench.latency;
+
+import dev.partita.base.Clock;
+import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.BenchmarkSettings;
+import dev.partita.bench.CallLoad;
+import dev.partita.bench.CheckedCalls;
+import dev.partita.bench.KeyDistribution;
+import dev.partita.bench.Operation;
+import dev.partita.bench.OperationMix;
+import dev.partita.client.ApiClient;
+import dev.partita.client.Endpoint;
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/** A running server, and the ways to load it. */
+final class Server {
+  static final int CONNECTIONS = 64;
+
+  private static final String REGION = "us-east-1";
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration SETTLE_MAX = Duration.ofMillis(300);
+  private static final long JOB_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
+  private static final long POLL_MILLIS = 25;
+
+  final Build build;
+  final URI address;
+  final ProcessUse use;
+  final Clock clock;
+  private final ApiClient client;
+
+  /** Equal for all builds, and new for each load, which would otherwise find its keys cached. */
+  private final SplittableRandom seeds = new SplittableRandom(1);
+
+  /** Something to wait for. */
+  interface Condition {
+    boolean holds() throws IOException;
+  }
+
+  Server(Build build, URI address, ProcessUse use, Clock clock) {
+    this.build = build;
+    this.address = address;
+    this.use = use;
+    this.clock = clock;
+    this.client = new ApiClient(new Endpoint(address, REGION, Optional.empty()));
+  }
+
+  synchronized SplittableRandom random() {
+    return seeds.split();
+  }
+
+  JsonTree call(String operation, String body) throws IOException {
+    return client.call(operation, body);
+  }
+
+  JsonTree describe(String table) throws IOException {
+    return call("DescribeTable", "{\"TableName\":\"" + table + "\"}").get("Table");
+  }
+
+  /** Creates a table with the string keys pk and sk. */
+  void create(String table) throws IOException, InterruptedException {
+    call(
+        "CreateTable",
+        """
+        {"TableName":"%s","BillingMode":"PAY_PER_REQUEST",
+         "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"},
+                      {"AttributeName":"sk","KeyType":"RANGE"}],
+         "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"},
+                                 {"AttributeName":"sk","AttributeType":"S"}]}
+        """
+            .formatted(table));
+    await("table " + table, () -> describe(table).get("TableStatus").is("ACTIVE"));
+  }
+
+  /** Creates a table and writes all its items. */
+  void fill(Items items) throws IOException, InterruptedException {
+    create(items.table());
+    finish(BatchWrites.fill(items, random()), CONNECTIONS, Optional.empty());
+    requireCount(items.table(), items.count());
+  }
+
+  void requireCount(String table, long expected) throws IOException {
+    long found = describe(table).get("ItemCount").number().longValue();
+    if (found != expected) {
+      throw new IOException("table " + table + " has " + found + " items instead of " + expected);
+    }
+  }
+
+  void await(String what, Condition condition) throws IOException, InterruptedException {
+    long start = clock.monotonicNanos();
+    while (!condition.holds()) {
+      if (clock.monotonicNanos() - start > JOB_NANOS_MAX) {
+        throw new IOException("timed out waiting for " + what);
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  /** Measures an open loop. */
+  BenchmarkReport paced(CheckedCalls calls, double rate, int connections, Duration duration)
+      throws IOException, InterruptedException {
+    return load(Optional.of(rate), connections, duration).measure(calls);
+  }
+
+  /** Measures a closed loop. */
+  BenchmarkReport saturated(CheckedCalls calls, int connections, Duration duration)
+      throws IOException, InterruptedException {
+    return load(Optional.empty(), connections, duration).measure(calls);
+  }
+
+  /** Runs work until it is done or stopped, at a rate of requests or in a closed loop. */
+  BenchmarkReport finish(Work work, int connections, Optional<Double> rate)
+      throws IOException, InterruptedException {
+    BenchmarkReport report = load(rate, connections, TIMEOUT).runToEnd(work);
+    if (work.failure().isPresent()) {
+      throw new IOException(build.label + ": a request failed: " + work.failure().get());
+    }
+    return report;
+  }
+
+  private CallLoad load(Optional<Double> rate, int connections, Duration duration) {
+    Duration settle = Duration.ofNanos(Math.min(SETTLE_MAX.toNanos(), duration.toNanos() / 5));
+    // The calls name their own tables and items.
+    BenchmarkSettings settings =
+        new BenchmarkSettings(
+            new BenchmarkSettings.Target(
+                address,
+                REGION,
+                Optional.empty(),
+                new BenchmarkSettings.Table("unused", 0, Optional.empty())),
+            new BenchmarkSettings.Workload(
+                OperationMix.only(Operation.PUT),
+                Items.USUAL_BYTES,
+                1,
+                KeyDistribution.UNIFORM,
+                1,
+                1,
+                false,
+                0),
+            new BenchmarkSettings.Pace(rate, connections, 1, settle, duration, TIMEOUT),
+            false,
+            BenchmarkSettings.Filling.NEVER,
+            0);
+    return new CallLoad(settings, clock, new PrintStream(OutputStream.nullOutputStream()));
+  }
+}
