@@ -13,6 +13,7 @@ import dev.partita.engine.task.TaskContext;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class BalanceLoop {
   static final BalanceStatus NO_REPORTS = new BalanceStatus(State.WAITING, "no reports yet");
 
+  private static final BalanceStatus BALANCED = new BalanceStatus(State.BALANCED, "");
   private static final BalanceStatus FAILED =
       new BalanceStatus(State.WAITING, "an internal error; see the metadata leader's log");
 
@@ -157,7 +159,7 @@ final class BalanceLoop {
   }
 
   private @Nullable String problem(Survey taken) {
-    return taken.membership.equals(membership()) ? taken.problem() : "nodes or groups are changing";
+    return taken.membership.equals(membership()) ? taken.stop() : "nodes or groups are changing";
   }
 
   private synchronized void act(Survey taken, boolean hadPending) {
@@ -180,7 +182,18 @@ final class BalanceLoop {
     Set<Integer> next = new HashSet<>(view.busyGroups());
     next.addAll(runner.start(steps, taken));
     changed = next;
-    status = judge(load, steps);
+    status = withOmission(judge(load, steps), taken);
+  }
+
+  /** A cluster is not reported as balanced while a part of it is left out. */
+  private static BalanceStatus withOmission(BalanceStatus status, Survey taken) {
+    String omission = taken.omission();
+    if (omission == null) {
+      return status;
+    }
+    return status.state() == State.BALANCED
+        ? new BalanceStatus(State.WAITING, omission + "; no other step would help")
+        : new BalanceStatus(status.state(), status.detail() + " (" + omission + ")");
   }
 
   private BalanceStatus judge(ClusterLoad load, List<Step> steps) {
@@ -193,7 +206,7 @@ final class BalanceLoop {
     }
     return persistence.isObserving()
         ? new BalanceStatus(State.OBSERVING, "an imbalance has not lasted long enough")
-        : new BalanceStatus(State.BALANCED, "");
+        : BALANCED;
   }
 
   /** Why a plan without steps may not be the last word; null if it is. */
@@ -204,7 +217,7 @@ final class BalanceLoop {
     if (backoffs.isWaiting()) {
       return new BalanceStatus(State.WAITING, "a step has failed and is not retried yet");
     }
-    return load.groups().stream()
+    return load.includedGroups()
         .filter(group -> !group.isMeasured())
         .map(group ->
             new BalanceStatus(State.OBSERVING, "group " + group.id() + " is being measured"))
@@ -224,7 +237,10 @@ final class BalanceLoop {
     }
     ClusterLoad load = new ClusterView(taken, catalog, changes.moves(), backoffs).load(changed);
     List<Step> steps = persistence.preview(load);
-    BalanceStatus idle = steps.isEmpty() ? obstacle(load) : null;
-    return new Proposal(idle == null ? null : idle.detail(), steps);
+    if (!steps.isEmpty()) {
+      return new Proposal(null, steps);
+    }
+    BalanceStatus idle = withOmission(Objects.requireNonNullElse(obstacle(load), BALANCED), taken);
+    return new Proposal(idle.equals(BALANCED) ? null : idle.detail(), steps);
   }
 }

@@ -13,7 +13,7 @@ public record BalanceStatus(State state, String detail) {
   public enum State {
     /** An operator has paused it. */
     PAUSED,
-    /** It cannot plan: the cluster is degraded, not finalized, or reports are missing. */
+    /** It cannot plan, or has nothing to do outside the degraded part of the cluster. */
     WAITING,
     /** It has found an imbalance that has not lasted long enough. */
     OBSERVING,

@@ -9,8 +9,11 @@ final class Bin {
   final State state;
   final List<PartitionLoad> partitions;
 
-  /** The nodes of its replicas, the leader first. */
+  /** The nodes of its replicas, the leader first. An excluded group may lack any of them. */
   final List<Host> hosts;
+
+  /** Whether it is degraded, and so takes part in no step. */
+  final boolean isExcluded;
 
   private final boolean isAvoided;
   private final boolean isMeasured;
@@ -20,16 +23,17 @@ final class Bin {
   /** Whether it takes part in a step that is under way, or in one of this round. */
   boolean isTaken;
 
-  Bin(GroupLoad group, State state, List<Host> hosts) {
+  Bin(GroupLoad group, State state, List<Host> hosts, boolean isExcluded) {
+    this.isExcluded = isExcluded;
     this.id = group.id();
     this.state = state;
-    this.partitions = group.partitions();
+    this.partitions = isExcluded ? List.of() : group.partitions();
     this.hosts = hosts;
     this.isAvoided = group.isAvoided() || hosts.stream().anyMatch(host -> !host.hasSpace);
     this.isMeasured = group.isMeasured();
     this.load = group.load();
     this.bytes = group.bytes();
-    this.isTaken = group.isBusy();
+    this.isTaken = group.isBusy() || isExcluded;
   }
 
   Host leader() {

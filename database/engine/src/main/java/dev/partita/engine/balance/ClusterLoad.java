@@ -3,17 +3,33 @@ package dev.partita.engine.balance;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.Membership;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the planner knows.
  *
- * @param membership its placements name only nodes of {@code nodes}
+ * @param membership the placements of groups that are not excluded name only {@code nodes}
  * @param initialGroups how many data groups the cluster was founded with
- * @param nodes the active nodes, ordered by id
+ * @param nodes the active nodes that report, ordered by id
  * @param groups the data groups that are not retired, ordered by id
+ * @param excluded the degraded groups, by id. They count for their nodes, but take part in no step
  */
 record ClusterLoad(
-    Membership membership, int initialGroups, List<Node> nodes, List<GroupLoad> groups) {
+    Membership membership,
+    int initialGroups,
+    List<Node> nodes,
+    List<GroupLoad> groups,
+    Map<Integer, Exclusion> excluded) {
+
+  /** A degraded group. Without a {@code leader}, its size and load are unknown. */
+  record Exclusion(@Nullable NodeId leader) {}
+
+  /** The groups that steps may involve. */
+  Stream<GroupLoad> includedGroups() {
+    return groups.stream().filter(group -> !excluded.containsKey(group.id()));
+  }
 
   /** An active node. */
   record Node(NodeId id, int processors, boolean isShortOfSpace) {}

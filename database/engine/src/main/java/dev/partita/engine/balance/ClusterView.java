@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Combines a complete survey with the catalog and the running moves into the planner's input. */
+/** Combines a survey with the catalog and the running moves into the planner's input. */
 final class ClusterView {
   private final Survey survey;
   private final TableCatalog catalog;
@@ -75,8 +75,10 @@ final class ClusterView {
     led.parts().forEach(part -> sum.parts.put(part.id(), part));
     sum.bytes = led.bytes();
     sum.load = led.load();
-    // A handover is still to come unless the first node leads.
-    sum.isMeasured = led.isMeasured() && leader.equals(survey.nodes(group).getFirst());
+    // A handover is imminent unless the first node leads or the group is degraded.
+    sum.isMeasured =
+        led.isMeasured()
+            && (leader.equals(survey.nodes(group).getFirst()) || survey.problem(group) != null);
     for (NodeId node : survey.nodes(group)) {
       Replica follower = node.equals(leader) ? null : survey.replica(node, group);
       if (follower != null) {
@@ -135,13 +137,18 @@ final class ClusterView {
   ClusterLoad load(Set<Integer> changed) {
     List<ClusterLoad.Node> nodes = new ArrayList<>();
     for (ClusterNode node : survey.membership.members()) {
-      if (node.state() == ClusterNode.State.ACTIVE) {
+      if (node.state() == ClusterNode.State.ACTIVE && survey.hasReported(node.id())) {
         NodeReport report = survey.report(node.id());
         nodes.add(new ClusterLoad.Node(node.id(), report.processors(), report.isShortOfSpace()));
       }
     }
     List<GroupLoad> groups = new ArrayList<>();
+    Map<Integer, ClusterLoad.Exclusion> excluded = new HashMap<>();
     for (int group : survey.groups) {
+      boolean isExcluded = survey.problem(group) != null;
+      if (isExcluded) {
+        excluded.put(group, new ClusterLoad.Exclusion(survey.leader(group)));
+      }
       Sum sum = Objects.requireNonNull(sums.get(group));
       groups.add(
           new GroupLoad(
@@ -153,7 +160,7 @@ final class ClusterView {
               sum.isMeasured && !changed.contains(group),
               backoffs.holds(Subject.TARGET, group)));
     }
-    return new ClusterLoad(survey.membership, catalog.groupCount(), nodes, groups);
+    return new ClusterLoad(survey.membership, catalog.groupCount(), nodes, groups, excluded);
   }
 
   private List<PartitionLoad> movable(Sum sum) {

@@ -4,9 +4,11 @@ import static dev.partita.engine.balance.Dimension.BYTES;
 import static dev.partita.engine.balance.Dimension.LOAD;
 
 import dev.partita.base.NodeId;
+import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.Placement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,14 +40,19 @@ final class Draft {
    */
   private static final double FRICTION = 0.05;
 
+  private static final int VOTERS = 3;
+
   final BalanceSettings settings;
   final int initialGroups;
   final List<Host> hosts = new ArrayList<>();
   final List<Bin> bins = new ArrayList<>();
   final List<Step> steps = new ArrayList<>();
 
-  /** How many groups the processors of all nodes can keep busy. */
+  /** How many groups the processors of all nodes can keep busy; one for a missing node. */
   final int writers;
+
+  /** The hosts, and the active nodes that do not report. */
+  final int activeNodes;
 
   private final Membership membership;
   private final Map<NodeId, Host> hostsById = new HashMap<>();
@@ -56,7 +63,8 @@ final class Draft {
   /** By dimension: the mean of the nodes; 0 if the dimension is not balanced. */
   private final double[] means = new double[2];
 
-  private @Nullable Layout layout;
+  private final List<NodeId> active;
+  private final List<Layout> layouts = new ArrayList<>();
   private int lastGroup;
   private int keptGroups;
 
@@ -69,12 +77,24 @@ final class Draft {
       hosts.add(host);
       hostsById.put(host.id, host);
     }
-    this.writers = hosts.stream().mapToInt(host -> host.writers).sum();
+    this.active =
+        membership.members().stream()
+            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
+            .map(ClusterNode::id)
+            .toList();
+    this.activeNodes = active.size();
+    this.writers = hosts.stream().mapToInt(host -> host.writers).sum() + activeNodes - hosts.size();
     for (GroupLoad group : cluster.groups()) {
-      List<NodeId> nodes = Objects.requireNonNull(membership.placements().get(group.id())).nodes();
-      Bin bin = new Bin(group, membership.state(group.id()), hosts(nodes));
-      bin.leader().isMeasured &= group.isMeasured();
-      add(bin);
+      Placement placement = membership.placements().get(group.id());
+      List<NodeId> nodes = placement == null ? List.of() : placement.nodes();
+      ClusterLoad.Exclusion exclusion = cluster.excluded().get(group.id());
+      if (exclusion == null) {
+        Bin bin = new Bin(group, membership.state(group.id()), hosts(nodes), false);
+        bin.leader().isMeasured &= group.isMeasured();
+        add(bin, bin.leader());
+      } else {
+        addExcluded(group, nodes, exclusion.leader());
+      }
     }
     for (Dimension dimension : Dimension.values()) {
       double most = hosts.stream().mapToDouble(host -> host.amount(dimension)).max().orElse(0);
@@ -93,9 +113,25 @@ final class Draft {
     return found;
   }
 
-  private void add(Bin bin) {
+  /** Its load counts for the node that really leads it, which may stand in for another. */
+  private void addExcluded(GroupLoad group, List<NodeId> nodes, @Nullable NodeId leader) {
+    List<Host> present = hosts(nodes.stream().filter(hostsById::containsKey).toList());
+    for (Host host : present) {
+      boolean leads = host.id.equals(leader);
+      boolean willLead = !leads && host.id.equals(nodes.getFirst());
+      host.isSized &= leader != null;
+      host.isMeasured &= leader != null && !willLead && (!leads || group.isMeasured());
+    }
+    add(
+        new Bin(group, membership.state(group.id()), present, true),
+        leader == null ? null : hostsById.get(leader));
+  }
+
+  private void add(Bin bin, @Nullable Host leader) {
     bins.add(bin);
-    bin.leader().take(LOAD, bin);
+    if (leader != null) {
+      leader.take(LOAD, bin);
+    }
     bin.hosts.forEach(host -> host.take(BYTES, bin));
     totals[index(LOAD)] += bin.amount(LOAD);
     totals[index(BYTES)] += bin.amount(BYTES);
@@ -105,10 +141,36 @@ final class Draft {
 
   /** The placements, with the rules that their changes must follow. */
   Layout layout() {
-    if (layout == null) {
-      layout = new Layout(membership, hostsById.keySet());
+    return layouts().getFirst();
+  }
+
+  /**
+   * The placement plan counts a missing node until it replaces it. A step must suit both sets of
+   * counts, or that plan would undo it.
+   */
+  private List<Layout> layouts() {
+    if (layouts.isEmpty()) {
+      layouts.add(new Layout(membership, hostsById.keySet()));
+      if (hosts.size() < activeNodes) {
+        layouts.add(new Layout(membership, active));
+      }
     }
-    return layout;
+    return layouts;
+  }
+
+  /** Whether the placement plan accepts that a replica moves. */
+  boolean keepsReplicaCounts(Host from, Host to) {
+    return layouts().stream().allMatch(one -> one.replicaCountChange(from.id, to.id) <= 0);
+  }
+
+  /** Whether the placement plan accepts that a leadership moves. */
+  boolean keepsLeaderCounts(Host from, Host to) {
+    return layouts().stream().allMatch(one -> one.leaderCountChange(from.id, to.id) <= 0);
+  }
+
+  /** Whether all active nodes report and no group is excluded. */
+  boolean isComplete() {
+    return hosts.size() == activeNodes && bins.stream().noneMatch(bin -> bin.isExcluded);
   }
 
   /** How many groups are not draining. */
@@ -189,17 +251,18 @@ final class Draft {
   /** An empty group that {@code leader} could lead, not yet added; null if nodes lack room. */
   @Nullable Bin possibleGroup(Host leader) {
     List<Host> voters = hosts(layout().votersFor(leader.id));
-    if (voters.isEmpty() || voters.stream().anyMatch(host -> !host.hasSpace)) {
+    if (voters.size() < Math.min(VOTERS, activeNodes)
+        || voters.stream().anyMatch(host -> !host.hasSpace)) {
       return null;
     }
     GroupLoad empty = new GroupLoad(lastGroup + 1, 0, 0, List.of(), false, true, false);
-    return new Bin(empty, State.FOUNDING, voters);
+    return new Bin(empty, State.FOUNDING, voters, false);
   }
 
   /** Proposes to add a {@link #possibleGroup}. */
   void addGroup(Bin bin, String reason) {
-    add(bin);
-    layout().place(bin.id, bin.hosts.stream().map(host -> host.id).toList());
+    add(bin, bin.leader());
+    layouts().forEach(one -> one.place(bin.id, bin.hosts.stream().map(host -> host.id).toList()));
     steps.add(new Step.AddGroup(bin.leader().id, reason));
   }
 
@@ -210,7 +273,7 @@ final class Draft {
     bin.hosts.remove(to);
     bin.hosts.addFirst(to);
     bin.isTaken = true;
-    layout().moveLeader(bin.id, to.id);
+    layouts().forEach(one -> one.moveLeader(bin.id, to.id));
     steps.add(new Step.MoveLeader(bin.id, from.id, to.id, reason));
   }
 
@@ -220,7 +283,7 @@ final class Draft {
     to.take(BYTES, bin);
     bin.hosts.set(bin.hosts.indexOf(from), to);
     bin.isTaken = true;
-    layout().moveReplica(bin.id, from.id, to.id);
+    layouts().forEach(one -> one.moveReplica(bin.id, from.id, to.id));
     steps.add(new Step.MoveReplica(bin.id, from.id, to.id, (long) bin.amount(BYTES), reason));
   }
 }

@@ -38,7 +38,8 @@ final class GroupSizes {
     for (Dimension dimension : Dimension.values()) {
       overfull(dimension).forEach(bin -> found.put(imbalance(dimension, bin), Severity.SEVERE));
     }
-    if (draft.keptGroups() > groupsNeeded()) {
+    // What is needed depends on the processors and the data of the missing part too.
+    if (draft.isComplete() && draft.keptGroups() > groupsNeeded()) {
       found.put(Imbalance.SURPLUS, Severity.SEVERE);
     }
   }

@@ -23,6 +23,9 @@ final class Host {
   /** Whether the load of all groups that it leads is certain. */
   boolean isMeasured = true;
 
+  /** Whether the size of all groups that it holds is known. */
+  boolean isSized = true;
+
   Host(ClusterLoad.Node node, String zone) {
     this.id = node.id();
     this.zone = zone;

@@ -120,7 +120,7 @@ final class LeaderChains {
                             + draft.addedExcess(hop.to, taken)
                         < 0))
             && mayEndAt.test(hop.to)
-            && (isExchange || draft.layout().leaderCountChange(donor.id, hop.to.id) <= 0)
+            && (isExchange || draft.keepsLeaderCounts(donor, hop.to))
         ? gain
         : 0;
   }

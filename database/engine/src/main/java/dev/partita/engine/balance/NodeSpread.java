@@ -99,11 +99,13 @@ final class NodeSpread {
     List<Bin> bins = host.bins(dimension);
     return dimension == LOAD
         ? host.isMeasured
-        : bins.stream().filter(NodeSpread::isChanging).count() <= CHANGING_SHARE_MAX * bins.size();
+        : host.isSized
+            && bins.stream().filter(NodeSpread::isChanging).count()
+                <= CHANGING_SHARE_MAX * bins.size();
   }
 
   private static boolean isChanging(Bin bin) {
-    return bin.isDraining() ? bin.isTaken : !bin.isFree();
+    return !bin.isExcluded && (bin.isDraining() ? bin.isTaken : !bin.isFree());
   }
 
   private boolean isHigh(Host host) {
@@ -147,7 +149,7 @@ final class NodeSpread {
 
   private boolean moveReplica(Host donor, Host receiver) {
     Layout layout = draft.layout();
-    if (layout.replicaCountChange(donor.id, receiver.id) > 0) {
+    if (!draft.keepsReplicaCounts(donor, receiver)) {
       return false;
     }
     Bin best = null;
@@ -195,9 +197,9 @@ final class NodeSpread {
   private boolean mayGetGroup(Host receiver) {
     return (dimension == LOAD
             ? draft.keptGroups() < draft.writers && receiver.hasIdleWriter()
-            : draft.keptGroups() < draft.hosts.size())
+            : draft.keptGroups() < draft.activeNodes)
         && receiver.bins(dimension).stream()
-            .allMatch(bin -> bin.isDraining() || (bin.isFree() && bin.accepts()));
+            .allMatch(bin -> bin.isExcluded || bin.isDraining() || (bin.isFree() && bin.accepts()));
   }
 
   /** From the fullest of the donor's groups that has something to give. */

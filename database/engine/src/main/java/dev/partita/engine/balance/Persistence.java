@@ -32,7 +32,7 @@ final class Persistence {
     see(planner.imbalances(), nowMillis);
     List<Step> steps = planner.plan(due);
     if (steps.isEmpty()
-        && cluster.groups().stream().allMatch(group -> group.isMeasured() && !group.isBusy())) {
+        && cluster.includedGroups().allMatch(group -> group.isMeasured() && !group.isBusy())) {
       severeSince.keySet().removeAll(due);
       due.clear();
       if (isObserving() && planner.plan(severeSince.keySet()).isEmpty()) {

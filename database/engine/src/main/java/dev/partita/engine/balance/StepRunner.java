@@ -117,7 +117,7 @@ final class StepRunner {
     final List<Step> placements = new ArrayList<>();
     final Set<Integer> groups = new HashSet<>();
     final Set<String> splitTables = new HashSet<>();
-    int moves = changes.moves().size();
+    long moves;
     int added;
 
     /** A copy has had to wait. Those behind it wait too, or it might never get its turn. */
@@ -125,6 +125,12 @@ final class StepRunner {
 
     Round(Survey survey) {
       this.survey = survey;
+      // A move that waits for a quorum uses no bandwidth.
+      this.moves =
+          changes.moves().stream()
+              .filter(move -> survey.leader(move.source().value()) != null)
+              .filter(move -> survey.leader(move.target().value()) != null)
+              .count();
     }
 
     void start(Step step) {

@@ -15,12 +15,16 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The reports of all nodes on the replicas that one membership places on them. */
 final class Survey {
   /** How many nodes are asked at once, which bounds the bytes in flight. */
   private static final int LANES = 16;
+
+  private static final int MISSING_DIVISOR = 10;
+  private static final int NAMED_MAX = 3;
 
   final Membership membership;
 
@@ -100,28 +104,69 @@ final class Survey {
     return null;
   }
 
-  /** Why the balancer must wait; null if the cluster is healthy and all reports are complete. */
-  @Nullable String problem() {
-    for (ClusterNode node : membership.members()) {
-      if (!reports.containsKey(node.id())) {
-        return "node " + node.id() + " does not report";
-      }
-    }
-    for (int group : groups) {
-      String problem = problem(group);
-      if (problem != null) {
-        return "group " + group + " " + problem;
-      }
-    }
-    return null;
+  boolean hasReported(NodeId node) {
+    return reports.containsKey(node);
   }
 
-  private @Nullable String problem(int group) {
+  private List<NodeId> missing() {
+    return membership.members().stream()
+        .map(ClusterNode::id)
+        .filter(node -> !hasReported(node))
+        .toList();
+  }
+
+  /**
+   * How many nodes may be missing. With more, repairs need the bandwidth, or this node is cut off.
+   */
+  static int missingMax(int members) {
+    return Math.max(1, members / MISSING_DIVISOR);
+  }
+
+  /** Why the balancer must not act at all; null if it may. */
+  @Nullable String stop() {
+    int members = membership.members().size();
+    List<NodeId> missing = missing();
+    return missing.size() > missingMax(members)
+        ? "%s; the balancer stops while more than %d of %d are missing"
+            .formatted(describe(missing), missingMax(members), members)
+        : null;
+  }
+
+  /** What the balancer must leave out, and why; null if the cluster is healthy. */
+  @Nullable String omission() {
+    List<NodeId> missing = missing();
+    List<Integer> degraded = groups.stream().filter(group -> problem(group) != null).toList();
+    if (degraded.isEmpty()) {
+      return missing.isEmpty() ? null : describe(missing);
+    }
+    String cause =
+        missing.isEmpty()
+            ? "group " + degraded.getFirst() + " " + problem(degraded.getFirst())
+            : describe(missing);
+    return "%s; %d of %d groups %s excluded"
+        .formatted(cause, degraded.size(), groups.size(), degraded.size() == 1 ? "is" : "are");
+  }
+
+  private static String describe(List<NodeId> missing) {
+    if (missing.size() == 1) {
+      return "node " + missing.getFirst() + " does not report";
+    }
+    return "nodes %s%s do not report"
+        .formatted(
+            missing.stream().limit(NAMED_MAX).map(NodeId::text).collect(Collectors.joining(", ")),
+            missing.size() > NAMED_MAX ? " and " + (missing.size() - NAMED_MAX) + " more" : "");
+  }
+
+  /** Why a group is degraded; null if it is not. */
+  @Nullable String problem(int group) {
     List<NodeId> nodes = nodes(group);
     for (NodeId node : nodes) {
       ClusterNode known = membership.find(node);
       if (known == null || known.state() != ClusterNode.State.ACTIVE) {
         return "has a replica on " + node + ", which is leaving";
+      }
+      if (!hasReported(node)) {
+        return "has a replica on " + node + ", which does not report";
       }
     }
     if (membership.state(group) == State.FOUNDING && !nodes.isEmpty()) {

@@ -37,6 +37,12 @@ final class ModelCluster {
   long partitionBytesMoved;
   long replicaBytesMoved;
 
+  /** Nodes that do not report. */
+  final Set<NodeId> down = new HashSet<>();
+
+  /** Those of them whose replicas the placement plan replaces. */
+  private final Set<NodeId> away = new HashSet<>();
+
   /** Multiplies each measured load; null for exact measurements. */
   @Nullable DoubleSupplier noise;
 
@@ -76,10 +82,32 @@ final class ModelCluster {
     place();
   }
 
+  /** The nodes that are down have been so for long enough to lose their replicas. */
+  void replaceDown() {
+    away.addAll(down);
+    place();
+  }
+
+  void restartDown() {
+    down.clear();
+    away.clear();
+    place();
+  }
+
+  boolean isDegraded(int group) {
+    return !down.isEmpty() && nodes(group).stream().anyMatch(down::contains);
+  }
+
+  /** Null without a quorum. */
+  private @Nullable NodeId leader(int group) {
+    List<NodeId> running = nodes(group).stream().filter(node -> !down.contains(node)).toList();
+    return 2 * running.size() > nodes(group).size() ? running.getFirst() : null;
+  }
+
   /** Runs the placement plan. */
   private void place() {
     Membership before = membership;
-    membership = PlacementPlan.next(before, initialGroups, List.of());
+    membership = PlacementPlan.next(before, initialGroups, away);
     if (membership.equals(before)) {
       return;
     }
@@ -160,13 +188,28 @@ final class ModelCluster {
     if (noise != null) {
       reports.clear();
     }
+    Map<Integer, ClusterLoad.Exclusion> excluded = new HashMap<>();
+    groups.keySet().stream()
+        .filter(this::isDegraded)
+        .forEach(group -> excluded.put(group, new ClusterLoad.Exclusion(leader(group))));
     return new ClusterLoad(
         membership,
         initialGroups,
-        membership.members().stream()
-            .map(node -> new ClusterLoad.Node(node.id(), processors, false))
+        running().stream().map(node -> new ClusterLoad.Node(node, processors, false)).toList(),
+        groups.keySet().stream()
+            .map(group ->
+                isDegraded(group) && leader(group) == null
+                    ? new GroupLoad(group, 0, 0, List.of(), false, true, false)
+                    : report(group))
             .toList(),
-        groups.keySet().stream().map(this::report).toList());
+        excluded);
+  }
+
+  private List<NodeId> running() {
+    return membership.members().stream()
+        .map(ClusterNode::id)
+        .filter(node -> !down.contains(node))
+        .toList();
   }
 
   /** What a dry run would propose. */
@@ -199,8 +242,7 @@ final class ModelCluster {
 
   private void carryOut(List<Step> steps) {
     Set<Integer> used = new HashSet<>();
-    Layout layout =
-        new Layout(membership, membership.members().stream().map(ClusterNode::id).toList());
+    Layout layout = new Layout(membership, running());
     Map<Integer, GroupStatus> statuses = new HashMap<>(membership.statuses());
     int last = membership.lastGroup(initialGroups);
     for (Step step : steps) {
@@ -236,8 +278,10 @@ final class ModelCluster {
         }
       }
     }
+    assertTrue(used.stream().noneMatch(this::isDegraded), () -> "a degraded group: " + steps);
     Membership placed = layout.membership();
     membership = new Membership(placed.nodes(), placed.placements(), placed.format(), statuses);
+    assertTrue(used.stream().noneMatch(this::isDegraded), () -> "a missing node: " + steps);
   }
 
   private PartitionLoad take(int group, PartitionLoad reported) {
@@ -292,12 +336,14 @@ final class ModelCluster {
   /** Each node's share of all load or bytes, in ascending order. Computed without the planner. */
   double[] shares(Dimension dimension) {
     Map<NodeId, Double> amounts = new HashMap<>();
-    membership.members().forEach(node -> amounts.put(node.id(), 0.0));
+    running().forEach(node -> amounts.put(node, 0.0));
     double total = 0;
     for (Map.Entry<Integer, List<PartitionLoad>> group : groups.entrySet()) {
       double amount = group.getValue().stream().mapToDouble(dimension::of).sum();
       List<NodeId> nodes = nodes(group.getKey());
-      (dimension == Dimension.LOAD ? nodes.subList(0, 1) : nodes)
+      nodes.stream()
+          .filter(node -> !down.contains(node))
+          .limit(dimension == Dimension.LOAD ? 1 : nodes.size())
           .forEach(node -> amounts.merge(node, amount, Double::sum));
       total += amount;
     }

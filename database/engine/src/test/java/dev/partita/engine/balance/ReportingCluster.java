@@ -131,7 +131,8 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   }
 
   private Replica replica(NodeId id, int group) {
-    boolean leads = nodes(group).getFirst().equals(id);
+    List<NodeId> running = nodes(group).stream().filter(one -> !silent.contains(one)).toList();
+    boolean leads = 2 * running.size() > nodes(group).size() && running.getFirst().equals(id);
     List<Part> parts = new ArrayList<>();
     for (PartitionPlacement one : table().partitions()) {
       long size = bytes.applyAsLong(one);
