@@ -39,6 +39,11 @@ final class ClusterReplicas implements LocalReplicas {
     return stores.members(group);
   }
 
+  @Override
+  public int incarnation() {
+    return stores.incarnation();
+  }
+
   /** Has other nodes lead what this node leads, before it stops. */
   void handOverAll() {
     stores.handOverAll();

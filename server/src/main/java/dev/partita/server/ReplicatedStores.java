@@ -214,6 +214,10 @@ final class ReplicatedStores implements GroupStores {
     node.remove(groupId);
   }
 
+  int incarnation() {
+    return self.incarnation();
+  }
+
   void handOverAll() {
     node.handOverAll();
   }

@@ -19,6 +19,11 @@ public interface LocalReplicas {
   /** The members of a group, or of the metadata group 0; null if there is no replica here. */
   @Nullable GroupMembers members(int group);
 
+  /** The incarnation of this node, which a catalog that is still catching up does not show. */
+  default int incarnation() {
+    return 1;
+  }
+
   /** Whether a node of the cluster is known to have a full disk. */
   default boolean hasFullDisk(ClusterNode node) {
     GroupMembers metadata = members(0);

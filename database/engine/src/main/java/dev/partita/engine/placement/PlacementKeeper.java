@@ -69,6 +69,11 @@ public final class PlacementKeeper {
     lookRegularly();
   }
 
+  /** Whether this node has reported its removal from the cluster. */
+  boolean isRemoved() {
+    return isRemoved;
+  }
+
   private void lookRegularly() {
     try {
       look();
@@ -82,7 +87,7 @@ public final class PlacementKeeper {
     Membership membership = catalog.membership();
     ClusterNode self = membership.find(here);
     if (self == null || !self.isMember()) {
-      if (self != null && !isRemoved) {
+      if (self != null && self.retires(replicas.incarnation()) && !isRemoved) {
         isRemoved = true;
         LOGGER.error("this node was removed from the cluster: stop it");
       }

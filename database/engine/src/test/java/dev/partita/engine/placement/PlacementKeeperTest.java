@@ -129,7 +129,7 @@ class PlacementKeeperTest {
     return group(group).voters.contains(new Replica(node, 1));
   }
 
-  private final class Replicas implements LocalReplicas {
+  private class Replicas implements LocalReplicas {
     private final NodeId here;
     private final Set<Integer> open;
 
@@ -334,6 +334,34 @@ class PlacementKeeperTest {
     assertEquals(before, catalog.membership());
     pass(Duration.ofMinutes(3));
     assertEquals("acd acd acd", voters(0) + " " + voters(1) + " " + voters(2));
+  }
+
+  @Test
+  void aNodeThatReplaysTheRemovalOfItsPredecessorDoesNotReportItAsItsOwn() {
+    ClusterNode first = node("d", "b");
+    put(first.in(State.REMOVED));
+    PlacementKeeper keeper =
+        new PlacementKeeper(
+            first.id(),
+            catalog,
+            new Replicas(first.id(), new TreeSet<>()) {
+              @Override
+              public int incarnation() {
+                return 2;
+              }
+            },
+            _ -> true,
+            scheduler,
+            Runnable::run,
+            metadata.clock,
+            PlacementSettings.DEFAULT);
+    keeper.start();
+    pass(Duration.ofSeconds(5));
+    assertFalse(keeper.isRemoved());
+
+    put(new ClusterNode(first.id(), 2, 1, "b", "host", 7000, State.REMOVED));
+    pass(Duration.ofSeconds(5));
+    assertTrue(keeper.isRemoved());
   }
 
   @Test
