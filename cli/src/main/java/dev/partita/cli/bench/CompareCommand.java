@@ -47,7 +47,8 @@ public final class CompareCommand extends BenchSubcommand {
           "few (8 connections), many (256), paced (1,000 puts per second), ceiling (the bare"
               + " server), large (data of 10 times the memory). Default: these five. Latency of one"
               + " node: neighbours (or one of neighbour-batch, neighbour-scan, neighbour-backfill,"
-              + " neighbour-backup), overload (overload-put, overload-batch).")
+              + " neighbour-backup), overload (overload-put, overload-batch), queue,"
+              + " growth, soak, sweep.")
   private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")
@@ -80,17 +81,44 @@ public final class CompareCommand extends BenchSubcommand {
       description = "Of the cluster. Default: one per node.")
   private @Nullable Integer groups;
 
-  @Option(names = "--keys", paramLabel = "N", description = "Items, of 200 bytes each.")
+  @Option(
+      names = "--keys",
+      paramLabel = "N",
+      description = "Items, of 200 bytes each; records in the row sweep.")
   private long keys = 100_000;
 
-  @Option(names = "--large-memory", paramLabel = "MIB", description = "Memory in the row large.")
+  @Option(
+      names = "--large-memory",
+      paramLabel = "MIB",
+      description = "Memory in the rows large, growth and soak.")
   private int largeMemory = 256;
 
   @Option(
       names = "--large-item-size",
       paramLabel = "BYTES",
-      description = "Item size in the row large. Larger items fill the table sooner.")
+      description = "Item size in these rows. Larger items fill the table sooner.")
   private int largeItemBytes = 200;
+
+  @Option(names = "--large-items", paramLabel = "N", description = "In the rows growth and soak.")
+  private long largeItems = 17_000_000;
+
+  @Option(names = "--direct-reads", description = "Bypasses the page cache in growth and soak.")
+  private boolean directReads;
+
+  @Option(names = "--soak", paramLabel = "SECONDS", description = "Of overwrites in the row soak.")
+  private double soakSeconds = 1_800;
+
+  @Option(names = "--soak-rate", paramLabel = "N", description = "Items per second in that row.")
+  private double soakRate = 5_000;
+
+  @Option(names = "--queue-deletes", paramLabel = "N", description = "In the row queue.")
+  private long queueDeletes = 200_000;
+
+  @Option(names = "--queue-pause", paramLabel = "SECONDS", description = "After these deletes.")
+  private double queuePauseSeconds = 30;
+
+  @Option(names = "--chart", paramLabel = "FILE", description = "Gets the row sweep as SVG.")
+  private @Nullable Path chart;
 
   @Option(
       names = "--busy-items",
@@ -147,7 +175,16 @@ public final class CompareCommand extends BenchSubcommand {
         systemRows.isEmpty() && !latencyRows.isEmpty()
             ? Optional.empty()
             : Optional.of(new ComparisonSettings(systemRows, programs, timing, sizes, profile));
-    LatencySettings latency = new LatencySettings(latencyRows, programs, timing, sizes, busyItems);
+    LatencySettings latency =
+        new LatencySettings(
+            latencyRows,
+            programs,
+            timing,
+            sizes,
+            busyItems,
+            new LatencySettings.Queue(queueDeletes, seconds(queuePauseSeconds)),
+            new LatencySettings.Large(largeItems, directReads, seconds(soakSeconds), soakRate),
+            Optional.ofNullable(chart));
     return () -> run(systems, latency);
   }
 

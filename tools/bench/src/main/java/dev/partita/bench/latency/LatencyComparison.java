@@ -5,20 +5,23 @@ import dev.partita.bench.harness.ChildProcesses;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
 /** Runs the selected rows. Each family of rows gets new servers. */
 public final class LatencyComparison {
+  private static final String DIRECT_READS = "-Dpartita.test.direct-reads=true";
+
   private final LatencySettings settings;
   private final Clock clock;
   private final PrintStream progress;
   private final LatencyReport report;
+  private int started;
 
   private interface Family {
     void run(Rounds rounds, List<LatencyRow> rows) throws IOException, InterruptedException;
@@ -36,7 +39,24 @@ public final class LatencyComparison {
   public LatencyReport run() throws IOException, InterruptedException {
     run(LatencyRow.NEIGHBOURS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(LatencyRow.OVERLOAD, (rounds, rows) -> new Overload(rounds).run(rows));
+    run(Set.of(LatencyRow.QUEUE), (rounds, _) -> new DeletedHead(rounds).run());
+    run(Set.of(LatencyRow.SWEEP), (rounds, _) -> new Sweep(rounds).run());
+    settings.chart().ifPresent(this::writeChart);
+    run(LatencyRow.LARGE, (rounds, rows) -> new Growth(rounds).run(rows));
     return report;
+  }
+
+  private void writeChart(Path file) {
+    Sheet sheet = report.sheet(LatencyRow.SWEEP, Build.CURRENT);
+    if (!sheet.problems.isEmpty()) {
+      sheet.problem("the chart was not written");
+      return;
+    }
+    try {
+      Files.writeString(file, SweepChart.of(sheet));
+    } catch (IOException | IllegalArgumentException failed) {
+      sheet.problem("failed to write the chart: " + failed);
+    }
   }
 
   private void run(Set<LatencyRow> members, Family family)
@@ -54,18 +74,33 @@ public final class LatencyComparison {
     try (ChildProcesses children =
         new ChildProcesses(settings.programs().directory(), clock, progress)) {
       List<Server> servers = new ArrayList<>();
+      List<Server> companions = new ArrayList<>();
+      boolean isLarge = LatencyRow.LARGE.containsAll(rows);
       for (Map.Entry<Build, String> launcher : launchers.entrySet()) {
-        servers.add(start(children, launcher.getKey(), launcher.getValue()));
+        servers.add(start(children, launcher.getKey(), launcher.getValue(), isLarge));
+        if (rows.contains(LatencyRow.GROWTH)) {
+          companions.add(start(children, launcher.getKey(), launcher.getValue(), isLarge));
+        }
       }
-      family.run(new Rounds(settings, servers, report), rows);
+      try {
+        family.run(new Rounds(settings, servers, companions, report), rows);
+      } catch (IOException failed) {
+        // The figures so far may have taken an hour, so they are still reported.
+        rows.forEach(
+            row -> report.sheet(row, Build.CURRENT).problem("aborted: " + failed.getMessage()));
+      }
     }
   }
 
-  private Server start(ChildProcesses children, Build build, String launcher)
+  private Server start(ChildProcesses children, Build build, String launcher, boolean isLarge)
       throws IOException, InterruptedException {
-    Path home = children.directory().resolve(build.name().toLowerCase(Locale.ROOT));
     ChildProcesses.Child child =
-        children.partita(launcher, home, settings.sizes().memoryMebibytes(), List.of());
+        children.partita(
+            launcher,
+            children.directory().resolve("server" + started++),
+            isLarge ? settings.sizes().largeMemoryMebibytes() : settings.sizes().memoryMebibytes(),
+            List.of(),
+            isLarge && settings.large().directReads() ? DIRECT_READS : "");
     URI address = children.awaitReady(List.of(child), child);
     return new Server(build, address, new ProcessUse(child.process().toHandle()), clock);
   }

@@ -43,6 +43,7 @@ public final class LatencyReport {
     StringBuilder text = new StringBuilder();
     List<Map<String, Object>> figures = figures();
     text.append(figures.isEmpty() ? "" : ReportTables.table(figures));
+    text.append(timeline().isEmpty() ? "" : "\n" + ReportTables.table(timeline()));
     problems().forEach(problem -> text.append("INVALID ").append(problem).append('\n'));
     return text.toString();
   }
@@ -51,8 +52,13 @@ public final class LatencyReport {
   public Map<String, Object> members() {
     Map<String, Object> members = new LinkedHashMap<>();
     members.put("figures", figures());
+    members.put("timeline", timeline());
     members.put("problems", problems());
     return members;
+  }
+
+  private List<Map<String, Object>> timeline() {
+    return sheets.stream().flatMap(sheet -> sheet.timeline.stream()).toList();
   }
 
   private List<String> problems() {

@@ -17,11 +17,20 @@ public enum LatencyRow {
   /** PutItem at twice the capacity against half of it. */
   OVERLOAD_PUT,
   /** The same with BatchWriteItem. */
-  OVERLOAD_BATCH;
+  OVERLOAD_BATCH,
+  /** The head of a queue behind many deletes against a new collection. */
+  QUEUE,
+  /** A table beyond the memory against a tenth of it. */
+  GROWTH,
+  /** Overwrites of that table for a long time. */
+  SOAK,
+  /** YCSB's workloads A and B at rising rates. */
+  SWEEP;
 
   static final Set<LatencyRow> NEIGHBOURS =
       Set.of(NEIGHBOUR_BATCH, NEIGHBOUR_SCAN, NEIGHBOUR_BACKFILL, NEIGHBOUR_BACKUP);
   static final Set<LatencyRow> OVERLOAD = Set.of(OVERLOAD_PUT, OVERLOAD_BATCH);
+  static final Set<LatencyRow> LARGE = Set.of(GROWTH, SOAK);
 
   /** The rows that a word of the command line selects; empty if it is unknown. */
   public static Set<LatencyRow> named(String word) {

@@ -1,25 +1,69 @@
 package dev.partita.bench.latency;
 
 import dev.partita.bench.compare.ComparisonSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * The settings of the rows.
  *
  * @param busyItems the size of the table beside the quiet one
+ * @param chart gets the sweep as SVG
  */
 public record LatencySettings(
     Set<LatencyRow> rows,
     ComparisonSettings.Programs programs,
     ComparisonSettings.Timing timing,
     ComparisonSettings.Sizes sizes,
-    long busyItems) {
+    long busyItems,
+    Queue queue,
+    Large large,
+    Optional<Path> chart) {
 
   /** Checks the ranges. */
   public LatencySettings {
     rows = Set.copyOf(rows);
     require(busyItems >= 1 && busyItems <= Items.KEYS_MAX, "the busy items must be 1 to 10^10");
+    require(
+        !large.directReads || !Collections.disjoint(rows, LatencyRow.LARGE),
+        "--direct-reads needs the row growth or soak");
+    require(chart.isEmpty() || rows.contains(LatencyRow.SWEEP), "--chart needs the row sweep");
+    chart.ifPresent(file ->
+        require(
+            !Files.isDirectory(file) && Files.isDirectory(file.resolveSibling(".")),
+            "--chart must name a file in an existing directory"));
+  }
+
+  /**
+   * The row {@link LatencyRow#QUEUE}.
+   *
+   * @param pause between the last delete and the first Query
+   */
+  public record Queue(long deletes, Duration pause) {
+    /** Checks the ranges. */
+    public Queue {
+      require(deletes >= 1 && deletes <= 100_000_000, "the deletes must be 1 to 10^8");
+      require(!pause.isNegative(), "the pause is negative");
+    }
+  }
+
+  /**
+   * The rows {@link LatencyRow#GROWTH} and {@link LatencyRow#SOAK}.
+   *
+   * @param directReads whether the servers bypass the page cache
+   * @param soakRate items per second
+   */
+  public record Large(long items, boolean directReads, Duration soak, double soakRate) {
+    /** Checks the ranges. */
+    public Large {
+      require(items >= 10 && items <= Items.KEYS_MAX, "the large items must be 10 to 10^10");
+      require(soak.toSeconds() >= Soak.INTERVALS, "the soak must last at least 15 s");
+      require(soakRate >= 25 && soakRate <= 10_000_000, "the soak's rate must be 25 to 10^7");
+    }
   }
 
   /** The same share of the warm-up as a single server gets in the other rows. */

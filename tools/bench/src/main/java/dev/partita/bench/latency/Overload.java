@@ -8,6 +8,7 @@ import java.util.List;
 /** Writes that are due at half the server's capacity, and at twice that capacity. */
 final class Overload {
   private static final int CAPACITY_CONNECTIONS = 256;
+  private static final double ADMITTED_PER_CAPACITY_MAX = 1.8;
 
   /** So many that requests queue in the server, which can refuse them, not in the generator. */
   private static final int CONNECTIONS = 2_048;
@@ -68,6 +69,9 @@ final class Overload {
       if (report.succeeded() == 0 || !report.errors().keySet().stream().allMatch(Work::isRefusal)) {
         sheet.problem("requests failed, or none succeeded: " + report.errors());
       }
+    }
+    if (twice.throughput() > ADMITTED_PER_CAPACITY_MAX * closed.throughput()) {
+      sheet.problem("twice the measured capacity was no overload; raise --warm-up");
     }
     // Requests that found no free connection count with their age.
     sheet.ratio(

@@ -1,14 +1,46 @@
 package dev.partita.bench.latency;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
-/** What a server's process has used. */
+/** What a server's process has used. Bytes are NaN on systems without Linux's /proc. */
 record ProcessUse(ProcessHandle process) {
   private static final Duration REST_STEP = Duration.ofMillis(300);
   private static final int REST_STEPS_MAX = 2_000;
 
   Duration cpuTime() {
     return process.info().totalCpuDuration().orElse(Duration.ZERO);
+  }
+
+  double diskBytesRead() {
+    return counter("io", "read_bytes:");
+  }
+
+  /** Includes what the page cache served. */
+  double fileBytesRead() {
+    return counter("io", "rchar:");
+  }
+
+  double diskBytesWritten() {
+    return counter("io", "write_bytes:");
+  }
+
+  double residentBytes() {
+    return counter("status", "VmRSS:") * 1024;
+  }
+
+  private double counter(String file, String name) {
+    try {
+      return Files.readAllLines(Path.of("/proc/" + process.pid(), file)).stream()
+          .filter(line -> line.startsWith(name))
+          .mapToDouble(line -> Double.parseDouble(line.replaceAll("[^0-9]", "")))
+          .findFirst()
+          .orElse(Double.NaN);
+    } catch (IOException unavailable) {
+      return Double.NaN;
+    }
   }
 
   /**

@@ -3,9 +3,15 @@ package dev.partita.bench.latency;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Lets the builds take turns, so that the noise of a shared machine affects both. */
-record Rounds(LatencySettings settings, List<Server> servers, LatencyReport report) {
+/**
+ * Lets the builds take turns, so that the noise of a shared machine affects both.
+ *
+ * @param companions a second server of each build, for rows that need one
+ */
+record Rounds(
+    LatencySettings settings, List<Server> servers, List<Server> companions, LatencyReport report) {
   private static final Duration MEASUREMENT_MIN = Duration.ofMillis(100);
 
   /** One build's part of a round. */
@@ -29,8 +35,12 @@ record Rounds(LatencySettings settings, List<Server> servers, LatencyReport repo
     }
   }
 
+  Server companion(Server server) {
+    return companions.get(servers.indexOf(server));
+  }
+
   void rest(Sheet sheet) throws InterruptedException {
-    for (Server server : servers) {
+    for (Server server : Stream.concat(servers.stream(), companions.stream()).toList()) {
       if (!server.use.awaitRest()) {
         sheet.problem("a server did not come to rest between measurements");
       }

@@ -1,6 +1,7 @@
 package dev.partita.bench.latency;
 
 import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.harness.ReportTables;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ final class Sheet {
   final Build build;
   final Map<Figure, List<Double>> values = new LinkedHashMap<>();
   final Set<String> problems = new LinkedHashSet<>();
+  final List<Map<String, Object>> timeline = new ArrayList<>();
   private final PrintStream progress;
 
   /** A line of the report. A ratio is withheld if its sheet has a problem. */
@@ -45,19 +47,47 @@ final class Sheet {
     add(new Figure(name, 2, true), value / reference);
   }
 
+  /** Adds a line to the table of figures over time. */
+  void point(Map<String, Object> line) {
+    timeline.add(line);
+    say(line.toString());
+  }
+
+  /** NaN if a round's value is unknown. */
+  double median(String name) {
+    double[] sorted =
+        values.entrySet().stream()
+            .filter(figure -> figure.getKey().name.equals(name))
+            .flatMap(figure -> figure.getValue().stream())
+            .mapToDouble(Double::doubleValue)
+            .sorted()
+            .toArray();
+    return sorted.length == 0 || Double.isNaN(sorted[sorted.length - 1])
+        ? Double.NaN
+        : ReportTables.median(sorted);
+  }
+
   void problem(String text) {
     problems.add(text);
     say(text);
   }
 
-  /** Returns the latency of a measurement, and notes a problem unless all requests succeeded. */
+  /** Returns the latency of a measurement, and notes a problem if it would flatter the server. */
   BenchmarkReport.Latency latency(BenchmarkReport report) {
+    requireSuccess(report);
+    // The age of an unsent request is only a lower bound of its latency.
+    if (report.unsent() > report.succeeded() / 10) {
+      problem("the server did not keep up with the rate");
+    }
+    return report.latency();
+  }
+
+  void requireSuccess(BenchmarkReport report) {
     if (report.failed() > 0) {
       problem("requests failed: " + report.errors());
     } else if (report.succeeded() == 0) {
       problem("no request succeeded");
     }
-    return report.latency();
   }
 
   void say(String text) {

@@ -31,12 +31,15 @@ final class YcsbRequests {
   }
 
   Call insert(long record, SplittableRandom random) {
-    StringBuilder body = new StringBuilder(1400).append(head).append("\"Item\":{");
-    body.append(key(record));
+    return Call.of(Operation.PUT, "PutItem", head + "\"Item\":" + item(record, random) + "}");
+  }
+
+  String item(long record, SplittableRandom random) {
+    StringBuilder item = new StringBuilder(1400).append('{').append(key(record));
     for (int field = 0; field < FIELDS; field++) {
-      body.append(",\"field").append(field).append("\":").append(value(random));
+      item.append(",\"field").append(field).append("\":").append(value(random));
     }
-    return Call.of(Operation.PUT, "PutItem", body.append("}}").toString());
+    return item.append('}').toString();
   }
 
   Call read(long record) {

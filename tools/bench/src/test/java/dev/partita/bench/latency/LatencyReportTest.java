@@ -2,17 +2,26 @@ package dev.partita.bench.latency;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.Operation;
+import dev.partita.bench.ycsb.YcsbWorkload;
 import dev.partita.client.JsonTree;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
 
 class LatencyReportTest {
   private final LatencyReport report =
@@ -88,6 +97,67 @@ class LatencyReportTest {
     assertTrue(report.isValid());
     Overload.record(current, capacity, half, measured(80, 0, 30, Map.of("timeout", 1L)));
     assertFalse(report.isValid());
+  }
+
+  @Test
+  void aLoadThatWasNotDeliveredAsPlannedIsInvalid() {
+    current.latency(measured(100, 10, 3, Map.of()));
+    assertTrue(report.isValid());
+    current.latency(measured(100, 11, 3, Map.of()));
+    BenchmarkReport capacity = measured(100, 0, 9, Map.of());
+    Overload.record(current, capacity, capacity, measured(200, 0, 9, Map.of()));
+    assertEquals(
+        Set.of(
+            "the server did not keep up with the rate",
+            "twice the measured capacity was no overload; raise --warm-up"),
+        current.problems);
+  }
+
+  @Test
+  void aBuildThatIgnoresDirectReadsIsInvalid() {
+    Growth.checkDirect(current, 16_000, 12_000);
+    Growth.checkDirect(current, 0, 300);
+    assertTrue(report.isValid());
+    Growth.checkDirect(current, 100, 12_000);
+    assertFalse(report.isValid());
+  }
+
+  @Test
+  void aSoakComparesItsLastThirdWithTheMiddleOne() {
+    List<Soak.Interval> intervals =
+        IntStream.rangeClosed(1, 6)
+            .mapToObj(i ->
+                new Soak.Interval(100, i, new StoreWatch.Summary(0.5, (20 * i) << 20, i << 20)))
+            .toList();
+    Soak.summarize(current, intervals, 100);
+    assertEquals("70", line("pending compaction, middle third, MiB").getFirst());
+    assertEquals("110", line("pending compaction, last third, MiB").getFirst());
+    assertEquals("1.57", line("resident memory, last third against middle").getFirst());
+    assertEquals("3.0", line("stalled, s").getFirst());
+    Soak.summarize(current, intervals, 200);
+    assertFalse(report.isValid(), "half the rate");
+  }
+
+  @Test
+  void theChartHasALogarithmicLineForEachSeries() throws Exception {
+    assertThrows(IllegalArgumentException.class, () -> SweepChart.of(current));
+    for (YcsbWorkload workload : Sweep.WORKLOADS) {
+      current.add(Sweep.capacity(workload), 0, 12_345);
+      for (int percent : Sweep.PERCENTS) {
+        for (Operation operation : Sweep.OPERATIONS) {
+          current.add(Sweep.latency(workload, percent, operation, 50), 2, 1);
+          current.add(Sweep.latency(workload, percent, operation, 99), 2, percent / 10.0);
+        }
+      }
+    }
+    NodeList lines =
+        DocumentBuilderFactory.newInstance()
+            .newDocumentBuilder()
+            .parse(new InputSource(new StringReader(SweepChart.of(current))))
+            .getElementsByTagName("polyline");
+    assertEquals(8, lines.getLength());
+    String p99 = ((Element) lines.item(1)).getAttribute("points");
+    assertTrue(p99.startsWith("34.0,250.0 ") && p99.endsWith(" 340.0,125.0"), p99);
   }
 
   @Test

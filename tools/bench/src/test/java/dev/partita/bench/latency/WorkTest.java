@@ -14,11 +14,13 @@ import dev.partita.bench.RecordingServer;
 import dev.partita.client.JsonTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import java.util.zip.Deflater;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +106,34 @@ class WorkTest {
             items(body(writes.next())).stream().map(item -> item.get("pk")).distinct().count());
       }
     }
+  }
+
+  @Test
+  void churnDeletesTheHeadAndKeepsTheBacklog() throws IOException {
+    ArrayDeque<Long> queue = new ArrayDeque<>();
+    LongStream.range(0, DeletedHead.BACKLOG).forEach(i -> queue.add(100_000_500 + i));
+    BatchWrites churn = DeletedHead.churn(1, 500, random);
+    for (int batch = 0; batch < 100; batch++) {
+      for (JsonTree write : body(churn.next()).get("RequestItems").get("queues").elements()) {
+        JsonTree put = write.get("PutRequest").get("Item");
+        if (put.isThere()) {
+          assertEquals(queue.getLast() + 1, Long.parseLong(put.get("sk").get("S").text()));
+          queue.add(queue.getLast() + 1);
+        } else {
+          JsonTree key = write.get("DeleteRequest").get("Key");
+          assertEquals(queue.remove().toString(), key.get("sk").get("S").text());
+        }
+      }
+    }
+    assertEquals(DeletedHead.BACKLOG, queue.size());
+  }
+
+  @Test
+  void aReadThatFindsNothingIsAnError() {
+    Call any = ITEMS.gets(random).next();
+    assertEquals("missing item", ITEMS.gets(random).check(any, "{}"));
+    assertEquals("missing item", DeletedHead.heads(1).check(any, "{\"Count\":0,"));
+    assertNull(DeletedHead.heads(1).check(any, "{\"Count\":1,"));
   }
 
   @Test

@@ -1,0 +1,140 @@
+package dev.partita.bench.latency;
+
+import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.CheckedCalls;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/** A table far beyond the memory: its fill, and its latency against a tenth of it. */
+final class Growth {
+  private static final double RATE = 1_000;
+
+  /** Less than this per GetItem means that the block cache served nearly all of them. */
+  private static final double COLD_BYTES_MIN = 1_024;
+
+  private final Rounds rounds;
+  private final Items large;
+  private final Items tenth;
+
+  Growth(Rounds rounds) {
+    this.rounds = rounds;
+    int itemBytes = rounds.settings().sizes().largeItemBytes();
+    this.large = new Items("large", rounds.settings().large().items(), itemBytes);
+    this.tenth = new Items("tenth", large.count() / 10, itemBytes);
+  }
+
+  void run(List<LatencyRow> rows) throws IOException, InterruptedException {
+    rounds.once(rows.getFirst(), this::fill);
+    if (rows.contains(LatencyRow.GROWTH)) {
+      rounds.once(LatencyRow.GROWTH, this::prepareTenth);
+      rounds.repeat(LatencyRow.GROWTH, this::measure);
+    }
+    if (rows.contains(LatencyRow.SOAK)) {
+      rounds.once(LatencyRow.SOAK, new Soak(rounds, large)::measure);
+    }
+  }
+
+  /** Without pauses, in which compaction could catch up. */
+  private void fill(Server server, Sheet sheet) throws IOException, InterruptedException {
+    warmUpBatches(server);
+    rounds.rest(sheet);
+    server.create(large.table());
+    double writtenBefore = server.use.diskBytesWritten();
+    StoreWatch watch = new StoreWatch(server);
+    double[] rates = new double[10];
+    double seconds = 0;
+    for (int part = 0; part < rates.length; part++) {
+      long from = large.count() * part / rates.length;
+      long count = large.count() * (part + 1) / rates.length - from;
+      SplittableRandom random = server.random();
+      Work puts =
+          new BatchWrites(
+              large, count, key -> BatchWrites.put(large.item(Items.key(from + key), random)));
+      double taken = server.finish(puts, Server.CONNECTIONS, Optional.empty()).windowSeconds();
+      seconds += taken;
+      rates[part] = count / taken;
+      sheet.say("%d items, %.0f/s".formatted(from + count, rates[part]));
+    }
+    StoreWatch.Summary store = watch.end();
+    server.requireCount(large.table(), large.count());
+    rounds.rest(sheet);
+    sheet.ratio("fill: rate of the last tenth against the first", rates[9], rates[0]);
+    sheet.add("fill: first tenth, items/s", 0, rates[0]);
+    sheet.add("fill: last tenth, items/s", 0, rates[9]);
+    sheet.add("fill: duration, s", 1, seconds);
+    sheet.add("fill: stalled, s", 1, store.stallSeconds());
+    sheet.add(
+        "fill: write amplification",
+        1,
+        (server.use.diskBytesWritten() - writtenBefore) / large.count() / large.itemBytes());
+  }
+
+  /** Otherwise the first tenth would be slow because of the JIT compiler. */
+  private void warmUpBatches(Server server) throws IOException, InterruptedException {
+    Items scratch = new Items("scratch", 10_000, large.itemBytes());
+    server.create(scratch.table());
+    server.saturated(
+        BatchWrites.overwrite(scratch, server.random()), Server.CONNECTIONS, rounds.warmUp(1));
+    server.call("DeleteTable", "{\"TableName\":\"" + scratch.table() + "\"}");
+  }
+
+  private void prepareTenth(Server server, Sheet sheet) throws IOException, InterruptedException {
+    sheet.say("filling a second server with a tenth");
+    Server second = rounds.companion(server);
+    warmUpBatches(second);
+    second.fill(tenth);
+    warmUp(server, large);
+    warmUp(second, tenth);
+  }
+
+  private void warmUp(Server server, Items items) throws IOException, InterruptedException {
+    server.paced(items.puts(server.random()), 4 * RATE, Server.CONNECTIONS, rounds.warmUp(2));
+    server.paced(items.gets(server.random()), 4 * RATE, Server.CONNECTIONS, rounds.warmUp(2));
+  }
+
+  private void measure(Server server, Sheet sheet) throws IOException, InterruptedException {
+    Server second = rounds.companion(server);
+    double diskBefore = server.use.diskBytesRead();
+    double filesBefore = server.use.fileBytesRead();
+    BenchmarkReport gets = paced(server, large.gets(server.random()));
+    // The counters also cover the settling time before the window.
+    double requests = gets.succeeded() + RATE * gets.settings().pace().warmUp().toNanos() / 1e9;
+    double fromDisk = (server.use.diskBytesRead() - diskBefore) / requests;
+    double fromFiles = (server.use.fileBytesRead() - filesBefore) / requests;
+    compare(sheet, "get", gets, paced(second, tenth.gets(second.random())));
+    sheet.add("read from disk per get, KiB", 1, fromDisk / 1024);
+    sheet.add("read from disk or page cache per get, KiB", 1, fromFiles / 1024);
+    if (rounds.settings().large().directReads()) {
+      checkDirect(sheet, fromDisk, fromFiles);
+    }
+    BenchmarkReport puts = paced(server, large.puts(server.random()));
+    rounds.rest(sheet);
+    compare(sheet, "put", puts, paced(second, tenth.puts(second.random())));
+  }
+
+  /** An older build ignores the switch, and would seem to read nothing from disk. */
+  static void checkDirect(Sheet sheet, double fromDisk, double fromFiles) {
+    if (Double.isNaN(fromDisk)) {
+      sheet.problem("--direct-reads cannot be verified without /proc/PID/io");
+    } else if (fromFiles >= COLD_BYTES_MIN && fromDisk < fromFiles / 2) {
+      sheet.problem("the page cache served reads in spite of --direct-reads");
+    }
+  }
+
+  private BenchmarkReport paced(Server server, CheckedCalls calls)
+      throws IOException, InterruptedException {
+    return server.paced(calls, RATE, Server.CONNECTIONS, rounds.duration());
+  }
+
+  private static void compare(
+      Sheet sheet, String operation, BenchmarkReport large, BenchmarkReport tenth) {
+    long p99 = sheet.latency(large).p99();
+    long tenthP99 = sheet.latency(tenth).p99();
+    sheet.ratio(operation + " p99 against a tenth", (double) p99, (double) tenthP99);
+    sheet.millis(operation + " p99", p99);
+    sheet.millis(operation + " p99 of a tenth", tenthP99);
+    sheet.millis(operation + " p50", large.latency().p50());
+  }
+}
