@@ -263,7 +263,7 @@ public final class Engine implements Database {
       case DescribeStreamRequest describe ->
           reads.ask(ReadFlow.FIGURES, callback, _ -> streams.describe(describe));
       case GetShardIteratorRequest asked when asked.timestampMillis() != null ->
-          reads.run(ReadFlow.STREAMS, callback, steps -> streams.iterator(asked, steps));
+          reads.run(ReadFlow.STREAMS, callback, steps -> streams.iteratorAtTime(asked, steps));
       case GetShardIteratorRequest asked ->
           reads.ask(ReadFlow.FIGURES, callback, _ -> streams.iterator(asked));
       case GetRecordsRequest asked ->

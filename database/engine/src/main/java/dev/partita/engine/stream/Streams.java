@@ -14,7 +14,6 @@ import dev.partita.model.api.GetShardIteratorRequest;
 import dev.partita.model.api.GetShardIteratorResponse;
 import dev.partita.model.api.ListStreamsRequest;
 import dev.partita.model.api.ListStreamsResponse;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -65,30 +64,19 @@ public final class Streams {
     return descriptions.describe(request);
   }
 
-  /**
-   * GetShardIterator.
-   *
-   * @param steps required for a request with a timestamp, which may read the disk
-   */
-  public CompletableFuture<GetShardIteratorResponse> iterator(
-      GetShardIteratorRequest request, @Nullable ReadSteps steps) {
-    long now = serviceClock.wallMillis();
-    CompletableFuture<ShardIterator> position =
-        request.timestampMillis() == null
-            ? positions.find(request, now)
-            : positions.findTime(request, now, Objects.requireNonNull(steps));
-    return position.thenApply(found -> new GetShardIteratorResponse(seal.seal(found)));
-  }
-
   /** GetShardIterator without a timestamp. */
   public CompletableFuture<GetShardIteratorResponse> iterator(GetShardIteratorRequest request) {
-    return iterator(request, null);
+    return positions
+        .find(request, serviceClock.wallMillis())
+        .thenApply(found -> new GetShardIteratorResponse(seal.seal(found)));
   }
 
-  /** The released name of {@link #iterator(GetShardIteratorRequest, ReadSteps)}. */
+  /** GetShardIterator with a timestamp. May read the disk. */
   public CompletableFuture<GetShardIteratorResponse> iteratorAtTime(
       GetShardIteratorRequest request, ReadSteps steps) {
-    return iterator(request, steps);
+    return positions
+        .findTime(request, serviceClock.wallMillis(), steps)
+        .thenApply(found -> new GetShardIteratorResponse(seal.seal(found)));
   }
 
   /** The stream from which an iterator reads; null if there is no such iterator. */
