@@ -46,6 +46,7 @@ record ExportFolder(Path folder, JsonTree summary) {
 
   private static List<JsonTree> parse(Path manifest) throws IOException {
     String text = TextReader.readAll(manifest, null, MANIFEST_CHARS_MAX);
+    ExportChecksums.checkManifest(manifest);
     try {
       return JsonTree.parseAll(text.getBytes(StandardCharsets.UTF_8));
     } catch (JsonProcessingException | NumberFormatException invalid) {
@@ -53,7 +54,9 @@ record ExportFolder(Path folder, JsonTree summary) {
     }
   }
 
-  /** The data files. A full export has them in its folder, an incremental one beside it. */
+  /**
+   * The verified data files. A full export has them in its folder, an incremental one beside it.
+   */
   List<ItemSource> sources() throws IOException {
     Path manifest = folder.resolve(FILES);
     List<ItemSource> sources = new ArrayList<>();
@@ -71,6 +74,10 @@ record ExportFolder(Path folder, JsonTree summary) {
               .findFirst()
               .orElseThrow(
                   () -> new IOException(manifest + " lists " + key + ", which is missing"));
+      // The checksum does not apply to a file that the user has decompressed.
+      if (entry.get("md5Checksum").value() instanceof String md5 && file.endsWith(name)) {
+        ExportChecksums.check(file, md5, manifest);
+      }
       sources.add(new ItemSource(file, /* isListed= */ true, itemCount(entry)));
     }
     long listed = sources.stream().mapToLong(source -> source.records().orElse(0)).sum();

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -234,6 +236,39 @@ class ForeignItemsTest extends TransferFixture {
     imports(1, table, write("running/_started", "").getParent());
     assertPrinted("unfinished export");
     assertEquals(Set.of("a", "b"), items(table).keySet());
+  }
+
+  @Test
+  void anExportIsCheckedAgainstItsChecksumsBeforeAnythingIsWritten() throws Exception {
+    String table = create("altered");
+    Path first = export(1, change("a", "NewImage"));
+    Path second = export(2, change("b", "NewImage"));
+    Path data = directory.resolve("AWSDynamoDB/data/7");
+    String entry = "{'md5Checksum':'" + md5(data) + "','dataFileS3Key':'data/7%s'}";
+    Path manifest = write(second + "/manifest-files.json", entry.formatted(""));
+    Path summary = second.resolve("manifest-summary.json");
+    write(second + "/manifest-files.md5", md5(manifest));
+    write(second + "/manifest-summary.md5", md5(summary) + "\r\n");
+    for (Path file : List.of(data, manifest, summary)) {
+      String intact = Files.readString(file);
+      Files.writeString(file, intact + " ");
+      imports(1, table, first, second);
+      assertPrinted(file.getFileName() + " does not match its MD5");
+      Files.writeString(file, intact);
+    }
+    assertEquals(Map.of(), items(table));
+    imports(0, table, first, second);
+
+    // The checksum is that of the compressed file.
+    write(second + "/manifest-files.md5", md5(write(manifest.toString(), entry.formatted(".gz"))));
+    Files.writeString(data, Files.readString(data).replace("\"b\"", "\"c\""));
+    imports(0, table, second);
+    assertEquals(Set.of("a", "b", "c"), items(table).keySet());
+  }
+
+  private static String md5(Path file) throws Exception {
+    return Base64.getEncoder()
+        .encodeToString(MessageDigest.getInstance("MD5").digest(Files.readAllBytes(file)));
   }
 
   @Test
