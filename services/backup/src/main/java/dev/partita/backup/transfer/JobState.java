@@ -40,6 +40,13 @@ public record JobState(
             outcome);
   }
 
+  /** The state of a running job that has met a failure; unchanged if that is null. */
+  public JobState failing(@Nullable Failure cause) {
+    return hasEnded() || cause == null
+        ? this
+        : new JobState(id, tableName, tableId, tableUuid, startedMillis, 0, cause);
+  }
+
   public String status() {
     if (!hasEnded()) {
       return "IN_PROGRESS";
@@ -53,7 +60,7 @@ public record JobState(
   }
 
   public AnswerMembers addFailure(AnswerMembers members) {
-    return failure == null
+    return failure == null || !hasEnded()
         ? members
         : members.add("FailureCode", failure.code()).add("FailureMessage", failure.message());
   }

@@ -176,6 +176,10 @@ public final class BulkOperations extends TransferJobs<BulkJob> {
 
   @Override
   public void run(BulkJob job) throws IOException {
+    Failure failure = job.state().failure();
+    if (failure != null) {
+      throw failure.exception();
+    }
     LoadProgress progress = job.progress();
     if (progress.listing() == null
         && Math.abs(now() - job.state().startedMillis()) < START_DELAY_MILLIS) {
@@ -202,14 +206,20 @@ public final class BulkOperations extends TransferJobs<BulkJob> {
     return table;
   }
 
-  BulkJob checkpoint(BulkJob job, LoadProgress progress, BulkJob.Written written)
+  /** Stores the progress, and any failure, with which the next run ends the job. */
+  BulkJob checkpoint(
+      BulkJob job, LoadProgress progress, BulkJob.Written written, @Nullable Failure failure)
       throws IOException {
     return update(
         job,
         present -> {
           present.checkCurrent(present.progress(), job.progress());
           return new BulkJob(
-              present.state(), present.request(), progress, written, present.cancelled());
+              present.state().failing(failure),
+              present.request(),
+              progress,
+              written,
+              present.cancelled());
         });
   }
 

@@ -3,6 +3,7 @@ package dev.partita.backup.transfer.bulk;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.transfer.Failure;
 import dev.partita.backup.transfer.FileFormat;
 import dev.partita.backup.transfer.JobCaller;
 import dev.partita.backup.transfer.load.LoadProgress;
@@ -58,6 +59,9 @@ final class BulkTarget implements LoadTarget {
   private double estimatedUnits;
   private double consumedUnits;
   private long burstNanos;
+
+  /** Ends the job at the next checkpoint, which accounts for the writes in flight. */
+  private @Nullable Failure failure;
 
   BulkTarget(BulkOperations operations, BackupService service, BulkJob job, TableDescriptor table)
       throws IOException {
@@ -130,8 +134,8 @@ final class BulkTarget implements LoadTarget {
 
   private void written(Pending write, Outcome outcome) throws IOException {
     if (outcome instanceof Outcome.Refused rejection) {
-      if (rejection.error().type() != ErrorType.VALIDATION) {
-        throw new ApiException(rejection.error());
+      if (rejection.error().type() != ErrorType.VALIDATION && failure == null) {
+        failure = Failure.of(new ApiException(rejection.error()));
       }
       refused++;
       rejected(write.origin, rejection.error().message(), write.item);
@@ -197,7 +201,12 @@ final class BulkTarget implements LoadTarget {
             refused,
             errors.flush(),
             unmetConditions.flush());
-    job = operations.checkpoint(job, progress, written);
+    failure = failure != null ? failure : errors.failure();
+    failure = failure != null ? failure : unmetConditions.failure();
+    job = operations.checkpoint(job, progress, written, failure);
+    if (failure != null) {
+      return false;
+    }
     if (!progress.hasFinished()) {
       authorize();
     }

@@ -3,6 +3,8 @@ package dev.partita.backup.transfer.bulk;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
+import dev.partita.backup.transfer.Failure;
 import dev.partita.backup.transfer.OutputBuffer;
 import dev.partita.itemfile.FileRecord;
 import dev.partita.model.Item;
@@ -23,6 +25,7 @@ final class ReportFiles {
   private final boolean enabled;
   private final OutputBuffer lines = new OutputBuffer(1024);
   private int files;
+  private @Nullable Failure failure;
 
   ReportFiles(ObjectStore store, String folder, boolean enabled, int files) {
     this.store = store;
@@ -39,7 +42,7 @@ final class ReportFiles {
       @Nullable Item newImage,
       @Nullable Item oldImage)
       throws IOException {
-    if (!enabled) {
+    if (!enabled || failure != null) {
       return;
     }
     try (JsonGenerator json = JSON.createGenerator(lines)) {
@@ -80,10 +83,19 @@ final class ReportFiles {
       try (OutputStream out = new GZIPOutputStream(file)) {
         out.write(lines.array(), 0, lines.size());
       }
-      file.upload(store, String.format(Locale.ROOT, "%s/output-%05d.json.gz", folder, files));
-      files++;
+      try {
+        file.upload(store, String.format(Locale.ROOT, "%s/output-%05d.json.gz", folder, files));
+        files++;
+      } catch (ObjectStoreException rejected) {
+        failure = Failure.of(rejected);
+      }
       lines.clear();
     }
     return files;
+  }
+
+  /** Why the store rejected a file, after which lines are dropped; null if it rejected none. */
+  @Nullable Failure failure() {
+    return failure;
   }
 }

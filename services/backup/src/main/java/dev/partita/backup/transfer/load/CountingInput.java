@@ -8,6 +8,7 @@ import java.io.InputStream;
 /** Counts the bytes read from an object. */
 final class CountingInput extends FilterInputStream {
   private long count;
+  private boolean failed;
 
   CountingInput(InputStream in) {
     super(in);
@@ -17,18 +18,27 @@ final class CountingInput extends FilterInputStream {
     return count;
   }
 
+  /** Whether the object could not be read. */
+  boolean hasFailed() {
+    return failed;
+  }
+
   @Override
   public int read() throws IOException {
-    int value = in.read();
-    count += value < 0 ? 0 : 1;
-    return value;
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
   }
 
   @Override
   public int read(byte[] target, int offset, int length) throws IOException {
     Blocking.checkInterrupt();
-    int read = in.read(target, offset, length);
-    count += Math.max(0, read);
-    return read;
+    try {
+      int read = in.read(target, offset, length);
+      count += Math.max(0, read);
+      return read;
+    } catch (IOException failure) {
+      failed = true;
+      throw failure;
+    }
   }
 }

@@ -2,7 +2,6 @@ package dev.partita.backup.transfer.load;
 
 import dev.partita.backup.BackupService;
 import dev.partita.backup.store.ObjectStore;
-import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.transfer.JobCaller;
 import dev.partita.backup.transfer.JobState;
 import dev.partita.backup.transfer.TimeSlice;
@@ -125,8 +124,8 @@ public final class LoadPass {
             continue;
           }
           process(new Origin(entry.key(), index - 1), record);
+          current = new Amount(index, stored.count(), reader.bytesRead());
           if (isCheckpointDue()) {
-            current = new Amount(index, stored.count(), reader.bytesRead());
             checkpoint();
             if (stopped) {
               return;
@@ -147,16 +146,22 @@ public final class LoadPass {
             new Amount(index + 1, stored.count(), reader.bytesRead()),
             new ObjectResult(index, false));
       }
+    } catch (IOException failure) {
+      // After a failure of the target, it is unknown which records were written.
+      if (stored.hasFailed()) {
+        checkpoint();
+      }
+      throw failure;
     }
   }
 
   private InputStream open(ObjectStore.Entry entry) throws IOException {
     try {
       return store.open(entry);
-    } catch (ObjectStoreException permanent) {
-      // The job fails, and reports its last checkpoint.
+    } catch (IOException failure) {
+      // A job that fails reports its last checkpoint.
       checkpoint();
-      throw permanent;
+      throw failure;
     }
   }
 
