@@ -19,10 +19,15 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The master keys, one on a line in base64 or hexadecimal. The last is the newest. */
 public final class KeyFile {
   private static final int BYTES_MAX = 16 << 10;
+
+  /** The comment that {@link #line} writes. */
+  private static final Pattern ID_COMMENT = Pattern.compile("# key ([0-9a-f]{16})\\b");
 
   private KeyFile() {}
 
@@ -66,6 +71,14 @@ public final class KeyFile {
         keys.add(new Secret(HexFormat.of().parseHex(key)));
       } else if (!key.isEmpty()) {
         throw unusable(file, "is invalid: line " + number + " is not 32 bytes in base64 or hex");
+      }
+      Matcher comment = ID_COMMENT.matcher(line);
+      if (!key.isEmpty() && comment.find() && !comment.group(1).equals(keys.getLast().id())) {
+        // A mistyped key would encrypt backups that the operator's copy cannot restore.
+        throw unusable(
+            file,
+            "is invalid: line %d is not key %s, as its comment says; copy it again"
+                .formatted(number, comment.group(1)));
       }
     }
     if (keys.isEmpty()) {

@@ -67,6 +67,18 @@ class KeyFileTest {
   }
 
   @Test
+  void aMistypedKeyIsFoundByTheIdInItsComment() throws IOException {
+    Path file = directory.resolve("key");
+    String id = KeyFile.create(file);
+    String line = Files.readString(file);
+    Files.writeString(file, (line.startsWith("A") ? "B" : "A") + line.substring(1));
+    assertEquals(
+        "archive-key-file %s is invalid: line 1 is not key %s, as its comment says; copy it again"
+            .formatted(file, id),
+        assertThrows(IOException.class, () -> KeyFile.ids(file)).getMessage());
+  }
+
+  @Test
   void aDamagedLineIsNeitherSkippedNorQuoted() {
     Random random = new Random(Long.getLong("partita.seed", 1));
     for (int round = 0; round < 500; round++) {
