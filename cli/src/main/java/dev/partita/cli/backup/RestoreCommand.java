@@ -146,7 +146,7 @@ final class RestoreCommand extends BackupSubcommand {
     plan.get("Steps")
         .elements()
         .forEach(step -> steps.put(target == null ? step.get("TableName").text() : target, step));
-    if (steps.isEmpty()) {
+    if (steps.isEmpty() && plan.get("Problems").elements().isEmpty()) {
       session.fail(
           "the object store has no tables of another database; check the server's object-store"
               + " and archive-bucket, or restore by id");
@@ -155,7 +155,7 @@ final class RestoreCommand extends BackupSubcommand {
           session.print(
               "%s: would restore archive %s as of %s"
                   .formatted(table, step.get("Id").text(), RestoreRun.asOf(step))));
-    } else {
+    } else if (!steps.isEmpty()) {
       new RestoreRun(session, steps, /* exactTime= */ !all).run();
     }
   }

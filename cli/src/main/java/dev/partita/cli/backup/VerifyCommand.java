@@ -37,7 +37,8 @@ final class VerifyCommand extends BackupSubcommand {
       session.reportProblems(stored);
     }
     if (archives.isEmpty()) {
-      session.fail("the object store has no archive" + (id == null ? "s" : " " + id));
+      String state = session.exitCode() == 0 ? "" : "readable ";
+      session.fail("the object store has no " + state + "archive" + (id == null ? "s" : " " + id));
     }
     long total = archives.stream().mapToLong(each -> number(each, "Bytes")).sum();
     long done = 0;

@@ -187,7 +187,7 @@ final class BackupReports {
 
   /** The restores of a disaster recovery. A refusal has no steps, and lists the databases. */
   Map<String, ?> planAll(@Nullable String wanted) throws IOException {
-    BackupAdmin.Stored stored = admin.stored();
+    BackupAdmin.Stored stored = admin.stored(wanted);
     List<StoredDatabase> databases = databases(stored);
     List<String> problems = new ArrayList<>(stored.problems());
     StoredDatabase database;
@@ -204,6 +204,10 @@ final class BackupReports {
           databases.stream().map(this::describe).toList());
     }
     if (database == null) {
+      return Map.of("Steps", List.of(), "Problems", problems);
+    }
+    if (database.problem() != null && database.archives().isEmpty()) {
+      problems.add(database.problem());
       return Map.of("Steps", List.of(), "Problems", problems);
     }
     Databases.Contents contents =

@@ -2,20 +2,24 @@ package dev.partita.backup;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.encryption.ArchiveEncryption;
 import dev.partita.backup.encryption.EncryptionSettings;
 import dev.partita.backup.encryption.KeyFile;
 import dev.partita.backup.encryption.Rotation;
+import dev.partita.backup.store.FolderStores;
 import dev.partita.backup.store.MemoryStore;
 import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.store.ObjectStores;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -146,8 +150,54 @@ class ArchiveKeysTest {
     node(database, file).start();
     MemoryBackups.await(() ->
         !database.service.engine().systemTable().read("archive-keys", " ", "~").join().isEmpty());
+    database.skip(Duration.ofSeconds(10));
     assertRefused("archive-key-file is not set", () -> put(leader, "a"));
     read(file, "plain");
+  }
+
+  @Test
+  void plainUploadsShareOneReadOfTheSystemTable() throws IOException {
+    ArchiveEncryption leader = node(database, null);
+    put(leader, "first");
+    database.hooks.put("read archive-keys", () -> {});
+    put(leader, "second");
+    assertTrue(database.hooks.containsKey("read archive-keys"));
+  }
+
+  @Test
+  void aNewLeadershipOrArchiveNoticesEncryptionAtOnce() throws IOException {
+    ArchiveEncryption reelected = node(database, null);
+    ArchiveEncryption starting = node(database, null);
+    put(reelected, "a");
+    put(starting, "a");
+    put(node(database, file), "a");
+    assertRefused("archive-key-file is not set", starting::checkWritable);
+    database.failOver();
+    assertRefused("archive-key-file is not set", () -> put(reelected, "a"));
+  }
+
+  @Test
+  void aRestoreWithoutTheKeyIsRefusedBeforeItStarts() throws Exception {
+    String backup = "{'TableName':'orders','BackupName':'backup'}";
+    assertEquals(200, database.send("CreateBackup", backup).status());
+    MemoryBackups.await(() -> database.table().derived().subscriptions().isEmpty());
+    Manifest archive = database.service.archives().list(_ -> true).getFirst();
+    String restore = "{'BackupArn':'" + archive.backupArn() + "','TargetTableName':'%s'}";
+    ObjectStore folder =
+        new FolderStores(directory, true, "archive", "", _ -> 0, database.node.clock).archive();
+    put(node(database, file), "a");
+    assertEquals(200, database.send("RestoreTableFromBackup", restore.formatted("plain")).status());
+    MemoryBackups.await(() -> database.node.catalog().find("plain").servesItems());
+
+    String manifest = "manifests/" + archive.id() + "/999999999999-0123456789abcdef";
+    put(node(database, file), manifest);
+    for (Map.Entry<String, byte[]> object : bucket.objects.entrySet()) {
+      folder.put(object.getKey(), object.getValue(), object.getValue().length);
+    }
+    byte[] refusal = database.send("RestoreTableFromBackup", restore.formatted("locked")).body();
+    String message = new String(refusal, StandardCharsets.UTF_8);
+    assertTrue(message.contains("needs key " + first), message);
+    assertNull(database.node.catalog().find("locked"));
   }
 
   @Test

@@ -69,7 +69,7 @@ public final class Databases {
   }
 
   /** The ids of the databases that have a record. */
-  List<String> list() throws IOException {
+  public List<String> list() throws IOException {
     return ArchiveFiles.list(stores.archive(), PREFIX).stream()
         .map(key -> key.substring(PREFIX.length()))
         .filter(ID.asMatchPredicate())

@@ -1,11 +1,13 @@
 package dev.partita.backup.encryption;
 
+import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.DurationHistogram.Bucket;
 import dev.partita.engine.metadata.TableCatalog;
@@ -29,7 +31,7 @@ public final class ArchiveEncryption implements ObjectStores {
   public ArchiveEncryption(EngineAccess engine, ObjectStores stores, EncryptionSettings settings) {
     this.engine = engine;
     this.stores = stores;
-    this.keys = new DatabaseKeys(engine, stores.archive(), settings.keyFile());
+    this.keys = new DatabaseKeys(engine, stores, settings.keyFile());
     this.archive = new EncryptedStore(stores.archive(), keys, settings.rejectsPlain());
     this.announcer = settings.keyFile() == null ? null : new Workers("archive-key", 1);
   }
@@ -57,6 +59,19 @@ public final class ArchiveEncryption implements ObjectStores {
   public void checkWritable() throws IOException {
     keys.invalidate();
     keys.check();
+  }
+
+  /**
+   * Fails, naming the key, if this node lacks the key of both the database and the archive. Blocks,
+   * but needs the store only if the node lacks the former.
+   */
+  public void checkReadable(ArchiveFiles files) throws IOException {
+    try {
+      keys.check();
+    } catch (ObjectStoreException wrongKey) {
+      // The archive may be a plain one, or another database's.
+      var _ = files.readManifest();
+    }
   }
 
   /** Makes the next access use the key file and the wrapped keys as they are now. */

@@ -1,8 +1,11 @@
 package dev.partita.backup.encryption;
 
+import dev.partita.backup.disaster.Databases;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStores;
+import dev.partita.engine.metadata.MetadataLeadership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +25,9 @@ final class DatabaseKeys implements Keys {
 
   private static final String KIND = "archive-keys";
 
-  /** Bounds how long a rotation, a changed key file or a lost wrapped key goes unnoticed. */
+  /**
+   * Bounds how long a first key, a rotation, a changed file or a lost wrapped key goes unnoticed.
+   */
   private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final int CACHED_MAX = 1_024;
@@ -35,16 +40,22 @@ final class DatabaseKeys implements Keys {
 
   private record Cached(Secret key, long nanos) {}
 
+  /** When it was found that the database does not encrypt. */
+  private record Plain(MetadataLeadership leadership, long nanos) {}
+
   private final EngineAccess engine;
   private final ObjectStore store;
+  private final Databases databases;
   private final @Nullable Path file;
   private final Records<Ring> records;
   private final Map<String, Cached> reading = new ConcurrentHashMap<>();
   private volatile @Nullable Cached writing;
+  private volatile @Nullable Plain plain;
 
-  DatabaseKeys(EngineAccess engine, ObjectStore store, @Nullable Path file) {
+  DatabaseKeys(EngineAccess engine, ObjectStores stores, @Nullable Path file) {
     this.engine = engine;
-    this.store = store;
+    this.store = stores.archive();
+    this.databases = new Databases(engine.systemTable(), stores);
     this.file = file;
     this.records = new Records<>(engine.systemTable(), KIND, Ring.class, _ -> 0);
   }
@@ -77,14 +88,15 @@ final class DatabaseKeys implements Keys {
 
   @Override
   public @Nullable Secret forWriting() throws IOException {
+    if (file == null) {
+      checkPlain();
+      return null;
+    }
     Cached cached = writing;
-    if (cached != null && isFresh(cached)) {
+    if (cached != null && isFresh(cached.nanos)) {
       return cached.key;
     }
     check();
-    if (file == null) {
-      return null;
-    }
     StoredKeys stored = stored();
     List<WrappedKey> keys = recorded();
     if (keys.isEmpty()) {
@@ -97,6 +109,22 @@ final class DatabaseKeys implements Keys {
     }
     writing = new Cached(key, engine.clock().monotonicNanos());
     return key;
+  }
+
+  @Override
+  public @Nullable String writer() throws IOException {
+    return databases.ownId();
+  }
+
+  /** A result ends with its leadership, because the next leader may have encrypted objects. */
+  private void checkPlain() throws IOException {
+    Plain known = plain;
+    if (known == null || known.leadership.isOver() || !isFresh(known.nanos)) {
+      Plain now =
+          new Plain(new MetadataLeadership(engine.catalog()), engine.clock().monotonicNanos());
+      check();
+      plain = now;
+    }
   }
 
   private List<WrappedKey> recorded() throws IOException {
@@ -160,7 +188,7 @@ final class DatabaseKeys implements Keys {
   @Override
   public Secret forReading(String id, String name) throws IOException {
     Cached cached = reading.get(id);
-    if (cached != null && isFresh(cached)) {
+    if (cached != null && isFresh(cached.nanos)) {
       return cached.key;
     }
     StoredKeys stored = stored();
@@ -175,12 +203,13 @@ final class DatabaseKeys implements Keys {
     return key;
   }
 
-  private boolean isFresh(Cached cached) {
-    return engine.clock().monotonicNanos() - cached.nanos < CACHE_NANOS;
+  private boolean isFresh(long nanos) {
+    return engine.clock().monotonicNanos() - nanos < CACHE_NANOS;
   }
 
   void invalidate() {
     writing = null;
+    plain = null;
     reading.clear();
   }
 }

@@ -2,6 +2,7 @@ package dev.partita.backup.encryption;
 
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +43,7 @@ final class EncryptedStore implements ObjectStore {
     if (secret == null) {
       return store.put(key, content, length);
     }
-    byte[] encrypted = Envelope.encrypt(secret, key, content, length);
+    byte[] encrypted = Envelope.encrypt(secret, keys.writer(), key, content, length);
     return store.put(key, encrypted, encrypted.length);
   }
 
@@ -60,7 +61,7 @@ final class EncryptedStore implements ObjectStore {
     int to = (int) Math.min((long) from + length, envelope.length());
     long position = Envelope.position(from);
     byte[] stored = store.read(key, position, storedBytes(position, to));
-    return envelope.decrypt(keys.forReading(envelope.keyId(), key), stored, position, from, to);
+    return envelope.decrypt(secret(envelope, key), stored, position, from, to);
   }
 
   /** The bytes from a stored position to the end of the segment with a plain offset. */
@@ -75,7 +76,15 @@ final class EncryptedStore implements ObjectStore {
       return start.length <= length ? start : Arrays.copyOf(start, length);
     }
     return envelope.decrypt(
-        keys.forReading(envelope.keyId(), key), start, 0, 0, Math.min(length, envelope.length()));
+        secret(envelope, key), start, 0, 0, Math.min(length, envelope.length()));
+  }
+
+  private Secret secret(Envelope envelope, String key) throws IOException {
+    try {
+      return keys.forReading(envelope.keyId(), key);
+    } catch (ObjectStoreException failed) {
+      throw new LockedObjectException(failed.keyProblemOrThrow(), envelope.writer());
+    }
   }
 
   private @Nullable Envelope header(String key) throws IOException {

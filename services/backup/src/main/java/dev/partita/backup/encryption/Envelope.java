@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An encrypted object: a header, then segments in AES-256-GCM whose nonce is their index. The AES
  * key derives from the header and the object's name. The salt in the header makes it unique to one
- * upload, so no nonce repeats, and a segment is valid only at its place in that upload.
+ * upload, so no nonce repeats, and a segment is valid only at its place in that upload. The salt
+ * starts with the id of the writing database, which can thus be told without the key.
  */
 final class Envelope {
   /** Small, because the JDK uses the AES instructions only after thousands of calls. */
@@ -27,7 +28,8 @@ final class Envelope {
   /** No plain object starts with a byte above 127. */
   private static final byte[] MAGIC = {(byte) 0x89, 'P', 'R', 'T', 'E', 'N', 'C', 1};
 
-  private static final int LENGTH_AT = MAGIC.length + Secret.ID_BYTES + Secret.BYTES;
+  private static final int SALT_AT = MAGIC.length + Secret.ID_BYTES;
+  private static final int LENGTH_AT = SALT_AT + Secret.BYTES;
   private static final int CHECKSUM_AT = LENGTH_AT + Integer.BYTES;
   static final int HEADER_BYTES = CHECKSUM_AT + Integer.BYTES;
   private static final int NONCE_BYTES = 12;
@@ -66,6 +68,10 @@ final class Envelope {
     return HexFormat.of().formatHex(header, MAGIC.length, MAGIC.length + Secret.ID_BYTES);
   }
 
+  String writer() {
+    return HexFormat.of().formatHex(header, SALT_AT, SALT_AT + Long.BYTES);
+  }
+
   /** The length of the plain content. */
   int length() {
     return length;
@@ -76,8 +82,13 @@ final class Envelope {
     return HEADER_BYTES + offset / SEGMENT_BYTES * (SEGMENT_BYTES + TAG_BYTES);
   }
 
-  /** Encrypts an object. Its last segment is never full, and may be empty. */
-  static byte[] encrypt(Secret key, String name, byte[] content, int length) {
+  /**
+   * Encrypts an object. Its last segment is never full, and may be empty.
+   *
+   * @param writer the id of a database; null leaves the whole salt random
+   */
+  static byte[] encrypt(
+      Secret key, @Nullable String writer, String name, byte[] content, int length) {
     byte[] header = new byte[HEADER_BYTES];
     ByteBuffer fields = ByteBuffer.wrap(header);
     fields
@@ -85,6 +96,9 @@ final class Envelope {
         .put(HexFormat.of().parseHex(key.id()))
         .put(Secret.randomBytes())
         .putInt(length);
+    if (writer != null) {
+      fields.putLong(SALT_AT, HexFormat.fromHexDigitsToLong(writer));
+    }
     fields.putInt(checksum(header));
     byte[] stored =
         Arrays.copyOf(

@@ -9,6 +9,9 @@ interface Keys {
   /** The key for a new object; null if the database does not encrypt. */
   @Nullable Secret forWriting() throws IOException;
 
+  /** The id of the database that writes; null while it has none. */
+  @Nullable String writer() throws IOException;
+
   /** The key with an id, which the object {@code name} needs. */
   Secret forReading(String id, String name) throws IOException;
 

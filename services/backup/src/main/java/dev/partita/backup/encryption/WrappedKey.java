@@ -12,7 +12,8 @@ record WrappedKey(String id, String master, byte[] content) {
     return new WrappedKey(
         key.id(),
         master.id(),
-        Envelope.encrypt(master, name(key.id(), master.id()), key.bytes(), Secret.BYTES));
+        Envelope.encrypt(
+            master, /* writer= */ null, name(key.id(), master.id()), key.bytes(), Secret.BYTES));
   }
 
   static String name(String id, String master) {

@@ -4,14 +4,18 @@ import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.ProgressReader;
+import dev.partita.backup.encryption.LockedObjectException;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.base.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** What operators need beyond the API. Usable on any node; every method blocks. */
 public final class BackupAdmin {
@@ -36,7 +40,17 @@ public final class BackupAdmin {
 
   /** Reads all manifests from the store alone, also those of other databases. */
   public Stored stored() throws IOException {
+    return stored(null);
+  }
+
+  /** The same, but for one database: archives of the others may need keys that are missing. */
+  public Stored stored(@Nullable String database) throws IOException {
     service.stores().require();
+    Set<String> others = new HashSet<>(database == null ? List.of() : service.databases().list());
+    if (!others.remove(database)) {
+      // Unnamed archives may belong to any database whose record is unreadable.
+      others.clear();
+    }
     List<Manifest> archives = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     ProgressReader progress = new ProgressReader(problems::add);
@@ -48,6 +62,10 @@ public final class BackupAdmin {
         }
       } catch (PermanentFailure unreadable) {
         problems.add(String.valueOf(unreadable.getMessage()));
+      } catch (LockedObjectException locked) {
+        if (!others.contains(locked.writer())) {
+          problems.add(locked.keyProblemOrThrow());
+        }
       } catch (ObjectStoreException rejected) {
         problems.add(rejected.keyProblemOrThrow());
       }

@@ -91,6 +91,7 @@ public final class Restores implements JobType<RestoreJob> {
           "Subscriber limit exceeded: Only 50 restore operations can be done simultaneously");
     }
     service.prepare();
+    service.encryption().checkReadable(service.archives().files(source.id()));
     long now = engine.serviceClock().wallMillis();
     TableLoad load =
         new TableLoad(

@@ -3,7 +3,7 @@ package dev.partita.backup.store;
 import java.io.IOException;
 
 /** A failure of an object store that a retry cannot fix. */
-public final class ObjectStoreException extends IOException {
+public class ObjectStoreException extends IOException {
   private static final long serialVersionUID = 1;
 
   /** Why the store rejected the request. */

@@ -28,6 +28,11 @@ class EncryptedStoreTest {
 
   private record OneKey(Secret forWriting) implements Keys {
     @Override
+    public String writer() {
+      return "0123456789abcdef";
+    }
+
+    @Override
     public Secret forReading(String id, String name) {
       assertEquals(forWriting.id(), id);
       return forWriting;

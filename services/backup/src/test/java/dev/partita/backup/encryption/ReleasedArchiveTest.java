@@ -36,6 +36,11 @@ class ReleasedArchiveTest {
           }
 
           @Override
+          public String writer() {
+            throw new AssertionError("reading must not write");
+          }
+
+          @Override
           public Secret forReading(String id, String name) throws IOException {
             return stored.find(id);
           }
