@@ -6,6 +6,7 @@ import dev.partita.model.Item;
 import dev.partita.model.ItemVisitor;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes Ion text with a version marker on each line, which the library's writer cannot do. */
 final class IonLines implements RecordWriter, ItemVisitor {
+  private static final char LAST_CONTROL = 0x9f;
+
   private final StringBuilder line = new StringBuilder();
 
   @Override
@@ -59,7 +62,21 @@ final class IonLines implements RecordWriter, ItemVisitor {
 
   @Override
   public void string(String value) {
-    separated().append(IonTextUtils.printString(value));
+    // The library would escape all characters beyond ASCII; AWS writes them as UTF-8.
+    separated().append('"');
+    try {
+      for (int index = 0; index < value.length(); index++) {
+        char next = value.charAt(index);
+        if (next > LAST_CONTROL) {
+          line.append(next);
+        } else {
+          IonTextUtils.printStringCodePoint(line, next);
+        }
+      }
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    line.append('"');
   }
 
   @Override
