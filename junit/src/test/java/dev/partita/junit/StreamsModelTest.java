@@ -19,6 +19,7 @@ import software.amazon.awssdk.services.dynamodb.model.ListStreamsRequest;
 import software.amazon.awssdk.services.dynamodb.model.ShardFilter;
 import software.amazon.awssdk.services.dynamodb.model.ShardFilterType;
 import software.amazon.awssdk.services.dynamodb.model.ShardIteratorType;
+import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /**
  * Compares the Streams model in streams.txt with the AWS SDK, which is generated from AWS's model.
@@ -45,6 +46,19 @@ class StreamsModelTest {
     assertMembers("GetShardIteratorInput", GetShardIteratorRequest.builder().build());
     assertMembers("GetRecordsInput", GetRecordsRequest.builder().build());
     assertMembers("ShardFilter", ShardFilter.builder().build());
+  }
+
+  @Test
+  void hasEveryOperationOfTheSdk() {
+    assertEquals(
+        Stream.of(DynamoDbStreamsClient.class.getMethods())
+            .filter(method -> SdkPojo.class.isAssignableFrom(method.getReturnType()))
+            .map(method -> method.getReturnType().getSimpleName().replaceFirst("Response$", ""))
+            .collect(Collectors.toSet()),
+        lines.stream()
+            .filter(line -> line[0].equals("operation") && line[2].startsWith("DynamoDBStreams"))
+            .map(line -> line[1])
+            .collect(Collectors.toSet()));
   }
 
   @Test
