@@ -57,9 +57,9 @@ public record LogBudget(
 
   /**
    * How many entries of a group's log are retained. Ratis keeps about 230 bytes of heap for each,
-   * so they take about as much as two segments.
+   * so they take about as much as two segments. Few retained bytes also mean few entries.
    */
   long keptEntries() {
-    return segmentBytes() / 128;
+    return Math.ceilDiv(Math.min(segmentBytes(), keptBytes), 128);
   }
 }

@@ -392,6 +392,7 @@ public final class RatisLog implements ReplicationLog {
       }
     }
     upkeep.tick(nowNanos);
+    repair.tick(nowNanos);
   }
 
   /**

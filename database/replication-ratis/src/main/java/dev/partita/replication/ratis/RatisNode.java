@@ -253,6 +253,7 @@ public final class RatisNode implements AutoCloseable {
     RaftFiles.delete(parts.logDirectory(groupId));
     parts.directory().removeGroup(groupId);
     RaftFiles.delete(parts.path("replicas", groupId));
+    RaftFiles.delete(parts.path("incoming", groupId));
   }
 
   /** Deletes what repairs and snapshots have left of a replica that was {@link #remove}d. */

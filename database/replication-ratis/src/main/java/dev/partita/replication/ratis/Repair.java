@@ -5,6 +5,7 @@ import dev.partita.replication.ratis.integrity.LogCheck;
 import dev.partita.replication.ratis.integrity.Segment;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StorageException;
+import dev.partita.storage.StoreClosedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +40,8 @@ final class Repair {
   private static final long RETRY_MILLIS_MAX = 8_000;
   private static final long REPORT_NANOS = 60_000_000_000L;
   private static final Duration CLOSE_MAX = Duration.ofSeconds(60);
+  private static final long CAUGHT_UP_MILLIS = 5_000;
+  private static final long FETCHED_IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
   private static final long NONE = Long.MIN_VALUE;
 
   private final NodeParts node;
@@ -47,6 +50,7 @@ final class Repair {
   private final RaftSeat seat;
   private final RatisLog log;
   private final Replacement replacement;
+  private final FetchedFiles fetched;
   private final AtomicLong repairs = new AtomicLong();
 
   private volatile @Nullable Fault fault;
@@ -55,6 +59,8 @@ final class Repair {
   private volatile long neededIndex = NONE;
 
   private volatile @Nullable Thread worker;
+  private volatile long idleSinceNanos;
+  private volatile boolean isDiscardDue;
 
   /** The oldest snapshot that can rebuild the fenced replica without a quorum. */
   private volatile long sufficientIndex = NONE;
@@ -76,6 +82,8 @@ final class Repair {
     this.seat = seat;
     this.log = log;
     this.replacement = new Replacement(node, groupId, seat, log, store.directory());
+    this.fetched = new FetchedFiles(node, groupId);
+    this.idleSinceNanos = node.clock().monotonicNanos();
   }
 
   @Nullable Fault fault() {
@@ -158,6 +166,23 @@ final class Repair {
     start();
   }
 
+  /**
+   * Has the fetched files discarded once the replica has caught up. Until then, it may turn out to
+   * need a newer snapshot, most of which they contain.
+   */
+  void tick(long nowNanos) {
+    if (fetched.exists()
+        && worker == null
+        && (log.millisBehind() < CAUGHT_UP_MILLIS
+            || node.diskSpace().isLow()
+            || nowNanos - idleSinceNanos > FETCHED_IDLE_NANOS_MAX)) {
+      synchronized (this) {
+        isDiscardDue = worker == null;
+        start();
+      }
+    }
+  }
+
   private void start() {
     if (worker == null && !log.isClosed()) {
       worker = Thread.ofPlatform().daemon().name("repair-" + groupId).start(this::run);
@@ -170,12 +195,25 @@ final class Repair {
 
   private synchronized boolean continues() {
     if (!isNeeded()) {
+      idleSinceNanos = node.clock().monotonicNanos();
       worker = null;
     }
     return worker != null;
   }
 
+  private void discardIfDue() {
+    try {
+      if (isDiscardDue && !isNeeded()) {
+        fetched.discard();
+      }
+    } catch (StorageException failed) {
+      LOGGER.warn("group {}: failed to delete fetched files: {}", groupId, failed.getMessage());
+    }
+    isDiscardDue = false;
+  }
+
   private void run() {
+    discardIfDue();
     nextReportNanos = node.clock().monotonicNanos();
     long pauseMillis = RETRY_MILLIS;
     while (continues()) {
@@ -207,6 +245,7 @@ final class Repair {
     if (!Objects.equals(found, attempted)) {
       attempted = found;
       barrierIndex = NONE;
+      fetched.distrust();
     }
     if (found != null && seat.isTaken()) {
       log.newHandOver().abdicate();
@@ -219,6 +258,9 @@ final class Repair {
           });
     }
     replacement.cleanUp();
+    if (node.diskSpace().isLow()) {
+      fetched.discard();
+    }
     try {
       StoreFetch.Snapshot snapshot = fetch(found);
       log.attendance().restart(() -> install(snapshot, found));
@@ -242,11 +284,18 @@ final class Repair {
       sources = List.of(answer.leader());
     }
     List<String> failures = new ArrayList<>();
-    for (Member source :
-        sources.stream().sorted(Comparator.comparing(suspects::contains)).toList()) {
+    Comparator<Member> order =
+        Comparator.comparing((Member source) -> suspects.contains(source))
+            .thenComparing(source -> !fetched.areFrom(source));
+    for (Member source : sources.stream().sorted(order).toList()) {
       try {
         return fetchFrom(source, found);
+      } catch (SnapshotPasses.OutrunException outrun) {
+        // The leader is a better source, because it holds its log back for a transfer.
+        fetched.forgetSource();
+        throw outrun;
       } catch (IOException | StorageException failed) {
+        failures.add("node " + source.id() + ": " + failed.getMessage());
         if (failed instanceof DamagedFileException) {
           LOGGER.warn(
               "group {}: rejected the snapshot of node {}: {}",
@@ -254,11 +303,19 @@ final class Repair {
               source.id(),
               failed.getMessage());
           suspects.add(source);
+        } else if (isCancelled(found)
+            || (fetched.areFrom(source) && fetched.isSourceWorthWaitingFor())) {
+          // Not blocked: the other replicas have not been asked.
+          hasSource = true;
+          break;
         }
-        failures.add("node " + source.id() + ": " + failed.getMessage());
       }
     }
     throw new IOException("no healthy replica provided a snapshot " + failures);
+  }
+
+  private boolean isCancelled(@Nullable Fault found) {
+    return !isNeeded() || !Objects.equals(found, fault);
   }
 
   private StoreFetch.Snapshot fetchFrom(Member source, @Nullable Fault found) throws IOException {
@@ -269,23 +326,40 @@ final class Repair {
       throw new IOException("interrupted", closing);
     }
     try (PeerClient client = new PeerClient(node, groupId, source)) {
-      StoreFetch fetch = new StoreFetch(node, groupId, client, () -> !isNeeded());
-      try {
-        if (fetch.lastIndex() < requiredIndex(found, fetch)) {
-          throw new IOException("its snapshot is too old");
-        }
-        hasSource = true;
-        isBlocked = false;
-        return fetch.fetch(node.path("incoming", groupId));
-      } finally {
-        fetch.release();
-      }
+      return SnapshotPasses.fetch(node, groupId, client, fetched, new Need(found));
     } finally {
       node.copySlots().release();
     }
   }
 
-  private long requiredIndex(@Nullable Fault found, StoreFetch fetch) throws IOException {
+  /** What the attempt to repair {@code found} needs of a snapshot. */
+  private final class Need implements SnapshotPasses.Need {
+    private final @Nullable Fault found;
+
+    Need(@Nullable Fault found) {
+      this.found = found;
+    }
+
+    @Override
+    public void checkCancelled() {
+      if (isCancelled(found)) {
+        throw new StoreClosedException("the snapshot is no longer needed");
+      }
+    }
+
+    @Override
+    public long requiredIndex(long offeredIndex) throws IOException {
+      return Repair.this.requiredIndex(found, offeredIndex);
+    }
+
+    @Override
+    public void sourceFound() {
+      hasSource = true;
+      isBlocked = false;
+    }
+  }
+
+  private long requiredIndex(@Nullable Fault found, long offeredIndex) throws IOException {
     if (found == null) {
       return neededIndex;
     }
@@ -297,7 +371,7 @@ final class Repair {
     }
     if (barrierIndex == NONE) {
       // The first source is the leader that committed the barrier.
-      barrierIndex = fetch.lastIndex();
+      barrierIndex = offeredIndex;
     }
     return barrierIndex;
   }
@@ -309,10 +383,11 @@ final class Repair {
         fence(ofLog);
       }
     }
-    if (!Objects.equals(found, fault) || !isNeeded()) {
+    if (isCancelled(found)) {
       return;
     }
     replacement.install(snapshot, found);
+    attempted = null;
     barrierIndex = NONE;
     sufficientIndex = NONE;
     synchronized (this) {

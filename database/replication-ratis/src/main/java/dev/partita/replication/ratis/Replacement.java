@@ -134,6 +134,5 @@ final class Replacement {
       node.directory().groupDirectory(groupId);
       RaftFiles.delete(node.path("stand-ins", groupId));
     }
-    RaftFiles.delete(node.path("incoming", groupId));
   }
 }

@@ -22,7 +22,6 @@ record ReplicaStore(Replica replica, Path directory, @Nullable Fault fault) {
   static ReplicaStore open(NodeParts node, int groupId) {
     Path standIn = node.path("stand-ins", groupId);
     RaftFiles.delete(standIn);
-    RaftFiles.delete(node.path("incoming", groupId));
     try {
       return open(node, node.directory().groupDirectory(groupId), null);
     } catch (StorageException | InvariantBrokenException failed) {

@@ -2,25 +2,31 @@ package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.StoreCopy.Request;
 import dev.partita.replication.ratis.StoreCopy.StoreFile;
+import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.Directories;
-import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.WritableStore;
+import dev.partita.storage.rocksdb.CheckpointFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Downloads one snapshot from another replica and verifies it. */
-final class StoreFetch {
+/** One of the {@link SnapshotPasses}: downloads what is missing of one snapshot and verifies it. */
+final class StoreFetch implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(StoreFetch.class);
 
   /** Creating a snapshot flushes the source's store. */
@@ -34,62 +40,122 @@ final class StoreFetch {
   private final NodeParts node;
   private final int groupId;
   private final PeerClient source;
-  private final BooleanSupplier isCancelled;
+  private final FetchedFiles files;
+  private final SnapshotPasses.Need need;
+  private final Path target;
   private final StoreCopy copy;
-  private final long totalBytes;
-  private long doneBytes;
+
+  /** The positions in the snapshot of the data files to download. */
+  private final List<Integer> missing = new ArrayList<>();
+
+  private Map<String, String> ids = Map.of();
+  private long missingBytes;
+  private long fetchedBytes;
   private long reportedAtNanos;
 
   /** A verified store in {@code directory} that contains the log through {@code last}. */
   record Snapshot(Path directory, TermIndex last, RaftConfigurationProto members, Member source) {}
 
-  /** Has {@code source} create a snapshot. Call {@link #release} afterwards. */
-  StoreFetch(NodeParts node, int groupId, PeerClient source, BooleanSupplier isCancelled)
+  /** Has {@code source} create a snapshot. */
+  StoreFetch(
+      NodeParts node, int groupId, PeerClient source, FetchedFiles files, SnapshotPasses.Need need)
       throws IOException {
     this.node = node;
     this.groupId = groupId;
     this.source = source;
-    this.isCancelled = isCancelled;
-    // Fails sooner than the next request if the peer is down.
-    source.configuration();
+    this.files = files;
+    this.need = need;
+    need.checkCancelled();
+    this.target = files.newStore();
     this.copy = StoreCopy.decode(source.ask(new Request.Make().encode(), CREATE_TIMEOUT));
-    this.totalBytes = copy.files().stream().mapToLong(StoreFile::size).sum();
     this.reportedAtNanos = node.clock().monotonicNanos();
   }
 
-  /** The snapshot contains at least the entries through this index. */
-  long lastIndex() {
-    return copy.lastIndex();
+  /** Whether the replica could not continue from this snapshot. */
+  boolean isOutdated() throws IOException {
+    return copy.lastIndex() < need.requiredIndex(copy.lastIndex());
+  }
+
+  long totalBytes() {
+    return copy.files().stream().mapToLong(StoreFile::size).sum();
+  }
+
+  /** How many of the missing bytes have arrived. */
+  long fetchedBytes() {
+    return fetchedBytes;
   }
 
   /**
-   * Downloads the snapshot into {@code target} and forces it to disk.
+   * Downloads the MANIFEST, which identifies the data files, and discards fetched files that are
+   * not among them.
    *
-   * @throws DamagedFileException if it fails verification
+   * @return the bytes of the data files that are missing
    */
-  Snapshot fetch(Path target) throws IOException {
-    RaftConfigurationProto members = source.configuration();
-    LOGGER.info(
-        "group {}: fetching a snapshot of {} MiB from node {}",
-        groupId,
-        totalBytes >> 20,
-        source.peer().id());
-    Directories.deleteTree(target);
-    Directories.createDurably(target);
+  long prepare() throws IOException {
     for (int number = 0; number < copy.files().size(); number++) {
-      String name = copy.files().get(number).name();
-      if (!name.matches("[A-Za-z0-9_-]+(\\.[a-z]+)?")) {
+      if (!name(number).matches("[A-Za-z0-9_-]+(\\.[a-z]+)?")) {
         throw new IOException("the snapshot contains an invalid file name");
       }
-      download(number, target.resolve(name));
+      if (CheckpointFiles.isDataFile(name(number))) {
+        missing.add(number);
+      } else {
+        download(number, 1);
+      }
     }
-    return new Snapshot(target, verify(target), members, source.peer());
+    ids = CheckpointFiles.ids(target);
+    if (!Set.copyOf(missing.stream().map(this::name).toList()).containsAll(ids.keySet())) {
+      throw new DamagedFileException(target.toString(), 0, "a data file is missing", null);
+    }
+    files.retain(Set.copyOf(ids.values()), source.peer());
+    missing.removeIf(number -> {
+      String id = ids.get(name(number));
+      return id != null && files.contains(id);
+    });
+    // Oldest first: young files are in the upper levels, which are compacted soonest.
+    missing.sort(
+        Comparator.comparingInt((Integer number) -> name(number).length())
+            .thenComparing(this::name));
+    fetchedBytes = 0;
+    missingBytes = missing.stream().mapToLong(number -> copy.files().get(number).size()).sum();
+    return missingBytes;
   }
 
-  private void download(int number, Path target) throws IOException {
+  private String name(int number) {
+    return copy.files().get(number).name();
+  }
+
+  /**
+   * Downloads the missing files, at {@code speedup} times the budget's rate.
+   *
+   * @return null if the snapshot became outdated
+   * @throws DamagedFileException if it fails verification
+   */
+  @Nullable Snapshot fetch(int speedup) throws IOException {
+    RaftConfigurationProto members = source.configuration();
+    for (int number : missing) {
+      Path file = download(number, speedup);
+      String id = ids.get(name(number));
+      if (id == null) {
+        CheckpointFiles.verify(file);
+      } else {
+        files.add(id, file);
+      }
+      if (isOutdated()) {
+        return null;
+      }
+    }
+    for (Map.Entry<String, String> file : ids.entrySet()) {
+      files.link(file.getValue(), target.resolve(file.getKey()));
+    }
+    Directories.force(target);
+    return new Snapshot(target, open(), members, source.peer());
+  }
+
+  private Path download(int number, int speedup) throws IOException {
+    Path file = target.resolve(name(number));
     long size = copy.files().get(number).size();
     try (FileChannel out =
-        FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       while (out.position() < size) {
         long start = node.clock().monotonicNanos();
         ByteString piece = read(new Request.Read(copy.id(), number, out.position()), start);
@@ -97,23 +163,26 @@ final class StoreFetch {
           throw new IOException("a file of the snapshot is truncated");
         }
         if (!node.diskSpace().admit(piece.size())) {
+          // Kept files would make the node refuse the writes of its other groups.
+          files.discard();
           throw new IOException("not enough disk space for the snapshot");
         }
-        advance("fetched", out.write(piece.asReadOnlyByteBuffer()));
-        long nanos = (long) (1e9 * piece.size() / node.budget().copyBytesPerSecond());
+        advance(out.write(piece.asReadOnlyByteBuffer()));
+        long nanos = (long) (1e9 * piece.size() / speedup / node.budget().copyBytesPerSecond());
         LockSupport.parkNanos(start + nanos - node.clock().monotonicNanos());
       }
       out.force(true);
     }
+    return file;
   }
 
   private ByteString read(Request.Read request, long startNanos) throws IOException {
     while (true) {
+      need.checkCancelled();
       try {
         return source.ask(request.encode(), READ_TIMEOUT);
       } catch (IOException failed) {
-        if (isCancelled.getAsBoolean()
-            || node.clock().monotonicNanos() - startNanos > READ_TIMEOUT.toNanos()) {
+        if (node.clock().monotonicNanos() - startNanos > READ_TIMEOUT.toNanos()) {
           throw failed;
         }
         LockSupport.parkNanos(RETRY_NANOS);
@@ -121,14 +190,15 @@ final class StoreFetch {
     }
   }
 
-  private TermIndex verify(Path target) {
-    doneBytes = 0;
+  /** Opens the store, which checks its MANIFEST, and returns its last entry. */
+  private TermIndex open() {
     try (WritableStore store = node.storeOpener().apply(target)) {
-      store.verify(bytes -> {
-        if (advance("verified", bytes)) {
-          release();
-        }
-      });
+      store.verify(ColumnFamily.META, _ -> {});
+      if (store.statistics().damagedFiles() > 0) {
+        // The file may be intact by itself, but not the one that the MANIFEST names.
+        files.discard();
+        throw new DamagedFileException(target.toString(), 0, "a data file is unreadable", null);
+      }
       TermIndex last = Replica.raftPositionOf(store).last();
       if (last.getIndex() < copy.lastIndex()) {
         throw new DamagedFileException(
@@ -138,28 +208,22 @@ final class StoreFetch {
     }
   }
 
-  /** Returns whether progress was logged. */
-  private boolean advance(String verb, long bytes) {
-    if (isCancelled.getAsBoolean()) {
-      throw new StoreClosedException("the snapshot is no longer needed");
-    }
-    doneBytes += bytes;
+  private void advance(long bytes) {
+    fetchedBytes += bytes;
     long now = node.clock().monotonicNanos();
-    if (now - reportedAtNanos < REPORT_NANOS) {
-      return false;
+    if (missingBytes > 0 && now - reportedAtNanos >= REPORT_NANOS) {
+      reportedAtNanos = now;
+      LOGGER.info(
+          "group {}: fetched {} of {} MiB of the snapshot",
+          groupId,
+          fetchedBytes >> 20,
+          missingBytes >> 20);
     }
-    reportedAtNanos = now;
-    LOGGER.info(
-        "group {}: {} {} of {} MiB of the snapshot",
-        groupId,
-        verb,
-        doneBytes >> 20,
-        totalBytes >> 20);
-    return true;
   }
 
   /** Lets the source delete the files. It retains the log after them for one more minute. */
-  void release() {
+  @Override
+  public void close() {
     try {
       source.ask(new Request.Forget(copy.id()).encode(), RELEASE_TIMEOUT);
     } catch (IOException failed) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,9 +41,11 @@ final class Manifest {
   private static final int IGNORABLE = 1 << 13;
 
   private static final int LAST_PROPERTY = 1;
+  private static final int UNIQUE_ID_PROPERTY = 12;
   private static final int KEY_TRAILER_BYTES = Long.BYTES;
 
   private final Map<Long, StoredFile> files = new HashMap<>();
+  private final Map<Long, String> uniqueIds = new HashMap<>();
   private long smallestNeededLog;
 
   /** Records that take effect only together with those that follow. */
@@ -54,6 +57,7 @@ final class Manifest {
   private static final class Edit {
     final List<Long> deleted = new ArrayList<>();
     final List<StoredFile> added = new ArrayList<>();
+    final Map<Long, String> uniqueIds = new HashMap<>();
     long smallestNeededLog;
     int family;
     int recordsToCome;
@@ -107,6 +111,8 @@ final class Manifest {
     }
     for (Edit complete : group) {
       complete.deleted.forEach(files::remove);
+      complete.deleted.forEach(uniqueIds::remove);
+      uniqueIds.putAll(complete.uniqueIds);
       for (StoredFile file : complete.added) {
         files.put(file.number(), file.ofFamily(complete.family));
       }
@@ -138,7 +144,7 @@ final class Manifest {
           number(record);
           edit.deleted.add(number(record));
         }
-        case NEW_FILE -> edit.added.add(file(record));
+        case NEW_FILE -> edit.added.add(file(record, edit));
         default -> {
           if (tag < IGNORABLE) {
             throw new IllegalArgumentException("unknown tag " + tag);
@@ -150,7 +156,7 @@ final class Manifest {
     return edit;
   }
 
-  private static StoredFile file(ByteBuffer record) {
+  private static StoredFile file(ByteBuffer record, Edit edit) {
     number(record); // level
     long number = number(record);
     number(record); // size
@@ -158,8 +164,11 @@ final class Manifest {
     Bytes last = key(bytes(record));
     number(record); // smallest sequence number
     long lastSequence = number(record);
-    while (number(record) != LAST_PROPERTY) {
-      bytes(record);
+    for (long tag = number(record); tag != LAST_PROPERTY; tag = number(record)) {
+      byte[] property = bytes(record);
+      if (tag == UNIQUE_ID_PROPERTY && property.length > 0) {
+        edit.uniqueIds.put(number, HexFormat.of().formatHex(property));
+      }
     }
     return new StoredFile(number, 0, first, last, lastSequence);
   }
@@ -189,6 +198,18 @@ final class Manifest {
   /** The data files of the store. */
   Collection<StoredFile> files() {
     return files.values();
+  }
+
+  /** As {@link CheckpointFiles#ids}. */
+  Map<String, String> uniqueIds() {
+    Map<String, String> byName = new HashMap<>();
+    for (StoredFile file : files.values()) {
+      String id = uniqueIds.get(file.number());
+      if (id != null) {
+        byName.put(file.name(), id);
+      }
+    }
+    return byName;
   }
 
   /** The number of the first write-ahead log that contains data missing in the data files. */
