@@ -22,7 +22,13 @@ final class ServerProperties {
       SizeInBytes.valueOf(LogBudget.MESSAGE_BYTES_MAX * 4L);
 
   private static final SizeInBytes FLOW_CONTROL_BYTES = SizeInBytes.valueOf(4L << 20);
-  private static final long PREALLOCATED_BYTES_MAX = 4L << 20;
+
+  /**
+   * Ratis writes this many zeros inside an append, on all replicas at the same entry: 8 ms at 125
+   * MB/s. With less, over one in a hundred appends of 10 KB would pay for it.
+   */
+  private static final long PREALLOCATED_BYTES_MAX = 1L << 20;
+
   private static final int SNAPSHOT_REQUEST_SECONDS = 60;
 
   private ServerProperties() {}
