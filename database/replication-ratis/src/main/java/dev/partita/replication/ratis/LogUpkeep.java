@@ -28,6 +28,8 @@ final class LogUpkeep {
   private final StoreCopies copies;
   private final RatisLog log;
   private final AtomicBoolean isRunning = new AtomicBoolean();
+  private final AtomicBoolean isForcing = new AtomicBoolean();
+  private volatile FlushThreshold threshold;
   private volatile long ranAtNanos;
   private volatile long flushedAtNanos;
   private volatile long flushedBytes;
@@ -46,24 +48,48 @@ final class LogUpkeep {
     this.record = record;
     this.copies = copies;
     this.log = log;
+    this.threshold = FlushThreshold.draw(node.random());
     this.ranAtNanos = node.clock().monotonicNanos();
     this.flushedAtNanos = ranAtNanos;
   }
 
   void tick(long nowNanos) {
-    if ((nowNanos - ranAtNanos > INTERVAL_NANOS || isFlushDue(nowNanos))
-        && !log.isFenced()
-        && isRunning.compareAndSet(false, true)) {
+    boolean isLate = nowNanos - ranAtNanos > INTERVAL_NANOS;
+    if (!(isLate || isFlushDue(nowNanos)) || log.isFenced()) {
+      return;
+    }
+    if (isRunning.compareAndSet(false, true)) {
       ranAtNanos = nowNanos;
-      node.background().execute(() -> run(nowNanos));
+      node.flushing().execute(() -> run(nowNanos));
+    } else if (isLate && isForcing.compareAndSet(false, true)) {
+      // The record must be durable within about a second, however long a flush takes.
+      ranAtNanos = nowNanos;
+      node.background().execute(this::force);
     }
   }
 
   private boolean isFlushDue(long nowNanos) {
-    long unflushed = replica.applied().getIndex() - replica.flushed().getIndex();
-    return replica.appliedBytes() - flushedBytes > node.budget().keptBytes() / 2
-        || unflushed > node.budget().keptEntries() / 2
-        || (unflushed > 0 && nowNanos - flushedAtNanos > node.budget().keptFor().toNanos() / 2);
+    return threshold.isReached(
+        node.budget(),
+        replica.appliedBytes() - flushedBytes,
+        replica.applied().getIndex() - replica.flushed().getIndex(),
+        nowNanos - flushedAtNanos);
+  }
+
+  private void force() {
+    try {
+      record.force();
+    } catch (IOException | RuntimeException failed) {
+      report(failed);
+    } finally {
+      isForcing.set(false);
+    }
+  }
+
+  private void report(Exception failure) {
+    if (!log.isClosed()) {
+      LOGGER.warn("group {}: log maintenance failed; retrying: {}", groupId, failure.toString());
+    }
   }
 
   private void run(long nowNanos) {
@@ -80,9 +106,7 @@ final class LogUpkeep {
         purge(member, transferLimit);
       }
     } catch (IOException | RuntimeException failed) {
-      if (!log.isClosed()) {
-        LOGGER.warn("group {}: log maintenance failed; retrying: {}", groupId, failed.toString());
-      }
+      report(failed);
     } finally {
       isRunning.set(false);
     }
@@ -94,6 +118,7 @@ final class LogUpkeep {
       replica.flush();
       flushedBytes = appliedBytes;
       flushedAtNanos = nowNanos;
+      threshold = FlushThreshold.draw(node.random());
       isPurgeDue = true;
     } catch (StoreClosedException closed) {
       LOGGER.debug("The store was closed during a flush", closed);

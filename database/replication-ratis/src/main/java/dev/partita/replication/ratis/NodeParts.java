@@ -26,7 +26,8 @@ import org.apache.ratis.protocol.RaftGroupId;
  * @param parameters the certificates
  * @param copySlots how many stores are copied at once
  * @param scheduler runs steps that never wait for long
- * @param background runs what waits for the disk
+ * @param background runs what waits for the disk briefly
+ * @param flushing runs what waits for the flush of a store, which can take minutes in a stall
  */
 record NodeParts(
     NodeSettings settings,
@@ -43,6 +44,7 @@ record NodeParts(
     RandomSource random,
     Scheduler scheduler,
     Scheduler background,
+    Scheduler flushing,
     FatalErrorHandler fatalErrorHandler) {
 
   Member self() {

@@ -66,6 +66,7 @@ public final class RatisNode implements AutoCloseable {
   private final NodeParts parts;
   private final ThreadScheduler scheduler;
   private final ThreadScheduler background;
+  private final ThreadScheduler flushing = new ThreadScheduler("replication-flush", 2);
   private final ThreadScheduler connecting;
   private final RaftServer server;
   private final SilentConnections silentConnections;
@@ -106,6 +107,7 @@ public final class RatisNode implements AutoCloseable {
             RandomSource.SYSTEM,
             scheduler,
             background,
+            flushing,
             fatalErrorHandler);
     this.lostLeaders =
         new LostLeaders(
@@ -341,6 +343,7 @@ public final class RatisNode implements AutoCloseable {
     }
     scheduler.close();
     background.close();
+    flushing.close();
     connecting.close();
     scrubbing.close();
   }

@@ -5,11 +5,13 @@ import dev.partita.replication.FatalErrorHandler;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DiskSpace;
 import dev.partita.storage.Durability;
+import dev.partita.storage.WritableStore;
 import dev.partita.storage.rocksdb.RocksDbStore;
 import dev.partita.storage.rocksdb.SharedMemory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 /** A node of a test's cluster, with its disk. */
 final class TestNode implements AutoCloseable {
@@ -31,6 +33,9 @@ final class TestNode implements AutoCloseable {
   private final DataDirectory directory;
   private final SharedMemory memory = new SharedMemory(8 << 20, 16 << 20);
   final RatisNode node;
+
+  /** Wraps the stores that are opened from now on. */
+  volatile UnaryOperator<WritableStore> decorator = UnaryOperator.identity();
 
   TestNode(Member self, Path path) {
     this(self, path, BUDGET, ELECTION_MILLIS, new PeerSecurity.Plain());
@@ -55,7 +60,8 @@ final class TestNode implements AutoCloseable {
             new NodeSettings(77, self, path.resolve("raft"), security, budget, electionMillis),
             peers,
             directory,
-            store -> RocksDbStore.open(store, Durability.LOGGED, memory, Clock.SYSTEM),
+            store ->
+                decorator.apply(RocksDbStore.open(store, Durability.LOGGED, memory, Clock.SYSTEM)),
             new DiskSpace(freeBytes::get, 64 << 20, probeClock()),
             Clock.SYSTEM,
             NOT_EXPECTED);
