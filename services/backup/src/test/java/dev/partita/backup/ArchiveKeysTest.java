@@ -150,18 +150,8 @@ class ArchiveKeysTest {
     node(database, file).start();
     MemoryBackups.await(() ->
         !database.service.engine().systemTable().read("archive-keys", " ", "~").join().isEmpty());
-    database.skip(Duration.ofSeconds(10));
     assertRefused("archive-key-file is not set", () -> put(leader, "a"));
     read(file, "plain");
-  }
-
-  @Test
-  void plainUploadsShareOneReadOfTheSystemTable() throws IOException {
-    ArchiveEncryption leader = node(database, null);
-    put(leader, "first");
-    database.hooks.put("read archive-keys", () -> {});
-    put(leader, "second");
-    assertTrue(database.hooks.containsKey("read archive-keys"));
   }
 
   @Test

@@ -5,7 +5,6 @@ import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.store.ObjectStores;
-import dev.partita.engine.metadata.MetadataLeadership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,9 +24,7 @@ final class DatabaseKeys implements Keys {
 
   private static final String KIND = "archive-keys";
 
-  /**
-   * Bounds how long a first key, a rotation, a changed file or a lost wrapped key goes unnoticed.
-   */
+  /** Bounds how long a rotation, a changed key file or a lost wrapped key goes unnoticed. */
   private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final int CACHED_MAX = 1_024;
@@ -40,9 +37,6 @@ final class DatabaseKeys implements Keys {
 
   private record Cached(Secret key, long nanos) {}
 
-  /** When it was found that the database does not encrypt. */
-  private record Plain(MetadataLeadership leadership, long nanos) {}
-
   private final EngineAccess engine;
   private final ObjectStore store;
   private final Databases databases;
@@ -50,7 +44,6 @@ final class DatabaseKeys implements Keys {
   private final Records<Ring> records;
   private final Map<String, Cached> reading = new ConcurrentHashMap<>();
   private volatile @Nullable Cached writing;
-  private volatile @Nullable Plain plain;
 
   DatabaseKeys(EngineAccess engine, ObjectStores stores, @Nullable Path file) {
     this.engine = engine;
@@ -89,7 +82,8 @@ final class DatabaseKeys implements Keys {
   @Override
   public @Nullable Secret forWriting() throws IOException {
     if (file == null) {
-      checkPlain();
+      // Never cached: no plain object may follow the moment at which encryption is turned on.
+      check();
       return null;
     }
     Cached cached = writing;
@@ -114,17 +108,6 @@ final class DatabaseKeys implements Keys {
   @Override
   public @Nullable String writer() throws IOException {
     return databases.ownId();
-  }
-
-  /** A result ends with its leadership, because the next leader may have encrypted objects. */
-  private void checkPlain() throws IOException {
-    Plain known = plain;
-    if (known == null || known.leadership.isOver() || !isFresh(known.nanos)) {
-      Plain now =
-          new Plain(new MetadataLeadership(engine.catalog()), engine.clock().monotonicNanos());
-      check();
-      plain = now;
-    }
   }
 
   private List<WrappedKey> recorded() throws IOException {
@@ -209,7 +192,6 @@ final class DatabaseKeys implements Keys {
 
   void invalidate() {
     writing = null;
-    plain = null;
     reading.clear();
   }
 }
