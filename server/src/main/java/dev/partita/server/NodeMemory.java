@@ -23,6 +23,11 @@ record NodeMemory(long totalBytes, long heapBytes) {
   private static final int WRITE_BUFFER_SHARE = 5;
   private static final long WRITE_BUFFER_BYTES_MIN = 8L << 20;
   private static final long WRITE_BUFFER_BYTES_MAX = 256L << 20;
+
+  /** Above that maximum, write buffers get a smaller share, for the many groups of a large node. */
+  private static final int LARGE_WRITE_BUFFER_SHARE = 32;
+
+  private static final long LARGE_WRITE_BUFFER_BYTES_MAX = 2L << 30;
   private static final long QUEUE_BYTES_MIN = 24L << 20;
 
   /** Of the total for each replica: its log, store, threads and buffers fit in the other parts. */
@@ -38,8 +43,12 @@ record NodeMemory(long totalBytes, long heapBytes) {
   }
 
   long writeBufferBytes() {
-    return Math.clamp(
-        storageBytes() / WRITE_BUFFER_SHARE, WRITE_BUFFER_BYTES_MIN, WRITE_BUFFER_BYTES_MAX);
+    long bytesMax =
+        Math.clamp(
+            storageBytes() / LARGE_WRITE_BUFFER_SHARE,
+            WRITE_BUFFER_BYTES_MAX,
+            LARGE_WRITE_BUFFER_BYTES_MAX);
+    return Math.clamp(storageBytes() / WRITE_BUFFER_SHARE, WRITE_BUFFER_BYTES_MIN, bytesMax);
   }
 
   long blockCacheBytes() {

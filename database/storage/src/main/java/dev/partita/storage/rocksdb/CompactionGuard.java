@@ -86,6 +86,7 @@ final class CompactionGuard extends AbstractEventListener {
   /** Runs on RocksDB's thread before the compaction reads anything. */
   @Override
   public void onCompactionBegin(RocksDB database, CompactionJobInfo compaction) {
+    CompactionPriority.lower();
     try {
       DamagedFileException damage = findDamage(compaction.inputFiles());
       if (damage != null) {

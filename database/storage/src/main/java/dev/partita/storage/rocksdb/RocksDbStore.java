@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.FlushOptions;
 import org.rocksdb.MutableDBOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -77,6 +76,7 @@ public final class RocksDbStore implements WritableStore {
   private final Leases leases;
   private final DeletedRanges deletedRanges;
   final TombstoneRuns tombstones;
+  private final SharedUpkeep.Member upkeep;
   private final AtomicLong writes = new AtomicLong();
   private final AtomicLong logBytes = new AtomicLong();
   private boolean closed;
@@ -105,6 +105,7 @@ public final class RocksDbStore implements WritableStore {
     this.tombstones =
         new TombstoneRuns(
             directory, database, families, leases, uncompacted, deletedRanges.thread(), clock);
+    this.upkeep = memory.upkeep().add(database, families, leases, clock);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
       // The records of write sets contain families as ids.
@@ -316,7 +317,7 @@ public final class RocksDbStore implements WritableStore {
   public void flush() {
     int lease = leases.enter();
     try {
-      flushFamilies();
+      upkeep.flush();
     } catch (RocksDBException e) {
       throw RocksDbErrors.translate(directory, e);
     } finally {
@@ -398,6 +399,7 @@ public final class RocksDbStore implements WritableStore {
       options.guard.checkWrites();
       database.write(options.write, nativeBatch);
       writes.incrementAndGet();
+      upkeep.wrote(batch.length);
       logBytes.addAndGet(hasWriteAheadLog(durability) ? batch.length : 0);
     } catch (RocksDBException e) {
       options.guard.writeFailed(e);
@@ -412,6 +414,7 @@ public final class RocksDbStore implements WritableStore {
     if (closed) {
       return;
     }
+    upkeep.remove();
     tombstones.cancel();
     deletedRanges.cancel();
     leases.drain(clock, CLOSE_NANOS_MAX);
@@ -441,7 +444,7 @@ public final class RocksDbStore implements WritableStore {
         || MissingLog.isMissing(directory)
         || database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables")
             > FLUSH_AT_CLOSE_BYTES_MIN) {
-      flushFamilies();
+      upkeep.flush();
     } else {
       database.syncWal();
     }
@@ -449,12 +452,6 @@ public final class RocksDbStore implements WritableStore {
 
   private static boolean hasWriteAheadLog(Durability durability) {
     return durability == Durability.SYNC || durability == Durability.ASYNC;
-  }
-
-  private void flushFamilies() throws RocksDBException {
-    try (FlushOptions flushOptions = new FlushOptions().setWaitForFlush(true)) {
-      database.flush(flushOptions, List.of(families));
-    }
   }
 
   /**

@@ -6,7 +6,8 @@ import org.rocksdb.WriteBufferManager;
 
 /**
  * The memory that all stores of a node share: a block cache, to which the write buffers are charged
- * as well. Close it after the stores.
+ * as well. They also share the threads and the rate limit of flushes and compactions. Close it after
+ * the stores.
  */
 public final class SharedMemory implements AutoCloseable {
   static {
@@ -32,6 +33,8 @@ public final class SharedMemory implements AutoCloseable {
   private final long writeBufferBytes;
   private final Cache blockCache;
   private final WriteBufferManager writeBuffers;
+  private final BackgroundThreads threads;
+  private final SharedUpkeep upkeep;
 
   /**
    * @param blockCacheBytes for blocks of files, their indexes and filters
@@ -45,6 +48,17 @@ public final class SharedMemory implements AutoCloseable {
     int shardBits = Integer.numberOfTrailingZeros(shards);
     blockCache = new LRUCache(bytesMax, shardBits, false, HIGH_PRIORITY_SHARE);
     writeBuffers = new WriteBufferManager(writeBufferBytes, blockCache);
+    threads = BackgroundThreads.of(Runtime.getRuntime().availableProcessors(), bytesMax);
+    threads.start();
+    upkeep = new SharedUpkeep(writeBufferBytes);
+  }
+
+  BackgroundThreads threads() {
+    return threads;
+  }
+
+  SharedUpkeep upkeep() {
+    return upkeep;
   }
 
   Cache blockCache() {
@@ -76,6 +90,7 @@ public final class SharedMemory implements AutoCloseable {
 
   @Override
   public void close() {
+    upkeep.close();
     writeBuffers.close();
     blockCache.close();
   }

@@ -33,6 +33,9 @@ final class StoreOptions implements AutoCloseable {
    */
   private static final long ARENA_BLOCK_BYTES = 128 << 10;
 
+  /** What fits in a write buffer before its first step. */
+  private static final long ARENA_INLINE_BYTES = 4 << 10;
+
   private static final long WRITE_AHEAD_LOG_BYTES_MAX = 64L << 20;
 
   /** About 10 bits for each key in a full write buffer of small items. */
@@ -40,7 +43,10 @@ final class StoreOptions implements AutoCloseable {
 
   private static final int BLOCK_BYTES = 8 << 10;
   private static final double FILTER_BITS_PER_KEY = 10;
-  private static final int BACKGROUND_JOBS = 2;
+
+  /** RocksDB's default, unless there is a rate limiter. */
+  private static final long DELAYED_BYTES_PER_SECOND = 16L << 20;
+
   private static final long BYTES_PER_SYNC = 1 << 20;
   private static final long INFO_LOG_BYTES_MAX = 1 << 20;
   private static final long INFO_LOGS_KEPT = 2;
@@ -79,7 +85,9 @@ final class StoreOptions implements AutoCloseable {
         // META changes a little with every entry. Flushed separately, it would keep old logs alive.
         .setAtomicFlush(true)
         .setWriteBufferManager(memory.writeBuffers())
-        .setMaxBackgroundJobs(BACKGROUND_JOBS)
+        .setMaxBackgroundJobs(memory.threads().jobsPerStore())
+        .setRateLimiter(memory.upkeep().rate.limiter)
+        .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
         .setBytesPerSync(BYTES_PER_SYNC)
         // A failed write or fsync is never retried.
         .setMaxBgErrorResumeCount(0)
@@ -114,6 +122,11 @@ final class StoreOptions implements AutoCloseable {
       case ASYNC -> write.setSync(false);
       case LOGGED, NONE -> write.setDisableWAL(true);
     }
+  }
+
+  /** The memory that a write buffer with {@code usedBytes} has allocated. */
+  static long allocatedBytes(long usedBytes) {
+    return Math.ceilDiv(usedBytes - ARENA_INLINE_BYTES, ARENA_BLOCK_BYTES) * ARENA_BLOCK_BYTES;
   }
 
   /**
