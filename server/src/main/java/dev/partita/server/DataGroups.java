@@ -1,6 +1,7 @@
 package dev.partita.server;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
 import dev.partita.engine.cluster.ClusterGroups;
 import dev.partita.engine.cluster.GroupRequests;
@@ -77,6 +78,9 @@ final class DataGroups implements AutoCloseable {
   /** Null outside a cluster. */
   private final @Nullable ClusterReplicas replicas;
 
+  /** Null while the metadata group is being opened. */
+  private volatile @Nullable TableCatalog loadedCatalog;
+
   /** Null until the tables have been loaded. */
   private volatile @Nullable DamagedData damagedData;
 
@@ -115,6 +119,7 @@ final class DataGroups implements AutoCloseable {
     try {
       GroupStores.Opened metadata = stores.open(METADATA_GROUP);
       this.catalog = new TableCatalog(metadata.store(), metadata.log(), clock, basics.random());
+      this.loadedCatalog = catalog;
       this.damagedData = new DamagedData(catalog);
       if (link != null && replicated != null) {
         link.metadataOpened(catalog, replicated.logs());
@@ -257,6 +262,15 @@ final class DataGroups implements AutoCloseable {
     return placement == null ? List.of() : placement.nodes();
   }
 
+  /**
+   * The format of the data files of a store that is opened now. It is the cluster's and not the
+   * directory's, because snapshots carry these files to other nodes.
+   */
+  private int fileFormat() {
+    TableCatalog loaded = loadedCatalog;
+    return loaded == null ? Formats.CURRENT.oldest() : loaded.format();
+  }
+
   private GroupStores localStores(NodeBasics basics, DataDirectory directory) {
     NodeConfiguration configuration = basics.configuration();
     Durability durability =
@@ -265,6 +279,7 @@ final class DataGroups implements AutoCloseable {
         directory,
         configuration.dataFilesMax() / basics.regionCount(),
         durability,
+        this::fileFormat,
         memory,
         diskSpace,
         clock,
@@ -279,7 +294,7 @@ final class DataGroups implements AutoCloseable {
         link,
         directory,
         (path, filesMax, listener) ->
-            RocksDbStore.open(path, Durability.LOGGED, memory, clock, filesMax, listener),
+            RocksDbStore.open(path, Durability.LOGGED, memory, clock, filesMax, listener, fileFormat()),
         this::reportDamage,
         new ReplicatedStores.Limits(
             ReplicaLimit.of(configuration, basics.regionCount()),

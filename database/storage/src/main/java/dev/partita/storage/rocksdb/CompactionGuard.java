@@ -2,6 +2,7 @@ package dev.partita.storage.rocksdb;
 
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.DamagedFileException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -124,11 +125,27 @@ final class CompactionGuard extends AbstractEventListener {
       if (whole) {
         reader.verifyChecksum();
       }
-      return null;
+      return findFilterDamage(file);
     } catch (RocksDBException failed) {
       return RocksDbErrors.translateRead(directory, failed) instanceof DamagedFileException damage
           ? damage.in(file)
           : null;
+    }
+  }
+
+  /** RocksDB's verification omits the partitions of a filter, although a store reads them. */
+  private static @Nullable DamagedFileException findFilterDamage(String file) {
+    try (DataFile blocks = new DataFile(Path.of(file))) {
+      BlockPlace damaged = blocks.damagedFilterPartition();
+      // An interrupt closes the file, which makes every block unreadable.
+      return damaged == null || Thread.currentThread().isInterrupted()
+          ? null
+          : new DamagedFileException(
+              file, damaged.start(), "a partition of its filter cannot be read", null);
+    } catch (IOException e) {
+      // RocksDB has just opened it, so it was deleted meanwhile or descriptors are scarce.
+      LOGGER.debug("failed to verify the filter of {}", file, e);
+      return null;
     }
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The data blocks are followed by a filter, the index (the positions of the data blocks),
  * properties, the list of all these other blocks, and a footer, which points to that list. Without
- * an index, the data blocks are searched one after the other. Source: RocksDB, table/format.cc, for
+ * an index, the data blocks are searched one after the other. From format 8, filter and index
+ * consist of partitions, and the list only names their top levels, which have the positions of the
+ * partitions. Source: RocksDB, table/format.cc, for
  * format versions 6 and 7.
  */
 final class DataFile implements AutoCloseable {
@@ -24,6 +27,7 @@ final class DataFile implements AutoCloseable {
   private static final int FOOTER_NUMBER = 9;
   private static final int FOOTER_LIST_LENGTH = 13;
   private static final byte[] INDEX = "rocksdb.index".getBytes(StandardCharsets.US_ASCII);
+  private static final String PARTITIONED_FILTER = "partitionedfilter.";
   private static final byte[] PROPERTIES = "rocksdb.properties".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] DELETIONS = "rocksdb.range_del".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] FAMILY =
@@ -42,6 +46,9 @@ final class DataFile implements AutoCloseable {
 
   /** The position of the range deletions; null if unknown or if there are none. */
   private @Nullable BlockPlace deletions;
+
+  /** The positions of the filter's partitions; empty if it has none or they are unknown. */
+  private List<BlockPlace> filterPartitions = List.of();
 
   private int nextInIndex;
 
@@ -80,14 +87,38 @@ final class DataFile implements AutoCloseable {
         properties = listed;
       } else if (Arrays.equals(list.writtenKey(), DELETIONS)) {
         deletions = listed;
+      } else if (new String(list.writtenKey(), StandardCharsets.US_ASCII)
+          .startsWith(PARTITIONED_FILTER)) {
+        filterPartitions = Objects.requireNonNullElse(places(listed), List.of());
+        filterPartitions.forEach(partition -> end = Math.min(end, partition.start()));
       }
     }
-    byte[] entries = place == null ? null : file.read(place.start(), place.length());
+    List<BlockPlace> top = place == null ? null : places(place);
+    // The first data block begins the file. The properties also tell, but they may be damaged.
+    return top == null || top.isEmpty() || top.getFirst().start() == 0 ? top : dataBlocks(top);
+  }
+
+  /** The entries of all partitions of the index; null if one of them cannot be read. */
+  private @Nullable List<BlockPlace> dataBlocks(List<BlockPlace> partitions) {
+    end = Math.min(end, partitions.getFirst().start());
+    List<BlockPlace> all = new ArrayList<>();
+    for (BlockPlace partition : partitions) {
+      List<BlockPlace> some = places(partition);
+      if (some == null) {
+        return null;
+      }
+      all.addAll(some);
+    }
+    return all;
+  }
+
+  private @Nullable List<BlockPlace> places(BlockPlace indexBlock) {
+    byte[] entries = file.read(indexBlock.start(), indexBlock.length());
     return entries == null ? null : places(entries);
   }
 
   /**
-   * Reads the index. Its entries are those of a {@link DataBlock}, except that the value has no
+   * Reads a block of an index. Its entries are those of a {@link DataBlock}, except that the value has no
    * length. The value is the position of a block. If the key shares bytes with the key before, the
    * value is only the difference between the lengths of the two blocks.
    */
@@ -124,6 +155,14 @@ final class DataFile implements AutoCloseable {
     }
     nextInIndex = Math.max(0, place - 1);
     return index != null && place < index.size();
+  }
+
+  /** The first partition of the filter that cannot be read; null if there is none. */
+  @Nullable BlockPlace damagedFilterPartition() {
+    return filterPartitions.stream()
+        .filter(partition -> file.read(partition.start(), partition.length()) == null)
+        .findFirst()
+        .orElse(null);
   }
 
   /** The id of the file's column family; -1 if it cannot be read. */

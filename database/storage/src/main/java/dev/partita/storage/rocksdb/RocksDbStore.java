@@ -1,6 +1,7 @@
 package dev.partita.storage.rocksdb;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Formats;
 import dev.partita.base.Invariant;
 import dev.partita.storage.CachedRead;
 import dev.partita.storage.ColumnFamily;
@@ -15,8 +16,6 @@ import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,9 +41,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RocksDbStore implements WritableStore {
   private static final Logger LOGGER = LoggerFactory.getLogger(RocksDbStore.class);
-
-  /** The offset of the number of operations in RocksDB's write batch, as in a write set. */
-  private static final int BATCH_COUNT_OFFSET = 8;
 
   /**
    * With fewer bytes than this in write buffers, replaying the log is cheaper than flushing them.
@@ -129,6 +125,18 @@ public final class RocksDbStore implements WritableStore {
         damage -> LOGGER.error("{}", damage.getMessage()));
   }
 
+  /** Like the method below; writes data files that all versions can read. */
+  public static RocksDbStore open(
+      Path directory,
+      Durability durability,
+      SharedMemory memory,
+      Clock clock,
+      int openFilesMax,
+      Consumer<DamagedFileException> damageListener) {
+    int format = Formats.CURRENT.oldest();
+    return open(directory, durability, memory, clock, openFilesMax, damageListener, format);
+  }
+
   /**
    * Opens the store in {@code directory}, which a {@code DataDirectory} has locked; in an empty
    * directory, creates an empty store. Checks the write-ahead log first and cuts off a torn last
@@ -139,6 +147,7 @@ public final class RocksDbStore implements WritableStore {
    *     for other files
    * @param damageListener receives each damaged part of a data file once, when it is found, on the
    *     thread that found it. It must not read from the store
+   * @param format the newest format of the data files that it writes until it is closed
    * @throws DamagedFileException if a log or one of RocksDB's own records is damaged
    * @throws StorageException if it cannot be opened for another reason
    */
@@ -148,13 +157,14 @@ public final class RocksDbStore implements WritableStore {
       SharedMemory memory,
       Clock clock,
       int openFilesMax,
-      Consumer<DamagedFileException> damageListener) {
+      Consumer<DamagedFileException> damageListener,
+      int format) {
     LogFileCheck.checkStore(directory);
     if (hasWriteAheadLog(durability)) {
       MissingLog.check(directory);
     }
     Opening opening = new Opening(directory, durability, memory, clock, damageListener);
-    StoreOptions options = new StoreOptions(directory, durability, memory, openFilesMax);
+    StoreOptions options = new StoreOptions(directory, durability, memory, openFilesMax, format);
     try {
       return open(opening, options);
     } catch (RocksDBException e) {
@@ -393,7 +403,7 @@ public final class RocksDbStore implements WritableStore {
 
   @Override
   public void write(WriteSet first, WriteSet second) {
-    byte[] batch = batchOf(first, second);
+    byte[] batch = WriteBatches.of(first, second);
     int lease = leases.enter();
     try (WriteBatch nativeBatch = new WriteBatch(batch)) {
       options.guard.checkWrites();
@@ -452,20 +462,5 @@ public final class RocksDbStore implements WritableStore {
 
   private static boolean hasWriteAheadLog(Durability durability) {
     return durability == Durability.SYNC || durability == Durability.ASYNC;
-  }
-
-  /**
-   * RocksDB's format of a write batch: 8 bytes of sequence number, 4 of count, and the records,
-   * which a write set has ready. RocksDB takes it in one native call, and no operation is encoded
-   * twice.
-   */
-  private static byte[] batchOf(WriteSet first, WriteSet second) {
-    byte[] batch = new byte[first.byteSize() + second.byteSize() - WriteSet.HEADER_BYTES];
-    ByteBuffer.wrap(batch)
-        .order(ByteOrder.LITTLE_ENDIAN)
-        .putInt(BATCH_COUNT_OFFSET, first.operationCount() + second.operationCount());
-    first.copyRecords(batch, WriteSet.HEADER_BYTES);
-    second.copyRecords(batch, first.byteSize());
-    return batch;
   }
 }

@@ -13,6 +13,7 @@ import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -41,6 +42,11 @@ final class StoreOptions implements AutoCloseable {
   /** About 10 bits for each key in a full write buffer of small items. */
   private static final double WRITE_BUFFER_FILTER_SHARE = 0.004;
 
+  /** Older versions cannot salvage files with partitioned indexes. */
+  private static final int PARTITIONED_FORMAT = 8;
+
+  private static final int LEVEL_0_FILES = 4;
+  private static final int FILES_PER_BASE_LEVEL = 4;
   private static final int BLOCK_BYTES = 8 << 10;
   private static final double FILTER_BITS_PER_KEY = 10;
 
@@ -67,8 +73,10 @@ final class StoreOptions implements AutoCloseable {
   /**
    * @param openFilesMax how many data files are kept open; beyond that, the least recently used are
    *     closed
+   * @param format the newest format that new data files may have
    */
-  StoreOptions(Path directory, Durability durability, SharedMemory memory, int openFilesMax) {
+  StoreOptions(
+      Path directory, Durability durability, SharedMemory memory, int openFilesMax, int format) {
     guard = new CompactionGuard(directory);
     database
         .setMaxOpenFiles(openFilesMax)
@@ -98,20 +106,14 @@ final class StoreOptions implements AutoCloseable {
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(INFO_LOG_BYTES_MAX)
         .setKeepLogFileNum(INFO_LOGS_KEPT);
+    boolean isPartitioned = format >= PARTITIONED_FORMAT;
     family
         .setWriteBufferSize(memory.familyBufferBytes())
         .setArenaBlockSize(ARENA_BLOCK_BYTES)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setTableFormatConfig(
-            new BlockBasedTableConfig()
-                .setBlockCache(memory.blockCache())
-                .setBlockSize(BLOCK_BYTES)
-                .setFilterPolicy(filter)
-                .setOptimizeFiltersForMemory(true)
-                // Indexes and filters grow with the data. In the cache they are limited.
-                .setCacheIndexAndFilterBlocks(true)
-                .setCacheIndexAndFilterBlocksWithHighPriority(true)
-                .setPinL0FilterAndIndexBlocksInCache(true));
+            tableFormat(memory, isPartitioned));
+    shapeLevels(memory, isPartitioned);
     // Most of these keys are not in the write buffer, so a filter saves searching it.
     pointFamily =
         new ColumnFamilyOptions(family)
@@ -121,6 +123,39 @@ final class StoreOptions implements AutoCloseable {
       case SYNC -> write.setSync(true);
       case ASYNC -> write.setSync(false);
       case LOGGED, NONE -> write.setDisableWAL(true);
+    }
+  }
+
+  private BlockBasedTableConfig tableFormat(SharedMemory memory, boolean isPartitioned) {
+    return new BlockBasedTableConfig()
+        .setBlockCache(memory.blockCache())
+        .setBlockSize(BLOCK_BYTES)
+        .setFilterPolicy(filter)
+        .setOptimizeFiltersForMemory(true)
+        // Indexes and filters grow with the data. In the cache they are limited.
+        .setCacheIndexAndFilterBlocks(true)
+        .setCacheIndexAndFilterBlocksWithHighPriority(true)
+        .setPinL0FilterAndIndexBlocksInCache(true)
+        // A cache miss then reads 4 KiB instead of the whole index or filter of a file.
+        .setIndexType(isPartitioned ? IndexType.kTwoLevelIndexSearch : IndexType.kBinarySearch)
+        .setPartitionFilters(isPartitioned)
+        .setPinTopLevelIndexAndFilter(true);
+  }
+
+  /**
+   * Each compaction of level 0 rewrites the whole level below, so that level is sized by the write
+   * buffers. Files double in size with each further level, so large stores need fewer descriptors;
+   * but an index that is not partitioned must stay small.
+   */
+  private void shapeLevels(SharedMemory memory, boolean isPartitioned) {
+    long baseLevelBytes = 2 * LEVEL_0_FILES * memory.familyBufferBytes();
+    family
+        .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
+        .setMaxBytesForLevelBase(baseLevelBytes);
+    if (isPartitioned) {
+      family
+          .setTargetFileSizeBase(baseLevelBytes / FILES_PER_BASE_LEVEL)
+          .setTargetFileSizeMultiplier(2);
     }
   }
 

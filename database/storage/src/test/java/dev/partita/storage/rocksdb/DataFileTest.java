@@ -23,14 +23,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data files written by RocksDB can be read without it, damaged or not. */
+@ParameterizedClass
+@ValueSource(ints = {7, 8})
 class DataFileTest {
   private static final int ITEMS = 3000;
 
   /** The maximum number of items in a block of 8 KiB, if the smallest ones are compressed. */
   private static final int BLOCK_ITEMS_MAX = 100;
 
+  @Parameter int format;
   @TempDir Path temporary;
   private Path file;
   private byte[] whole = {};
@@ -47,8 +53,8 @@ class DataFileTest {
     whole = Files.readAllBytes(file);
   }
 
-  private static void write(Path store, WriteSet writeSet) {
-    try (OpenedStore opened = new OpenedStore(store, Durability.ASYNC)) {
+  private void write(Path store, WriteSet writeSet) {
+    try (OpenedStore opened = new OpenedStore(store, Durability.ASYNC, format)) {
       opened.store.write(writeSet, new WriteSet());
       opened.store.flush();
     }

@@ -1,6 +1,7 @@
 package dev.partita.storage.rocksdb;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Formats;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.Durability;
@@ -23,8 +24,12 @@ final class OpenedStore implements AutoCloseable {
   }
 
   OpenedStore(Path directory, Durability durability) {
+    this(directory, durability, Formats.CURRENT.newest());
+  }
+
+  OpenedStore(Path directory, Durability durability, int format) {
     try {
-      store = RocksDbStore.open(directory, durability, memory, Clock.SYSTEM, -1, damages::add);
+      store = RocksDbStore.open(directory, durability, memory, Clock.SYSTEM, -1, damages::add, format);
     } catch (RuntimeException e) {
       memory.close();
       throw e;

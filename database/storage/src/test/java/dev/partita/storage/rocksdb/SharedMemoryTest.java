@@ -45,7 +45,7 @@ class SharedMemoryTest {
   @Test
   void aLargeIndexStaysInASmallCache() throws InterruptedException {
     String prefix = "k".repeat(2_000);
-    try (OpenedStore opened = new OpenedStore(directory, Durability.ASYNC)) {
+    try (OpenedStore opened = new OpenedStore(directory, Durability.ASYNC, /* format= */ 7)) {
       // The fourth file starts a compaction. The indexes of level 0 are pinned; its output's is
       // not.
       for (int file = 0; file < 4; file++) {
