@@ -141,7 +141,7 @@ final class DataGroups implements AutoCloseable {
       stores.expect(here.size());
       GroupMaker opener = new GroupMaker(stores, limits(basics), basics, changeListener);
       this.maker = opener;
-      List<ReplicationGroup> opened = here.stream().map(opener::open).toList();
+      List<ReplicationGroup> opened = opener.openAll(here);
       this.groups = cluster == null ? new Groups(opened) : clusterGroups(basics, cluster, opened);
       int replicasMax = ReplicaLimit.of(configuration, basics.regionCount());
       this.hosted = new NodeReplicas(directory, stores, opener, groups, replicasMax);

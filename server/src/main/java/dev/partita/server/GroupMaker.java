@@ -39,6 +39,11 @@ final class GroupMaker {
     return make(id, stores.open(id));
   }
 
+  /** Opens the groups of a node that starts. Replaying their logs takes most of the time. */
+  List<ReplicationGroup> openAll(List<Integer> ids) {
+    return ParallelOpening.open(ids, stores::open, this::make);
+  }
+
   ReplicationGroup make(int id, GroupStores.Opened opened) {
     ThreadPoolExecutor writer =
         new ThreadPoolExecutor(

@@ -6,8 +6,8 @@ import dev.partita.storage.KeyValueStore;
 import java.util.List;
 
 /**
- * Opens what this node's replica of a group consists of, and closes all of it in the end. Callers
- * open one group at a time.
+ * Opens what this node's replica of a group consists of, and closes all of it in the end. The
+ * groups that {@link #expect} announces may be opened concurrently; later ones, one at a time.
  */
 interface GroupStores extends AutoCloseable {
 
