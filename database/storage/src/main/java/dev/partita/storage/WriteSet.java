@@ -7,6 +7,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -130,6 +131,22 @@ public final class WriteSet {
         if (kind == KIND_PUT) {
           reader.skipBytes();
         }
+      }
+    }
+  }
+
+  /** Calls {@code visitor} with a copy of each key that is put in a family. */
+  public void forEachPutKey(ColumnFamily family, Consumer<byte[]> visitor) {
+    RecordReader reader = new RecordReader(buffer, size);
+    while (reader.hasNext()) {
+      int kind = reader.nextByte();
+      if (reader.nextByte() == family.id() && kind == KIND_PUT) {
+        visitor.accept(reader.nextBytes());
+      } else {
+        reader.skipBytes();
+      }
+      if (kind != KIND_DELETE) {
+        reader.skipBytes();
       }
     }
   }

@@ -9,6 +9,7 @@ import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.storage.DamagedFileException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -25,6 +26,9 @@ final class GroupSweep {
 
   /** Nothing depends on it: it bounds the harm if a partition were forgotten. */
   private static final long LOOK_AT_ALL_MILLIS = 600_000;
+
+  /** Reading from second 0 crosses the tombstones of all deleted marks, so it is much rarer. */
+  private static final long READ_FROM_START_MILLIS = 86_400_000;
 
   private final ReplicationGroup group;
   private final TableCatalog catalog;
@@ -46,6 +50,10 @@ final class GroupSweep {
   private final SequencedMap<Integer, SequencedMap<PartitionId, Long>> waiting =
       new LinkedHashMap<>();
 
+  /** For each partition, a second before which all marks have been deleted. */
+  private final Map<PartitionId, Long> sweptBefore = new HashMap<>();
+
+  private long readFromStartAt = Long.MIN_VALUE;
   private long nextPollNanos;
 
   /** When it last looked for partitions that are due, by the service clock. */
@@ -99,17 +107,24 @@ final class GroupSweep {
   private void poll() {
     pages.dropOldCounts(catalog.allTables().values());
     long now = clock.expiryMillis();
+    if (now < polledAt || now >= readFromStartAt) {
+      readFromStartAt = now + READ_FROM_START_MILLIS;
+      sweptBefore.clear();
+    }
     if (now < polledAt || now >= lookAtAllAt) {
       lookAtAllAt = now + LOOK_AT_ALL_MILLIS;
       agenda.clear();
       for (PartitionDescriptor partition : group.partitions()) {
-        agenda.put(partition.id(), 0);
+        agenda.put(partition.id(), sweptBefore.getOrDefault(partition.id(), 0L) * MILLIS_PER_SECOND);
       }
     }
     polledAt = now;
     group
         .takeNewExpiries()
-        .forEach((partition, second) -> agenda.putNoLater(partition, second * MILLIS_PER_SECOND));
+        .forEach((partition, second) -> {
+          agenda.putNoLater(partition, second * MILLIS_PER_SECOND);
+          sweptBefore.computeIfPresent(partition, (_, swept) -> Math.min(swept, second));
+        });
     long dueAt = agenda.nextDueAt();
     for (PartitionId due = agenda.takeDue(now); due != null; due = agenda.takeDue(now)) {
       PartitionDescriptor partition = group.descriptor(due);
@@ -151,6 +166,8 @@ final class GroupSweep {
   private void goOn(Turn turn, ExpiryPages.Page page) {
     scheduler.schedule(
         () -> {
+          sweptBefore.put(
+              turn.partition, Math.min(page.nextSecond(), polledAt / MILLIS_PER_SECOND));
           if (!page.isLast()) {
             putInLine(turn.table.tableId(), turn.partition, page.nextSecond());
           } else {

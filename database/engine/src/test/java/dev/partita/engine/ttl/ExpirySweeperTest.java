@@ -22,6 +22,11 @@ import dev.partita.model.Item;
 import dev.partita.model.api.StreamViewType;
 import dev.partita.model.api.TimeToLiveStatus;
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.Cursor;
+import dev.partita.storage.Direction;
+import dev.partita.storage.StoreReader;
+import dev.partita.storage.WriteSet;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -116,6 +121,39 @@ class ExpirySweeperTest {
     assertEquals(before, node.stores.stream().mapToInt(store -> store.cursorCount()).sum());
     node.scheduler.advance(Duration.ofDays(1));
     assertEquals(20, sweeper.deletedItems());
+  }
+
+  /** A mark that is restored behind the log's back shows whether its second is read again. */
+  @Test
+  void sweptSecondsAreReadAgainOnlyOnceADay() {
+    TableDescriptor table = node.create("abc", 1, expiring());
+    start();
+    put(table, "stays in the table", number("-1"));
+    put(table, "soon", number(String.valueOf(NOW + 5)));
+    List<WriteSet> copies = node.stores.stream().map(ExpirySweeperTest::itemsAndMarks).toList();
+    node.scheduler.advance(Duration.ofMinutes(15));
+    assertFalse(exists(table, "soon"));
+    for (int group = 0; group < copies.size(); group++) {
+      node.stores.get(group).apply(copies.get(group));
+    }
+    put(table, "past", number(String.valueOf(NOW + 60)));
+    node.scheduler.advance(Duration.ofHours(1));
+    assertFalse(exists(table, "past"));
+    assertTrue(exists(table, "soon"));
+    node.scheduler.advance(Duration.ofDays(1));
+    assertFalse(exists(table, "soon"));
+  }
+
+  private static WriteSet itemsAndMarks(StoreReader store) {
+    WriteSet copy = new WriteSet();
+    for (ColumnFamily family : List.of(ColumnFamily.ITEMS, ColumnFamily.EXPIRY)) {
+      try (Cursor cursor = store.cursor(family, new byte[0], new byte[0], Direction.FORWARD)) {
+        for (; cursor.isValid(); cursor.next()) {
+          copy.put(family, cursor.key(), cursor.value());
+        }
+      }
+    }
+    return copy;
   }
 
   @Test

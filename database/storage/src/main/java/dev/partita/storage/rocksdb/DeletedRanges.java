@@ -47,8 +47,14 @@ final class DeletedRanges implements AutoCloseable {
   private final ColumnFamilyHandle[] families;
   private final Leases leases;
   private final DeadSpace deadSpace;
+
+  /** By default, a file that is only moved to the last level keeps its tombstones. */
   private final CompactRangeOptions options =
-      new CompactRangeOptions().setExclusiveManualCompaction(false);
+      new CompactRangeOptions()
+          .setExclusiveManualCompaction(false)
+          .setBottommostLevelCompaction(
+              CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1,
@@ -70,6 +76,11 @@ final class DeletedRanges implements AutoCloseable {
   /** The thread of the store's manual compactions, which {@link #cancel} stops. */
   ScheduledExecutorService thread() {
     return thread;
+  }
+
+  /** Compacts a range now, until {@link #cancel}. The caller holds a lease. */
+  void compact(DeletedRange range) throws RocksDBException {
+    database.compactRange(families[range.family.id()], range.start, range.end, options);
   }
 
   private void scheduleSweep(long delayMillis) {
@@ -95,7 +106,7 @@ final class DeletedRanges implements AutoCloseable {
     try {
       for (DeletedRange gap : deadSpace.find(family)) {
         // Files must not be deleted outright here: a gap can receive keys at any time.
-        database.compactRange(families[family.id()], gap.start, gap.end, options);
+        compact(gap);
       }
     } catch (RocksDBException e) {
       LOGGER.debug("failed to sweep {} for deleted ranges: {}", family, e.getMessage());
@@ -179,7 +190,7 @@ final class DeletedRanges implements AutoCloseable {
         // others.
         database.deleteFilesInRanges(family, List.of(range.start, range.end), false);
       }
-      database.compactRange(family, range.start, range.end, options);
+      compact(range);
     } catch (RocksDBException e) {
       LOGGER.info("failed to reclaim the space of deleted keys: {}", e.getMessage());
       if (RocksDbErrors.isNoSpace(e) && isPermanent) {

@@ -19,6 +19,9 @@ final class RocksDbCursor implements Cursor {
   /** Later steps are not timed, so long scans do not pay for reading the clock. */
   private static final int TIMED_STEPS = 16;
 
+  /** A first step that takes longer moves the {@linkplain QueueHeads head of a queue}. */
+  private static final long HEAD_NANOS_MAX = 20_000;
+
   private final RocksDbStore store;
   private final ColumnFamily family;
   private final Leases leases;
@@ -36,7 +39,11 @@ final class RocksDbCursor implements Cursor {
   private boolean valid;
   private boolean closed;
 
-  /** Takes over {@code lease}, even if it throws. */
+  /**
+   * Takes over {@code lease}, even if it throws.
+   *
+   * @param view from {@link QueueHeads#view}, before the snapshot was taken
+   */
   RocksDbCursor(
       RocksDbStore store,
       RocksDB database,
@@ -46,6 +53,7 @@ final class RocksDbCursor implements Cursor {
       byte[] endExclusive,
       Direction direction,
       @Nullable Snapshot snapshot,
+      long view,
       Leases leases,
       int lease) {
     this.store = store;
@@ -66,17 +74,33 @@ final class RocksDbCursor implements Cursor {
     this.iterator = database.newIterator(handle, options);
     this.timedSteps = TombstoneRuns.watches(family) ? TIMED_STEPS : 0;
     try {
-      long started = startStep();
       switch (direction) {
-        case FORWARD -> iterator.seekToFirst();
-        case BACKWARD -> iterator.seekToLast();
+        case FORWARD -> beginForward(startInclusive, view);
+        case BACKWARD -> beginBackward(endExclusive);
       }
-      arrive();
-      endStep(started, direction == Direction.FORWARD ? startInclusive : endExclusive);
     } catch (RuntimeException e) {
       close();
       throw e;
     }
+  }
+
+  private void beginForward(byte[] startInclusive, long view) {
+    byte[] from = store.heads.skip(family, startInclusive, view);
+    long started = startStep();
+    iterator.seek(from);
+    arrive();
+    if (endStep(started, from) > HEAD_NANOS_MAX) {
+      byte[] to = valid ? iterator.key() : upperBound.data();
+      store.heads.sawEmpty(
+          family, from, valid || to.length > 0 ? to : RocksDbStore.ABOVE_EVERY_KEY, view);
+    }
+  }
+
+  private void beginBackward(byte[] endExclusive) {
+    long started = startStep();
+    iterator.seekToLast();
+    arrive();
+    endStep(started, endExclusive);
   }
 
   @Override
@@ -127,10 +151,10 @@ final class RocksDbCursor implements Cursor {
     return timedSteps > 0 ? store.clock.monotonicNanos() : 0;
   }
 
-  /** Reports the keys that a slow step has skipped. */
-  private void endStep(long started, byte @Nullable [] from) {
+  /** Reports the keys that a slow step has skipped. Returns its duration, or 0 if not timed. */
+  private long endStep(long started, byte @Nullable [] from) {
     if (timedSteps == 0) {
-      return;
+      return 0;
     }
     timedSteps--;
     long nanos = store.clock.monotonicNanos() - started;
@@ -143,6 +167,7 @@ final class RocksDbCursor implements Cursor {
           new DeletedRange(family, start, end.length == 0 ? RocksDbStore.ABOVE_EVERY_KEY : end),
           nanos);
     }
+    return nanos;
   }
 
   @Override

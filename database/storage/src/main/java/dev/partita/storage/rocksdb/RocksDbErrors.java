@@ -50,9 +50,9 @@ final class RocksDbErrors {
   }
 
   /**
-   * Whether {@code failure} means that the disk is needed, for a read that is limited to the cache.
+   * Whether a read stopped at a limit of its options: it needed the disk, or skipped too many keys.
    */
-  static boolean isNotCached(RocksDBException failure) {
+  static boolean isIncomplete(RocksDBException failure) {
     Status status = failure.getStatus();
     return status != null && status.getCode() == Status.Code.Incomplete;
   }

@@ -18,6 +18,7 @@ final class RocksDbSnapshot implements Snapshot {
   private final Leases leases;
   private final int lease;
   private final org.rocksdb.Snapshot snapshot;
+  private final long view;
   private final ReadOptions read;
 
   /**
@@ -34,6 +35,7 @@ final class RocksDbSnapshot implements Snapshot {
     this.database = database;
     this.leases = leases;
     this.lease = lease;
+    this.view = store.heads.view();
     this.snapshot = database.getSnapshot();
     this.read = new ReadOptions().setSnapshot(snapshot);
   }
@@ -63,7 +65,7 @@ final class RocksDbSnapshot implements Snapshot {
       ColumnFamily family, byte[] startInclusive, byte[] endExclusive, Direction direction) {
     enter();
     try {
-      return store.cursor(family, startInclusive, endExclusive, direction, snapshot);
+      return store.cursor(family, startInclusive, endExclusive, direction, snapshot, view);
     } finally {
       open.readLock().unlock();
     }

@@ -72,6 +72,7 @@ public final class RocksDbStore implements WritableStore {
   private final Leases leases;
   private final DeletedRanges deletedRanges;
   final TombstoneRuns tombstones;
+  final QueueHeads heads = new QueueHeads();
   private final SharedUpkeep.Member upkeep;
   private final AtomicLong writes = new AtomicLong();
   private final AtomicLong logBytes = new AtomicLong();
@@ -100,7 +101,7 @@ public final class RocksDbStore implements WritableStore {
     this.deletedRanges = new DeletedRanges(database, families, leases);
     this.tombstones =
         new TombstoneRuns(
-            directory, database, families, leases, uncompacted, deletedRanges.thread(), clock);
+            directory, database, families, leases, uncompacted, deletedRanges, heads, clock);
     this.upkeep = memory.upkeep().add(database, families, leases, clock);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
@@ -234,7 +235,7 @@ public final class RocksDbStore implements WritableStore {
       byte[] value = database.get(families[family.id()], options.readCached, key);
       return value == null ? CachedRead.ABSENT : new CachedRead.Found(value);
     } catch (RocksDBException e) {
-      if (RocksDbErrors.isNotCached(e)) {
+      if (RocksDbErrors.isIncomplete(e)) {
         return CachedRead.NOT_CACHED;
       }
       throw unreadable(family, e);
@@ -268,7 +269,7 @@ public final class RocksDbStore implements WritableStore {
   @Override
   public Cursor cursor(
       ColumnFamily family, byte[] startInclusive, byte[] endExclusive, Direction direction) {
-    return cursor(family, startInclusive, endExclusive, direction, null);
+    return cursor(family, startInclusive, endExclusive, direction, null, heads.view());
   }
 
   /** A cursor over {@code snapshot}, or over the present state if that is null. */
@@ -277,7 +278,8 @@ public final class RocksDbStore implements WritableStore {
       byte[] startInclusive,
       byte[] endExclusive,
       Direction direction,
-      org.rocksdb.@Nullable Snapshot snapshot) {
+      org.rocksdb.@Nullable Snapshot snapshot,
+      long view) {
     int lease = leases.enter();
     return new RocksDbCursor(
         this,
@@ -288,6 +290,7 @@ public final class RocksDbStore implements WritableStore {
         endExclusive,
         direction,
         snapshot,
+        view,
         leases,
         lease);
   }
@@ -407,6 +410,7 @@ public final class RocksDbStore implements WritableStore {
     int lease = leases.enter();
     try (WriteBatch nativeBatch = new WriteBatch(batch)) {
       options.guard.checkWrites();
+      heads.beginWrite(first, second);
       database.write(options.write, nativeBatch);
       writes.incrementAndGet();
       upkeep.wrote(batch.length);
@@ -415,6 +419,7 @@ public final class RocksDbStore implements WritableStore {
       options.guard.writeFailed(e);
       throw RocksDbErrors.translate(directory, e);
     } finally {
+      heads.endWrite();
       leases.exit(lease);
     }
   }
@@ -425,11 +430,9 @@ public final class RocksDbStore implements WritableStore {
       return;
     }
     upkeep.remove();
-    tombstones.cancel();
     deletedRanges.cancel();
     leases.drain(clock, CLOSE_NANOS_MAX);
     closed = true;
-    tombstones.close();
     deletedRanges.close();
     uncompacted.close();
     try {

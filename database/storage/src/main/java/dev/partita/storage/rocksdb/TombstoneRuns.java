@@ -5,17 +5,14 @@ import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.rocksdb.DeletedRanges.DeletedRange;
 import java.nio.file.Path;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
-import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +22,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Cursors report slow steps. Only the slowest one waits, because a run that matters is reported
  * again. Disk reads and preemption are slow too, so the tombstones are counted before compacting.
+ * {@link QueueHeads} then lets cursors skip the tombstones that follow, without more compactions.
  */
-final class TombstoneRuns implements AutoCloseable {
+final class TombstoneRuns {
   private static final Logger LOGGER = LoggerFactory.getLogger(TombstoneRuns.class);
 
   /** Less than the time to skip {@link #ENTRIES_MIN} entries. */
@@ -49,14 +47,8 @@ final class TombstoneRuns implements AutoCloseable {
   private final ColumnFamilyHandle[] families;
   private final Leases leases;
   private final UncompactedFamilies uncompacted;
-  private final ScheduledExecutorService thread;
-
-  /** By default, a file that is only moved to the last level keeps its tombstones. */
-  private final CompactRangeOptions options =
-      new CompactRangeOptions()
-          .setExclusiveManualCompaction(false)
-          .setBottommostLevelCompaction(
-              CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+  private final DeletedRanges compactions;
+  private final QueueHeads heads;
 
   // Written under this lock.
   private volatile long slowestNanos = SLOW_NANOS;
@@ -69,7 +61,8 @@ final class TombstoneRuns implements AutoCloseable {
       ColumnFamilyHandle[] families,
       Leases leases,
       UncompactedFamilies uncompacted,
-      ScheduledExecutorService thread,
+      DeletedRanges compactions,
+      QueueHeads heads,
       Clock clock) {
     this.clock = clock;
     this.directory = directory;
@@ -77,12 +70,13 @@ final class TombstoneRuns implements AutoCloseable {
     this.families = families;
     this.leases = leases;
     this.uncompacted = uncompacted;
-    this.thread = thread;
+    this.compactions = compactions;
+    this.heads = heads;
   }
 
-  /** Whether clients query a family. The others delete constantly, which would force flushes. */
+  /** Whether reads of a family begin at deleted keys. The others keep their own positions. */
   static boolean watches(ColumnFamily family) {
-    return family == ColumnFamily.ITEMS || family == ColumnFamily.LOCAL_INDEX_ROWS;
+    return family == ColumnFamily.ITEMS || family == ColumnFamily.LOCAL_INDEX_ROWS || family == ColumnFamily.EXPIRY;
   }
 
   /** Whether a step of this duration should be reported. */
@@ -101,7 +95,7 @@ final class TombstoneRuns implements AutoCloseable {
   }
 
   private void schedule(long delayNanos) {
-    var _ = thread.schedule(this::step, delayNanos, TimeUnit.NANOSECONDS);
+    var _ = compactions.thread().schedule(this::step, delayNanos, TimeUnit.NANOSECONDS);
   }
 
   private synchronized @Nullable DeletedRange take() {
@@ -125,8 +119,11 @@ final class TombstoneRuns implements AutoCloseable {
     }
     long start = clock.monotonicNanos();
     try {
-      if (!uncompacted.contains(range.family()) && isRun(range) && hasSpace()) {
-        database.compactRange(families[range.family().id()], range.start(), range.end(), options);
+      if (isRun(range)) {
+        heads.watch(range.family(), range.start());
+        if (!uncompacted.contains(range.family()) && hasSpace()) {
+          compactions.compact(range);
+        }
       }
     } catch (RocksDBException e) {
       LOGGER.info("store {}: failed to compact tombstones: {}", directory, e.getMessage());
@@ -151,7 +148,7 @@ final class TombstoneRuns implements AutoCloseable {
       keys.status();
       return false;
     } catch (RocksDBException e) {
-      if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
+      if (!RocksDbErrors.isIncomplete(e)) {
         throw e;
       }
       return true;
@@ -164,16 +161,5 @@ final class TombstoneRuns implements AutoCloseable {
         database.getAggregatedLongProperty("rocksdb.total-sst-files-size")
             + database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
     return directory.toFile().getUsableSpace() > 2 * Math.min(bytes, REWRITE_BYTES_MAX);
-  }
-
-  /** Cancels a running compaction without waiting for it. */
-  void cancel() {
-    options.setCanceled(true);
-  }
-
-  /** Call this only when no other thread is using the store. */
-  @Override
-  public void close() {
-    options.close();
   }
 }
