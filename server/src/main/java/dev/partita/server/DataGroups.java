@@ -294,7 +294,8 @@ final class DataGroups implements AutoCloseable {
         link,
         directory,
         (path, filesMax, listener) ->
-            RocksDbStore.open(path, Durability.LOGGED, memory, clock, filesMax, listener, fileFormat()),
+            RocksDbStore.open(
+                path, Durability.LOGGED, memory, clock, filesMax, listener, fileFormat()),
         this::reportDamage,
         new ReplicatedStores.Limits(
             ReplicaLimit.of(configuration, basics.regionCount()),

@@ -83,7 +83,13 @@ final class LocalStores implements GroupStores {
     int filesMax = groupId == 0 ? METADATA_FILES_MAX : files.each();
     RocksDbStore store =
         RocksDbStore.open(
-            directory.groupDirectory(groupId), durability, memory, clock, filesMax, damageListener, format.getAsInt());
+            directory.groupDirectory(groupId),
+            durability,
+            memory,
+            clock,
+            filesMax,
+            damageListener,
+            format.getAsInt());
     try {
       LocalLog log = LocalLog.open(store, diskSpace, fatalErrorHandler);
       opened.put(groupId, new Open(store, log));

@@ -33,7 +33,9 @@ final class ParallelOpening {
         Executors.newFixedThreadPool(
             threads, Thread.ofPlatform().name("open-group-", 0).daemon(false).factory())) {
       List<CompletableFuture<O>> opening =
-          ids.stream().map(id -> CompletableFuture.supplyAsync(() -> open.apply(id), pool)).toList();
+          ids.stream()
+              .map(id -> CompletableFuture.supplyAsync(() -> open.apply(id), pool))
+              .toList();
       try {
         List<R> finished = new ArrayList<>();
         for (int index = 0; index < ids.size(); index++) {

@@ -115,7 +115,8 @@ final class GroupSweep {
       lookAtAllAt = now + LOOK_AT_ALL_MILLIS;
       agenda.clear();
       for (PartitionDescriptor partition : group.partitions()) {
-        agenda.put(partition.id(), sweptBefore.getOrDefault(partition.id(), 0L) * MILLIS_PER_SECOND);
+        agenda.put(
+            partition.id(), sweptBefore.getOrDefault(partition.id(), 0L) * MILLIS_PER_SECOND);
       }
     }
     polledAt = now;

@@ -22,7 +22,6 @@ import dev.partita.model.Item;
 import dev.partita.model.api.StreamViewType;
 import dev.partita.model.api.TimeToLiveStatus;
 import dev.partita.storage.ColumnFamily;
-import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Cursor;
 import dev.partita.storage.Direction;
 import dev.partita.storage.StoreReader;

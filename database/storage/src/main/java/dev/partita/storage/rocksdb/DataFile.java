@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * properties, the list of all these other blocks, and a footer, which points to that list. Without
  * an index, the data blocks are searched one after the other. From format 8, filter and index
  * consist of partitions, and the list only names their top levels, which have the positions of the
- * partitions. Source: RocksDB, table/format.cc, for
- * format versions 6 and 7.
+ * partitions. Source: RocksDB, table/format.cc, for format versions 6 and 7.
  */
 final class DataFile implements AutoCloseable {
   private static final int FOOTER_BYTES = 53;
@@ -118,9 +117,9 @@ final class DataFile implements AutoCloseable {
   }
 
   /**
-   * Reads a block of an index. Its entries are those of a {@link DataBlock}, except that the value has no
-   * length. The value is the position of a block. If the key shares bytes with the key before, the
-   * value is only the difference between the lengths of the two blocks.
+   * Reads a block of an index. Its entries are those of a {@link DataBlock}, except that the value
+   * has no length. The value is the position of a block. If the key shares bytes with the key
+   * before, the value is only the difference between the lengths of the two blocks.
    */
   private static @Nullable List<BlockPlace> places(byte[] content) {
     int entriesEnd = DataBlock.entriesEnd(content);

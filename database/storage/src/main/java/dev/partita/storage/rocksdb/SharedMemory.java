@@ -6,8 +6,8 @@ import org.rocksdb.WriteBufferManager;
 
 /**
  * The memory that all stores of a node share: a block cache, to which the write buffers are charged
- * as well. They also share the threads and the rate limit of flushes and compactions. Close it after
- * the stores.
+ * as well. They also share the threads and the rate limit of flushes and compactions. Close it
+ * after the stores.
  */
 public final class SharedMemory implements AutoCloseable {
   static {

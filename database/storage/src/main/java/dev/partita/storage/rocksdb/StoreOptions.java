@@ -111,8 +111,7 @@ final class StoreOptions implements AutoCloseable {
         .setWriteBufferSize(memory.familyBufferBytes())
         .setArenaBlockSize(ARENA_BLOCK_BYTES)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
-        .setTableFormatConfig(
-            tableFormat(memory, isPartitioned));
+        .setTableFormatConfig(tableFormat(memory, isPartitioned));
     shapeLevels(memory, isPartitioned);
     // Most of these keys are not in the write buffer, so a filter saves searching it.
     pointFamily =
@@ -149,9 +148,7 @@ final class StoreOptions implements AutoCloseable {
    */
   private void shapeLevels(SharedMemory memory, boolean isPartitioned) {
     long baseLevelBytes = 2 * LEVEL_0_FILES * memory.familyBufferBytes();
-    family
-        .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
-        .setMaxBytesForLevelBase(baseLevelBytes);
+    family.setLevel0FileNumCompactionTrigger(LEVEL_0_FILES).setMaxBytesForLevelBase(baseLevelBytes);
     if (isPartitioned) {
       family
           .setTargetFileSizeBase(baseLevelBytes / FILES_PER_BASE_LEVEL)

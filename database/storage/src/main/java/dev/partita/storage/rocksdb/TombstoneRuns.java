@@ -76,7 +76,9 @@ final class TombstoneRuns {
 
   /** Whether reads of a family begin at deleted keys. The others keep their own positions. */
   static boolean watches(ColumnFamily family) {
-    return family == ColumnFamily.ITEMS || family == ColumnFamily.LOCAL_INDEX_ROWS || family == ColumnFamily.EXPIRY;
+    return family == ColumnFamily.ITEMS
+        || family == ColumnFamily.LOCAL_INDEX_ROWS
+        || family == ColumnFamily.EXPIRY;
   }
 
   /** Whether a step of this duration should be reported. */

@@ -29,7 +29,8 @@ final class OpenedStore implements AutoCloseable {
 
   OpenedStore(Path directory, Durability durability, int format) {
     try {
-      store = RocksDbStore.open(directory, durability, memory, Clock.SYSTEM, -1, damages::add, format);
+      store =
+          RocksDbStore.open(directory, durability, memory, Clock.SYSTEM, -1, damages::add, format);
     } catch (RuntimeException e) {
       memory.close();
       throw e;

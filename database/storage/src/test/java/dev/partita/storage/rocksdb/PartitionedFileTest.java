@@ -89,7 +89,6 @@ class PartitionedFileTest {
   void onlyFormat8HasPartitions() throws Exception {
     assertEquals(0, properties(writeItems(7)).getIndexPartitions());
     Path file = writeItems(8);
-    if (Boolean.getBoolean("fx")) Files.copy(file, Path.of("/tmp/s/t/store/format-8.sst"), java.nio.file.StandardCopyOption.REPLACE_EXISTING); //FX
     assertTrue(properties(file).getIndexPartitions() > 2);
     assertHasAllItems(file, "intact");
   }

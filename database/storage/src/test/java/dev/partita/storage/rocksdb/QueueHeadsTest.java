@@ -168,7 +168,8 @@ class QueueHeadsTest {
         case 2 -> {
           int start = random.nextInt(keys);
           reader.from = number(heads.skip(ITEMS, key(start), reader.view));
-          assertEquals(reader.state.nextSetBit(start), reader.state.nextSetBit(reader.from), message);
+          assertEquals(
+              reader.state.nextSetBit(start), reader.state.nextSetBit(reader.from), message);
           skips += reader.from > start ? 1 : 0;
         }
         default -> {
