@@ -1,6 +1,7 @@
 package dev.partita.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,15 +20,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -193,6 +197,50 @@ class FinalizationTest {
     String refusal = "";
     while (!refusal.contains("no answer from c: ")) {
       refusal = send("a", "POST", "cluster/finalize").toString();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void indexesArePartitionedOnlyAfterFinalizingFormat8() throws Exception {
+    found(new Formats(2, 7));
+    for (String name : List.of("a", "b", "c")) {
+      restart(name, Formats.CURRENT);
+      assertFalse(writesPartitionedFiles(name), name);
+    }
+    assertEquals("{}", finalizeAt("a"));
+    awaitFormat("c", Formats.CURRENT.newest());
+    restart("c", Formats.CURRENT);
+    assertTrue(writesPartitionedFiles("c"));
+  }
+
+  @Test
+  @Tag("slow")
+  void aNewClusterPartitionsIndexesAtOnce() throws Exception {
+    found(Formats.CURRENT);
+    for (String name : nodes.keySet()) {
+      assertTrue(writesPartitionedFiles(name), name);
+    }
+  }
+
+  @Test
+  void aNewServerPartitionsIndexesAtOnce() throws IOException {
+    Node.start(NodeConfiguration.builder().port(0).dataDirectory(directory.resolve("new")).build())
+        .close();
+    assertTrue(writesPartitionedFiles("new"));
+  }
+
+  /** By the options that RocksDB recorded last for the first data group. */
+  private boolean writesPartitionedFiles(String name) throws IOException {
+    Path group = directory.resolve(name).resolve("groups/1");
+    String generation = Files.readAllLines(group.resolve("CURRENT")).getFirst().split("=", -1)[1];
+    try (Stream<Path> files = Files.list(group.resolve(generation))) {
+      Path options =
+          files
+              .filter(file -> file.getFileName().toString().matches("OPTIONS-\\d+"))
+              .max(Comparator.naturalOrder())
+              .orElseThrow();
+      return Files.readString(options).contains("partition_filters=true");
     }
   }
 
