@@ -60,11 +60,14 @@ final class BackgroundRate implements AutoCloseable {
   }
 
   private void apply() {
-    limiter.setBytesPerSecond(waiters > 0 ? UNLIMITED : Math.min(UNLIMITED, bytesPerSecond));
+    // A store that is closed too late must not touch freed memory.
+    if (limiter.isOwningHandle()) {
+      limiter.setBytesPerSecond(waiters > 0 ? UNLIMITED : Math.min(UNLIMITED, bytesPerSecond));
+    }
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     limiter.close();
   }
 }
