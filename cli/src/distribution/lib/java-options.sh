@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The scripts that source it use what is set, and set what is used.
-# Sourced by the launchers, after find_java: sets platform, class_path, java_options and
+# Sourced by the launchers, after find_java: sets platform, class_path, collector_option, java_options and
 # aot_cache from home and java_build.
 
 case $(uname -sm) in
@@ -14,7 +14,8 @@ for jar in "$home"/lib/*.jar; do
   class_path=$class_path${class_path:+:}$jar
 done
 
-java_options="-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms32m -XX:+ExitOnOutOfMemoryError
+collector_option=-XX:+UseSerialGC
+java_options="-XX:+UseCompactObjectHeaders -Xms32m -XX:+ExitOnOutOfMemoryError
   --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 # Less inlining halves the compiler's work during warm-up. The metaspace size avoids two full collections.
 java_options="$java_options -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 -XX:MetaspaceSize=128m"

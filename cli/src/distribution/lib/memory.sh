@@ -23,8 +23,8 @@ read_size() {
   esac
 }
 
-# Sets memory to the value of the option, the environment variable or the file, whichever comes first.
-read_setting() {
+# Sets memory and file from the arguments of the program.
+read_arguments() {
   memory=
   file=${PARTITA_CONFIG:-}
   while [ $# -gt 0 ]; do
@@ -36,6 +36,10 @@ read_setting() {
     esac
     shift
   done
+}
+
+# Sets memory to the value of the option, the environment variable or the file, whichever comes first.
+read_setting() {
   memory=${memory:-${PARTITA_MEMORY:-}}
   if [ -z "$memory" ] && [ -f "$file" ] && [ -r "$file" ]; then
     # shellcheck disable=SC2154 # The launcher sets both.
@@ -65,13 +69,14 @@ read_machine() {
   done
 }
 
-# Called with the arguments of the program. Sets nothing if the user sets the heap.
+# Called with the arguments of the program. Sets no option if the user sets the heap.
 divide_memory() {
   heap_option=
+  read_arguments "$@"
   case " ${PARTITA_JAVA_OPTIONS:-}" in
     *" -Xmx"* | *" -XX:MaxHeapSize="* | *" -XX:MaxRAMPercentage="*) return 0 ;;
   esac
-  read_setting "$@"
+  read_setting
   if [ -n "$memory" ]; then
     read_size "$memory"
   else

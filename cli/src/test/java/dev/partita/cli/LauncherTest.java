@@ -6,15 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,6 +164,56 @@ class LauncherTest {
     List<String> printed = launch(heap, "start", "--memory", "1G");
     assertEquals(List.of("-Xmx300m"), heapOptions(printed));
     assertEquals("memory=", launch(heap, "start").getFirst());
+  }
+
+  /** The collector's options on a machine with that many processors. */
+  private String collector(int processors, Map<String, String> environment, String... arguments)
+      throws IOException, InterruptedException {
+    Path nproc = Files.writeString(directory.resolve("bin/nproc"), "#!/bin/sh\necho " + processors);
+    Files.setPosixFilePermissions(nproc, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Map<String, String> all = new HashMap<>(environment);
+    all.put("PATH", nproc.getParent() + ":" + System.getenv("PATH"));
+    return launch(all, arguments).stream()
+        .filter(line -> line.matches("-XX:.Use.*GC"))
+        .collect(Collectors.joining(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"512M,64,Serial", "1G,3,Serial", "1G,4,G1", "1.1G,1,G1", "16G,2,G1"})
+  void aClusterNodeGetsItsCollectorByHeapAndProcessors(String memory, int processors, String name)
+      throws Exception {
+    assertEquals(
+        "-XX:+Use" + name + "GC",
+        collector(processors, Map.of("PARTITA_CLUSTER", "shop"), "start", "--memory", memory));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cluster: shop,UTF-8,G1",
+    "'  cluster=shop',UTF-8,G1",
+    "cluster = shop,UTF-16,G1",
+    "'#cluster: shop',UTF-8,Serial",
+    "data: /srv/cluster,UTF-8,Serial"
+  })
+  void onlyAClusterNodeLeavesTheSerialCollector(String line, Charset charset, String name)
+      throws Exception {
+    Path file = Files.writeString(directory.resolve("conf"), line, charset);
+    assertEquals(
+        "-XX:+Use" + name + "GC", collector(8, Map.of(), "--config=" + file, "--memory=16G"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-Xmx128m,-XX:+UseSerialGC",
+    "-Xmx2g,-XX:+UseG1GC",
+    "-XX:MaxRAMPercentage=50,-XX:+UseG1GC",
+    "-XX:+UseSerialGC,-XX:+UseSerialGC",
+    "-XX:-UseSerialGC -XX:+UseZGC,-XX:-UseSerialGC -XX:+UseZGC"
+  })
+  void theUsersHeapCountsAndTheirCollectorWins(String options, String expected) throws Exception {
+    Path file = Files.writeString(directory.resolve("conf"), "cluster: shop\n");
+    Map<String, String> environment = Map.of("PARTITA_JAVA_OPTIONS", options);
+    assertEquals(expected, collector(8, environment, "--config=" + file, "--memory=16G"));
   }
 
   @Test

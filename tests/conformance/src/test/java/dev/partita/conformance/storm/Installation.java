@@ -19,7 +19,12 @@ import java.util.stream.Collectors;
 final class Installation {
   private static final Path DISTRIBUTION = Path.of("..", "..", "cli", "src", "distribution");
   private static final List<String> LAUNCHERS =
-      List.of("bin/partita", "lib/find-java.sh", "lib/java-options.sh", "lib/memory.sh");
+      List.of(
+          "bin/partita",
+          "lib/find-java.sh",
+          "lib/java-options.sh",
+          "lib/memory.sh",
+          "lib/collector.sh");
 
   private final Path directory;
 

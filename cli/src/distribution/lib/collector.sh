@@ -1,0 +1,46 @@
+# shellcheck shell=sh disable=SC2034,SC2154 # The launcher uses what is set, and sets what is used.
+# Sourced by the launcher for a server, after memory.sh: choose_collector sets collector_option.
+# The serial collector starts fastest and costs least, but a full collection takes about 4 ms per MiB of
+# live objects, and a node that is silent for a second loses its leaderships. G1 marks concurrently.
+# Unlike ZGC, it can use the ahead-of-time cache that the serial collector wrote.
+
+# Succeeds if the environment or the configuration file names a cluster.
+is_cluster_node() {
+  [ -z "${PARTITA_CLUSTER:-}" ] || return 0
+  [ -f "$file" ] && [ -r "$file" ] || return 1
+  # The shell drops the zero bytes of UTF-16, but not a byte order mark.
+  while read -r line || [ -n "$line" ]; do
+    case ${line%%[[:space:]=:]*} in
+      *\#*) ;;
+      *cluster) return 0 ;;
+    esac
+  done <"$file"
+  return 1
+}
+
+count_processors() {
+  nproc 2>/dev/null || sysctl -n hw.ncpu 2>/dev/null || echo 1
+}
+
+# Called after divide_memory.
+choose_collector() {
+  case "${PARTITA_JAVA_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
+    *-XX:+UseSerialGC* | *-XX:+UseParallelGC* | *-XX:+UseG1GC* | *-XX:+UseZGC* | *-XX:+UseShenandoahGC*)
+      collector_option=
+      return 0
+      ;;
+  esac
+  is_cluster_node || return 0
+  # Of a heap that the user sets in another way than in M or G, the size is unknown: 0.
+  mebibytes=0
+  for option in $heap_option ${PARTITA_JAVA_OPTIONS:-}; do
+    case $option in
+      -Xmx*) read_size "${option#-Xmx}" ;;
+    esac
+  done
+  # With few processors G1's threads compete with requests, so the serial collector keeps larger heaps.
+  if [ "$mebibytes" -eq 0 ] || [ "$mebibytes" -gt 384 ] ||
+    { [ "$mebibytes" -gt 192 ] && [ "$(count_processors)" -ge 4 ]; }; then
+    collector_option=-XX:+UseG1GC
+  fi
+}
