@@ -19,6 +19,8 @@ java_options="-XX:+UseCompactObjectHeaders -Xms32m -XX:+ExitOnOutOfMemoryError
   --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 # Less inlining halves the compiler's work during warm-up. The metaspace size avoids two full collections.
 java_options="$java_options -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 -XX:MetaspaceSize=128m"
+# Netty records stack traces for one buffer in 128 to find leaks, which costs GetItem almost 2 % of its time.
+java_options="$java_options -Dio.netty.leakDetection.samplingInterval=8192"
 
 # The cache of loaded classes and their profiles fits only one build of the JDK, whose name is part of
 # the file name. Without a matching cache the program starts too, only more slowly.

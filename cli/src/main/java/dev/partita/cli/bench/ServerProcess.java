@@ -25,6 +25,7 @@ final class ServerProcess implements AutoCloseable {
     // The compiler's limits of the launcher.
     command.addAll(
         List.of("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000", "-XX:MaxInlineLevel=9"));
+    command.add("-Dio.netty.leakDetection.samplingInterval=8192");
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
     command.add("-Djava.library.path=" + System.getProperty("java.library.path", ""));

@@ -62,6 +62,8 @@ public final class CeilingProcess implements AutoCloseable {
     command.add("--sun-misc-unsafe-memory-access=allow");
     command.add("-XX:+UseParallelGC");
     command.add("-Xmx512m");
+    // As in Partita's launcher.
+    command.add("-Dio.netty.leakDetection.samplingInterval=8192");
     String libraryPath = System.getProperty("java.library.path", "");
     if (!libraryPath.isEmpty()) {
       command.add("-Djava.library.path=" + libraryPath);
