@@ -1,12 +1,14 @@
 package dev.partita.server;
 
 import dev.partita.base.Clock;
+import dev.partita.base.TurnThreads;
 import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.engine.testcontrol.WriteCap;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,11 +21,19 @@ final class GroupMaker {
   private static final Duration FINISH_MAX = Duration.ofSeconds(10);
   private static final long POLL_MILLIS = 1;
 
+  /** They wait for the disk, so their number does not depend on the processors. */
+  private static final int PREFETCH_THREADS = 16;
+
+  private static final int PREFETCHES_MAX = 4_096;
+
   private final GroupStores stores;
   private final GroupLimits limits;
   private final NodeBasics basics;
   private final ChangeListener changeListener;
   private final List<Made> made = new CopyOnWriteArrayList<>();
+
+  /** Apart from the read pool, so that prefetches neither delay nor displace reads of clients. */
+  private final TurnThreads<Integer> prefetches;
 
   private record Made(ReplicationGroup group, ThreadPoolExecutor writer) {}
 
@@ -33,6 +43,8 @@ final class GroupMaker {
     this.limits = limits;
     this.basics = basics;
     this.changeListener = changeListener;
+    this.prefetches =
+        new TurnThreads<>("prefetch", PREFETCH_THREADS, PREFETCHES_MAX, basics.clock());
   }
 
   ReplicationGroup open(int id) {
@@ -70,6 +82,11 @@ final class GroupMaker {
     if (paced != null) {
       paced.follow(group.counts()::commands);
     }
+    group
+        .prefetcher()
+        .start(
+            read -> prefetches.tryExecute(id, read),
+            () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
     made.add(new Made(group, writer));
     return group;
   }
@@ -103,6 +120,8 @@ final class GroupMaker {
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
+    } finally {
+      prefetches.close();
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.partita.server;
 
-import dev.partita.base.TurnThreads;
 import dev.partita.engine.Engine;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.ControlPlaneSettings;
@@ -8,7 +7,6 @@ import dev.partita.engine.globalindex.IndexPropagation;
 import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
-import dev.partita.engine.router.ReadFlow;
 import dev.partita.engine.system.SystemTable;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.server.cluster.ClusterConfiguration;
@@ -36,9 +34,8 @@ record Region(
     DataGroups groups,
     ControlPlane controlPlane,
     SideFlows flows,
+    RegionReads reads,
     Engine engine) {
-  private static final int READ_QUEUE_MAX = 20_000;
-  private static final int READ_THREADS_MIN = 2;
 
   /**
    * Opens the database in {@code directory}. In a cluster this waits for a quorum.
@@ -69,30 +66,19 @@ record Region(
     Executor background = parts.open(Executors.newVirtualThreadPerTaskExecutor());
     parts.open(basics.scheduler());
     new DirectoryWatch(directory, basics.scheduler(), basics.fatalErrorHandler()).start();
-    TurnThreads<ReadFlow> readThreads = parts.open(readThreads(basics));
+    RegionReads reads = parts.open(new RegionReads(basics));
     if (link != null) {
       parts.open(link.network()); // It is closed before the groups.
-      link.serveGroups(groups, readThreads::tryExecute);
+      link.serveGroups(groups, reads);
     }
     groups.startChanges(basics, link, background);
     ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation);
     SideFlows flows =
-        SideFlows.start(
-            basics,
-            groups,
-            controlPlane,
-            readThreads::tryExecute,
-            link == null ? null : link.network());
+        SideFlows.start(basics, groups, controlPlane, reads, link == null ? null : link.network());
     parts.open(flows.recovery());
     parts.open(flows.moves());
     Engine engine = engine(basics, groups, controlPlane, flows, address);
-    return new Region(basics, directory, link, groups, controlPlane, flows, engine);
-  }
-
-  private static TurnThreads<ReadFlow> readThreads(NodeBasics basics) {
-    int all = basics.configuration().readThreads();
-    int share = Math.max(Math.min(all, READ_THREADS_MIN), all / basics.regionCount());
-    return new TurnThreads<>("read", share, READ_QUEUE_MAX / basics.regionCount(), basics.clock());
+    return new Region(basics, directory, link, groups, controlPlane, flows, reads, engine);
   }
 
   private static IndexPropagation indexPropagation(NodeBasics basics) {

@@ -4,12 +4,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Stops thread pools: running and waiting work gets ten seconds to finish. */
-final class ThreadsEnd {
+public final class ThreadsEnd {
   private static final long SECONDS_MAX = 10;
 
   private ThreadsEnd() {}
 
-  static void await(ExecutorService threads) {
+  public static void await(ExecutorService threads) {
     threads.shutdown();
     try {
       if (!threads.awaitTermination(SECONDS_MAX, TimeUnit.SECONDS)) {

@@ -148,6 +148,11 @@ public final class TurnQueue<K, T> {
     flow.lateNanos -= release(flow);
   }
 
+  /** Delays the next turn of a flow, without changing the expected time of its elements. */
+  public void postpone(Flow<K, T> flow, long nanos) {
+    flow.lateNanos += nanos;
+  }
+
   /** Charges time to a flow for an element that was polled from another flow. */
   public void charge(K key, long nanos) {
     count(flow(key), nanos);

@@ -59,6 +59,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
   /** Whether TLS is not established yet. Nothing can be sent until then. */
   boolean handshaking;
 
+  /** How many of its requests wait in the {@link RequestDispatcher}. */
+  int queuedRequests;
+
   /** Requests whose responses have not been written yet, oldest first. */
   private @Nullable Exchange first;
 
@@ -177,35 +180,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
         cause instanceof TooLongFrameException
             ? loop.errorPages().headersTooLarge()
             : loop.errorPages().badRequest("The request is not well-formed HTTP/1.1"));
-  }
-
-  /**
-   * Handles a complete request: a small one on this thread, a large one on a thread for large
-   * bodies.
-   */
-  void handle(Exchange exchange, byte[] bytes) {
-    if (bytes.length <= HttpServerConfiguration.SMALL_BODY_BYTES_MAX) {
-      callHandler(exchange, bytes);
-    } else if (!loop.largeBodies().offer(id(), () -> callHandlerUnlessGone(exchange, bytes))) {
-      answer(exchange, loop.errorPages().overloaded());
-    }
-  }
-
-  private void callHandlerUnlessGone(Exchange exchange, byte[] bytes) {
-    if (exchange.isAbandoned()) {
-      exchange.respondOnce(loop.errorPages()::overloaded);
-    } else {
-      callHandler(exchange, bytes);
-    }
-  }
-
-  private void callHandler(Exchange exchange, byte[] bytes) {
-    try {
-      loop.handler().handle(exchange.request(bytes), exchange);
-    } catch (RuntimeException | Error e) {
-      LOGGER.error("A request failed unexpectedly: request={}", exchange.id().text(), e);
-      exchange.respondOnce(loop.errorPages()::internalError);
-    }
   }
 
   /** Sets a response made by this class. */

@@ -56,6 +56,7 @@ final class ConnectionLoop {
   private final byte[] idSuffix;
   private final ResponseEncoder encoder;
   private final HeaderNames headerNames = new HeaderNames();
+  private final RequestDispatcher dispatcher = new RequestDispatcher(this);
   private final long tickMillis;
   private final boolean secure;
   private final AtomicReference<@Nullable Exchange> delivered = new AtomicReference<>();
@@ -151,6 +152,10 @@ final class ConnectionLoop {
 
   RequestHandler handler() {
     return handler;
+  }
+
+  RequestDispatcher dispatcher() {
+    return dispatcher;
   }
 
   ErrorPages errorPages() {

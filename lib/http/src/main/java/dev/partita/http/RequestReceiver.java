@@ -224,7 +224,7 @@ final class RequestReceiver {
     } else if (coding != null) {
       inflate(exchange, coding, whole);
     } else {
-      connection.handle(exchange, whole.toArray());
+      loop.dispatcher().dispatch(exchange, whole.toArray());
     }
   }
 
@@ -275,7 +275,7 @@ final class RequestReceiver {
       case BodyInflater.Result.Whole(byte[] bytes) -> {
         loop.budget().takeBeyondLimit(bytes.length);
         exchange.charge(bytes.length);
-        connection.handle(exchange, bytes);
+        loop.dispatcher().dispatch(exchange, bytes);
       }
       case BodyInflater.Result.TooLarge() ->
           connection.answer(exchange, loop.errorPages().tooLarge());

@@ -2,6 +2,7 @@ package dev.partita.server.admin;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
+import dev.partita.engine.group.Groups;
 import dev.partita.engine.scrub.IndexScrubber;
 import dev.partita.peer.PeerNetwork;
 import dev.partita.server.admin.response.Activity;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -153,6 +155,11 @@ public final class AdminCommands implements AutoCloseable {
   /** Adds the metrics of TLS and the audit log. */
   public void add(SecurityMetrics security) {
     metrics.add(security::write);
+  }
+
+  /** Adds the counts of refused commands and reads to the metrics. */
+  public void addOverloadMetrics(Groups groups, LongSupplier refusedReads) {
+    metrics.add(text -> OverloadMetrics.write(text, groups, refusedReads));
   }
 
   private void addChanges(NodeControl control) {

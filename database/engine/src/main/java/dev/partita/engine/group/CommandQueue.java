@@ -1,6 +1,10 @@
 package dev.partita.engine.group;
 
+import dev.partita.base.Clock;
 import dev.partita.base.TurnQueue;
+import dev.partita.engine.fairness.Admission;
+import dev.partita.engine.fairness.EntryBudget;
+import dev.partita.engine.fairness.RecentWork;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -10,25 +14,74 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The commands that wait for a group's writer: bounded by bytes, of which one table may hold at
- * most half. Tables take turns by the time that their commands take, and so do the quick and the
- * slow commands of a table.
+ * most half, and under overload by delay. Small commands of quiet tables come first. All others
+ * take turns by the time that they take, in up to three lanes for each table.
+ *
+ * <p>The commands of a table keep their order, except for slow and background ones.
  */
 final class CommandQueue {
+  /** With fewer waiting callers, nobody is refused for delay. */
+  private static final int CALLERS_MIN = 512;
+
+  private static final int QUIET_COMMANDS_MAX = 256;
+  private static final int QUIET_UNITS_MAX = 4;
+
+  /** While clients wait too long, the time of background work counts this many times. */
+  private static final int BACKGROUND_WEIGHT = 8;
+
+  /** Idle tables are forgotten when there are more than this. */
+  private static final int TABLES_KEPT_MIN = 1_024;
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition filled = lock.newCondition();
+  private final TurnQueue<Lane, GroupCommand> quiet = new TurnQueue<>();
   private final TurnQueue<Lane, GroupCommand> turns = new TurnQueue<>();
-  private final Map<Integer, Long> bytesByTable = new HashMap<>();
+  private final Map<Integer, Table> tables = new HashMap<>();
+  private final RecentWork recentWork = new RecentWork();
+  private final Admission admission = new Admission(CALLERS_MIN * (long) CommandCost.WHOLE_CALLER);
   private final long bytesMax;
   private final QueueBudget budget;
-  private long bytes;
+  private final Clock clock;
+  private int tablesKeptMax = TABLES_KEPT_MIN;
 
+  // What waits.
+  private long bytes;
   private int commands;
+  private int quietCommands;
+  private long units;
+  private long callerShares;
+  private int tablesWithCallers;
 
   /** The number of commands that ends {@link #await}; 0 if nobody waits. */
   private int awaited;
 
-  /** The quick or the slow commands of a table. */
-  record Lane(int tableId, boolean isSlow) {}
+  // Used by the writer's steps only.
+  private final EntryBudget entryBudget = new EntryBudget();
+  private long takenNanos;
+  private long takenUnits;
+  private boolean isBacklogged;
+
+  /** Commands of one table that keep their order. */
+  static final class Lane {
+    private final Table table;
+    private int commands;
+
+    private Lane(Table table) {
+      this.table = table;
+    }
+  }
+
+  private static final class Table {
+    final Lane quiet = new Lane(this);
+    final Lane ordinary = new Lane(this);
+    final Lane slow = new Lane(this);
+    final Lane background = new Lane(this);
+    final RecentWork.Account foregroundWork = new RecentWork.Account();
+    final RecentWork.Account backgroundWork = new RecentWork.Account();
+    long bytes;
+    long callerShares;
+    int commands;
+  }
 
   /**
    * A command that was taken, and the flow whose time it takes.
@@ -37,34 +90,85 @@ final class CommandQueue {
    */
   record Taken(GroupCommand command, TurnQueue.Flow<Lane, GroupCommand> flow) {}
 
-  CommandQueue(long bytesMax, QueueBudget budget) {
+  CommandQueue(long bytesMax, QueueBudget budget, Clock clock) {
     this.budget = budget;
     this.bytesMax = bytesMax;
+    this.clock = clock;
   }
 
-  /** False if there is no room for the command. */
+  /** False if there is no room for the command, or if it would wait too long. */
   boolean offer(GroupCommand command) {
+    int size = command.queuedBytes();
+    int work = CommandCost.units(command);
     lock.lock();
     try {
-      int size = command.queuedBytes();
+      Table table = table(command);
       if (bytes + size > bytesMax
           || !budget.allows(bytes, bytes + size)
-          || bytesByTable.getOrDefault(command.tableId(), 0L) + size > bytesMax / 2) {
+          || table.bytes + size > bytesMax / 2) {
         return false;
       }
-      add(command, /* isSlow= */ false);
+      if (CommandCost.callerShare(command) > 0
+          && !admission.admits(callerShares, table.callerShares, tablesWithCallers)) {
+        return false;
+      }
+      if (CommandCost.isBackground(command)) {
+        recentWork.add(table.backgroundWork, work, /* isQuiet= */ false);
+        // Expiry must not overtake a waiting write that renews its item.
+        boolean keepsPlace =
+            command instanceof GroupCommand.WriteItem && table.ordinary.commands > 0;
+        add(keepsPlace ? table.ordinary : table.background, command, work);
+      } else {
+        boolean isQuiet = work <= QUIET_UNITS_MAX && mayComeFirst(table, command);
+        recentWork.add(table.foregroundWork, work, isQuiet);
+        add(isQuiet ? table.quiet : table.ordinary, command, work);
+      }
       return true;
     } finally {
       lock.unlock();
     }
   }
 
-  private void add(GroupCommand command, boolean isSlow) {
-    turns.add(new Lane(command.tableId(), isSlow), command);
-    count(command, command.queuedBytes());
-    if (++commands == awaited) {
+  private Table table(GroupCommand command) {
+    return tables.computeIfAbsent(command.tableId(), _ -> new Table());
+  }
+
+  /** Not while earlier commands of the table wait, which it would overtake. */
+  private boolean mayComeFirst(Table table, GroupCommand command) {
+    return table.ordinary.commands == 0
+        && quietCommands < QUIET_COMMANDS_MAX
+        && command instanceof GroupCommand.DataCommand
+        && recentWork.isQuiet(table.foregroundWork);
+  }
+
+  private void add(Lane lane, GroupCommand command, int work) {
+    queueOf(lane).add(lane, command);
+    count(lane, command, work, 1);
+    if (commands == awaited) {
       filled.signal();
     }
+  }
+
+  private TurnQueue<Lane, GroupCommand> queueOf(Lane lane) {
+    return lane == lane.table.quiet ? quiet : turns;
+  }
+
+  /** Counts a command that joins ({@code sign} 1) or leaves (-1) a lane. */
+  private void count(Lane lane, GroupCommand command, int work, int sign) {
+    Table table = lane.table;
+    long size = sign * (long) command.queuedBytes();
+    budget.resized(bytes, bytes + size);
+    bytes += size;
+    table.bytes += size;
+    commands += sign;
+    table.commands += sign;
+    lane.commands += sign;
+    quietCommands += lane == table.quiet ? sign : 0;
+    units += sign * (long) work;
+    long share = sign * (long) CommandCost.callerShare(command);
+    tablesWithCallers += Long.signum(table.callerShares + share) - Long.signum(table.callerShares);
+    table.callerShares += share;
+    callerShares += share;
   }
 
   /** Blocks until the queue holds {@code count} commands, for at most {@code nanos}. */
@@ -93,41 +197,82 @@ final class CommandQueue {
     }
   }
 
-  private void count(GroupCommand command, long more) {
-    if (more == 0) {
-      return;
-    }
-    budget.resized(bytes, bytes + more);
-    bytes += more;
-    bytesByTable.merge(
-        command.tableId(), more, (before, change) -> before + change == 0 ? null : before + change);
-  }
-
   /**
-   * Moves commands to {@code taken}: up to {@code countMax}, and as many as are expected to take
-   * {@code nanosMax} together, at least one. Commands of a table keep their order, except for slow
-   * ones.
+   * Moves the commands of the next batch to {@code taken}, at least one if any waits: all quiet
+   * ones, then others up to {@code countMax}, as many as are expected to take {@code nanosMax} and
+   * as the {@link EntryBudget} allows.
    */
   void take(ArrayDeque<Taken> taken, int countMax, long nanosMax) {
+    takenNanos = clock.monotonicNanos();
     lock.lock();
     try {
-      long nanos = 0;
-      while (taken.size() < countMax && nanos < nanosMax) {
-        TurnQueue.Flow<Lane, GroupCommand> flow = turns.next();
-        if (flow == null) {
-          return;
-        }
-        nanos += flow.expectedNanos();
-        GroupCommand command = turns.poll();
-        if (command != null) {
-          count(command, -command.queuedBytes());
-          commands--;
-          taken.add(new Taken(command, flow));
-        }
+      recentWork.advance(takenNanos);
+      long sharesBefore = callerShares;
+      long unitsBefore = units;
+      boolean hasQuiet = quietCommands > 0;
+      move(quiet, taken, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+      if (unitsBefore > 0) {
+        move(turns, taken, countMax, nanosMax, entryBudget.next(takenNanos, hasQuiet, units));
+      }
+      takenUnits = unitsBefore - units;
+      isBacklogged = commands > 0;
+      admission.taken(takenNanos, sharesBefore - callerShares, callerShares);
+      if (tables.size() > tablesKeptMax) {
+        tables.values().removeIf(this::isIdle);
+        tablesKeptMax = Math.max(TABLES_KEPT_MIN, 2 * tables.size());
       }
     } finally {
       lock.unlock();
     }
+  }
+
+  private boolean isIdle(Table table) {
+    return table.commands == 0 && recentWork.units(table.foregroundWork) == 0;
+  }
+
+  private void move(
+      TurnQueue<Lane, GroupCommand> from,
+      ArrayDeque<Taken> taken,
+      int countMax,
+      long nanosMax,
+      long unitsMax) {
+    long nanos = 0;
+    long moved = 0;
+    while (taken.size() < countMax && nanos < nanosMax && moved < unitsMax) {
+      TurnQueue.Flow<Lane, GroupCommand> flow = from.next();
+      GroupCommand command = from.poll();
+      if (flow == null || command == null) {
+        return;
+      }
+      int work = CommandCost.units(command);
+      nanos += flow.expectedNanos();
+      moved += work;
+      count(flow.key(), command, work, -1);
+      taken.add(new Taken(command, flow));
+      if (unitsMax != Long.MAX_VALUE && command instanceof GroupCommand.ControlCommand) {
+        return; // It needs an entry of its own, for which quiet commands would have to wait.
+      }
+    }
+  }
+
+  /** The work of the last {@link #take}, in the units of {@link CommandCost}. */
+  long takenUnits() {
+    return takenUnits;
+  }
+
+  /** The time of the last {@link #take}, by the monotonic clock. */
+  long takenNanos() {
+    return takenNanos;
+  }
+
+  /** Whether the last {@link #take} left commands behind. */
+  boolean isBacklogged() {
+    return isBacklogged;
+  }
+
+  /** Notes that the commands of the last {@link #take} were logged as one entry and answered. */
+  void logged() {
+    entryBudget.logged(takenUnits, clock.monotonicNanos() - takenNanos);
   }
 
   /** Notes how long the commands took, each at the same place of {@code nanos}. */
@@ -135,7 +280,12 @@ final class CommandQueue {
     lock.lock();
     try {
       for (int index = 0; index < commands.size(); index++) {
-        turns.ended(commands.get(index).flow(), nanos[index]);
+        TurnQueue.Flow<Lane, GroupCommand> flow = commands.get(index).flow();
+        Lane lane = flow.key();
+        queueOf(lane).ended(flow, nanos[index]);
+        if (lane == lane.table.background && admission.isCongested()) {
+          turns.postpone(flow, (BACKGROUND_WEIGHT - 1) * nanos[index]);
+        }
       }
     } finally {
       lock.unlock();
@@ -146,11 +296,12 @@ final class CommandQueue {
   void endedSlowly(Taken taken, long nanos) {
     lock.lock();
     try {
-      if (taken.flow().key().isSlow()) {
+      Lane lane = taken.flow().key();
+      if (lane == lane.table.slow) {
         turns.ended(taken.flow(), nanos);
       } else {
-        turns.returned(taken.flow());
-        turns.charge(new Lane(taken.command().tableId(), /* isSlow= */ true), nanos);
+        queueOf(lane).returned(taken.flow());
+        turns.charge(table(taken.command()).slow, nanos);
       }
     } finally {
       lock.unlock();
@@ -161,20 +312,15 @@ final class CommandQueue {
   void defer(Taken taken) {
     lock.lock();
     try {
-      turns.returned(taken.flow());
-      add(taken.command(), /* isSlow= */ true);
+      queueOf(taken.flow().key()).returned(taken.flow());
+      add(table(taken.command()).slow, taken.command(), CommandCost.units(taken.command()));
     } finally {
       lock.unlock();
     }
   }
 
   boolean isEmpty() {
-    lock.lock();
-    try {
-      return turns.isEmpty();
-    } finally {
-      lock.unlock();
-    }
+    return size() == 0;
   }
 
   /** The bytes of the waiting commands. */

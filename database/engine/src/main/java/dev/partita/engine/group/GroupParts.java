@@ -3,6 +3,7 @@ package dev.partita.engine.group;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.fairness.Prefetcher;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.storage.KeyValueStore;
@@ -22,7 +23,8 @@ record GroupParts(
     ChangeListener changeListener,
     Set<IntConsumer> watchers,
     WriterCounts counts,
-    Capacities capacities) {
+    Capacities capacities,
+    Prefetcher prefetcher) {
 
   /** The same over another store. */
   GroupParts over(KeyValueStore next) {
@@ -37,6 +39,7 @@ record GroupParts(
         changeListener,
         watchers,
         counts,
-        capacities);
+        capacities,
+        prefetcher);
   }
 }

@@ -3,12 +3,14 @@ package dev.partita.engine.group;
 import dev.partita.base.Clock;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.base.RandomSource;
+import dev.partita.engine.fairness.Prefetcher;
 import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.BatchId;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
+import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreClosedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -62,6 +64,8 @@ final class GroupWriter {
   private final Runnable endLeadership;
   private final Clock systemClock;
   private final WriterCounts counts;
+  private final KeyValueStore store;
+  private final Prefetcher prefetcher;
 
   /** Taken from the queue but too much for the previous batch. Used by the writer's steps only. */
   private final ArrayDeque<CommandQueue.Taken> pending = new ArrayDeque<>();
@@ -98,7 +102,10 @@ final class GroupWriter {
     this.random = parts.random();
     this.executor = parts.executor();
     this.fatalErrorHandler = parts.fatalErrorHandler();
-    this.queue = new CommandQueue(parts.limits().queueBytesMax(), parts.limits().queues());
+    this.queue =
+        new CommandQueue(parts.limits().queueBytesMax(), parts.limits().queues(), parts.clock());
+    this.store = parts.store();
+    this.prefetcher = parts.prefetcher();
     this.changeListener = changeListener;
     this.heldAnswers = heldAnswers;
     this.turnedAway = turnedAway;
@@ -118,10 +125,17 @@ final class GroupWriter {
 
   void submit(GroupCommand command) {
     if (!queue.offer(command)) {
+      counts.refused();
       command.callback().accept(new Outcome.Overloaded());
-    } else {
-      wake();
+      return;
     }
+    // An idle writer reads the item as soon as another thread could.
+    if (prefetcher.isWorthwhile()
+        && scheduled.get()
+        && command instanceof GroupCommand.DataCommand data) {
+      prefetcher.prefetch(store, CommandCost.keysRead(data));
+    }
+    wake();
   }
 
   private void wake() {
@@ -148,7 +162,8 @@ final class GroupWriter {
 
   private void step() {
     try {
-      if (pending.isEmpty()) {
+      boolean isNewBatch = pending.isEmpty();
+      if (isNewBatch) {
         queue.take(pending, BATCH_COMMANDS_MAX, BATCH_NANOS_MAX);
       }
       if (pending.isEmpty()) {
@@ -168,6 +183,10 @@ final class GroupWriter {
       evaluating.addAll(pending);
       Batch batch = evaluator.evaluate(pending);
       evaluating.clear();
+      boolean isWholeTake = isNewBatch && pending.isEmpty();
+      if (isWholeTake) {
+        prefetcher.evaluated(queue.takenUnits(), systemClock.monotonicNanos() - queue.takenNanos());
+      }
       // What changes nothing tells the state that was met: only the leader knows that it is so.
       if (batch.writeSet.isEmpty() && !batch.needsEntry && (log.holdsLease() || isSweep(batch))) {
         batch.apply();
@@ -175,7 +194,7 @@ final class GroupWriter {
         reportChanges(batch);
         executor.execute(this::step);
       } else {
-        append(batch, isShortOfSpace);
+        append(batch, isShortOfSpace, isWholeTake);
       }
     } catch (RuntimeException broken) {
       if (!evaluating.isEmpty() && (broken instanceof StoreClosedException || !log.holdsLease())) {
@@ -229,7 +248,7 @@ final class GroupWriter {
     }
   }
 
-  private void append(Batch batch, boolean isUrgent) {
+  private void append(Batch batch, boolean isUrgent, boolean isWholeTake) {
     LogPosition last = log.position();
     LogEntry entry =
         new LogEntry(
@@ -252,6 +271,9 @@ final class GroupWriter {
               batch.apply();
               answer(batch);
               reportChanges(batch);
+              if (isWholeTake) {
+                queue.logged();
+              }
             }
             case AppendOutcome.NotAppended notAppended ->
                 answerAll(
@@ -274,7 +296,10 @@ final class GroupWriter {
    */
   private void scheduleNextBatch(int callers, long roundNanos) {
     long nanos = Math.min(roundNanos / 2, log.gatheringNanos());
-    if (callers < GATHERED_CALLERS_MIN || nanos <= 0 || !pending.isEmpty()) {
+    if (callers < GATHERED_CALLERS_MIN
+        || nanos <= 0
+        || !pending.isEmpty()
+        || queue.isBacklogged()) {
       executor.execute(this::step);
     } else {
       executor.execute(() -> {

@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.change.ChangeLogState;
+import dev.partita.engine.fairness.Prefetcher;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.ReplicationLog;
@@ -80,7 +81,7 @@ public final class ReplicationGroup implements Group {
     this.id = id;
     this.stored = new StoredPartitions(() -> this.store, capacities);
     this.store = store;
-    this.reads = new ReplicaReads(store, log, this::leader, stored, capacities);
+    this.reads = new ReplicaReads(store, log, () -> leader, stored, capacities);
     this.parts =
         new GroupParts(
             store,
@@ -93,7 +94,8 @@ public final class ReplicationGroup implements Group {
             changeListener,
             new CopyOnWriteArraySet<>(),
             new WriterCounts(),
-            capacities);
+            capacities,
+            new Prefetcher(clock));
     this.leader = new GroupLeader(0, new GroupState(capacities), parts, this::turnedAway);
     leader.leadership.end();
     log.start(
@@ -124,7 +126,7 @@ public final class ReplicationGroup implements Group {
   /** Reads of the store before come to their end or meet {@code StoreClosedException}. */
   private void goOnWith(KeyValueStore next) {
     parts = parts.over(next);
-    reads = new ReplicaReads(next, parts.log(), this::leader, stored, parts.capacities());
+    reads = new ReplicaReads(next, parts.log(), () -> leader, stored, parts.capacities());
     store = next;
     replacements.incrementAndGet();
   }
@@ -137,12 +139,9 @@ public final class ReplicationGroup implements Group {
     return replacements.get();
   }
 
-  private @Nullable PartitionState find(PartitionId partition) {
-    return reads.find(partition);
-  }
-
-  private GroupLeader leader() {
-    return leader;
+  /** Reads cold items ahead of the writer, once it is started. */
+  public Prefetcher prefetcher() {
+    return parts.prefetcher();
   }
 
   /** Nothing is applied to the store meanwhile. */
@@ -300,7 +299,7 @@ public final class ReplicationGroup implements Group {
 
   /** The counts of a partition as of the last applied batch; null if it is not here. */
   public @Nullable PartitionCounters counters(PartitionId partition) {
-    PartitionState found = find(partition);
+    PartitionState found = reads.find(partition);
     return found == null ? null : found.counters;
   }
 
@@ -347,7 +346,7 @@ public final class ReplicationGroup implements Group {
 
   /** The state of a partition's change log; null if it is not here. */
   public @Nullable ChangeLogState changeLog(PartitionId partition) {
-    PartitionState found = find(partition);
+    PartitionState found = reads.find(partition);
     return found == null ? null : found.changeLog;
   }
 
@@ -372,7 +371,7 @@ public final class ReplicationGroup implements Group {
 
   /** The last sequence of a partition that its global indexes hold; 0 if it is not here. */
   public long indexedThrough(PartitionId partition) {
-    PartitionState found = find(partition);
+    PartitionState found = reads.find(partition);
     return found == null ? 0 : found.indexedThrough();
   }
 

@@ -8,6 +8,7 @@ public final class WriterCounts {
   private final LongAdder leaderships = new LongAdder();
   private final LongAdder commands = new LongAdder();
   private final LongAdder bytes = new LongAdder();
+  private final LongAdder refusals = new LongAdder();
   private final DurationHistogram logRounds = new DurationHistogram();
 
   WriterCounts() {}
@@ -20,6 +21,15 @@ public final class WriterCounts {
     commands.add(batchCommands);
     bytes.add(batchBytes);
     logRounds.add(tookNanos);
+  }
+
+  void refused() {
+    refusals.increment();
+  }
+
+  /** The commands that were refused because the queue was full or its delay too long. */
+  public long refusals() {
+    return refusals.sum();
   }
 
   /** How often this replica became the leader. */

@@ -6,4 +6,7 @@ public interface ReadPool {
 
   /** Runs {@code read} when it is the turn of its flow; false if there is no room. */
   boolean tryExecute(ReadFlow flow, Runnable read);
+
+  /** Notes a read or write of one item outside the pool, for which scans should leave room. */
+  default void itemRequested() {}
 }

@@ -141,6 +141,7 @@ public final class RequestRouter {
       Images images,
       int queuedBytes,
       OutcomeCallback callback) {
+    readPool.itemRequested();
     PartitionPlacement placement = placement(table, key);
     group(placement.group())
         .submit(
@@ -160,6 +161,7 @@ public final class RequestRouter {
     if (staleReads != null && !consistent && staleReads.arePossible(table.name())) {
       return CachedItem.NOT_CACHED;
     }
+    readPool.itemRequested();
     PartitionPlacement placement = placement(table, key);
     return group(placement.group(), table, consistent)
         .readCached(placement.partition(), key, consistent);

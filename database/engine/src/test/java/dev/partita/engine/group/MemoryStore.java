@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A store in a sorted map. */
@@ -35,6 +37,14 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
   private int cursorCount;
   final List<KeyRange> reclaimedItems = new ArrayList<>();
   private boolean closed;
+  private volatile Predicate<byte[]> isCached = _ -> true;
+  private volatile Consumer<byte[]> readFromDisk = _ -> {};
+
+  /** From now on, {@link #get} passes items that are not cached to {@code readFromDisk}. */
+  public void simulateCache(Predicate<byte[]> isCached, Consumer<byte[]> readFromDisk) {
+    this.isCached = isCached;
+    this.readFromDisk = readFromDisk;
+  }
 
   /** Runs {@code action} once, when the next cursor has seen what it will see. */
   public synchronized void afterNextCursor(Runnable action) {
@@ -89,11 +99,17 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
     if (damaged.getOrDefault(family, Set.of()).contains(Bytes.wrap(key))) {
       throw new DamagedFileException("000007.sst", 0, "planted", null);
     }
+    if (family == ColumnFamily.ITEMS && !isCached.test(key)) {
+      readFromDisk.accept(key);
+    }
     return family(family).get(Bytes.wrap(key));
   }
 
   @Override
   public CachedRead getCached(ColumnFamily family, byte[] key) {
+    if (family == ColumnFamily.ITEMS && !isCached.test(key)) {
+      return CachedRead.NOT_CACHED;
+    }
     byte[] value = get(family, key);
     return value == null ? CachedRead.ABSENT : new CachedRead.Found(value);
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.base.Clock;
 import java.util.ArrayDeque;
 import org.junit.jupiter.api.Test;
 
@@ -11,8 +12,8 @@ class QueueBudgetTest {
   private static final int ITEM_BYTES = 400 << 10;
 
   private final QueueBudget budget = new QueueBudget(10L * ITEM_BYTES);
-  private final CommandQueue busy = new CommandQueue(64 << 20, budget);
-  private final CommandQueue other = new CommandQueue(64 << 20, budget);
+  private final CommandQueue busy = new CommandQueue(64 << 20, budget, Clock.SYSTEM);
+  private final CommandQueue other = new CommandQueue(64 << 20, budget, Clock.SYSTEM);
 
   private static GroupCommand write() {
     return new GroupCommand.WriteItem(

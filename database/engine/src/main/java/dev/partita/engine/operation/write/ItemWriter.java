@@ -59,6 +59,11 @@ public final class ItemWriter {
 
     /** Whether the client no longer waits for the outcome. */
     boolean isAbandoned();
+
+    /** See {@link OutcomeCallback#isWholeRequest}. */
+    default boolean isWholeRequest() {
+      return false;
+    }
   }
 
   /** Carries out a write that is a request of its own. */
@@ -90,6 +95,11 @@ public final class ItemWriter {
           @Override
           public boolean isAbandoned() {
             return callback.isAbandoned();
+          }
+
+          @Override
+          public boolean isWholeRequest() {
+            return true;
           }
         });
   }
@@ -124,6 +134,7 @@ public final class ItemWriter {
         write.queuedBytes(),
         OutcomeCallback.of(
             listener::isAbandoned,
+            listener.isWholeRequest(),
             outcome -> {
               Attempt next = retries.after(attempt, outcome, listener::isAbandoned);
               if (next == null) {

@@ -1,0 +1,85 @@
+package dev.partita.engine.fairness;
+
+/**
+ * Limits the size of log entries while quiet tables write, because their commands wait for the
+ * entry in flight. The limit follows from the measured fixed cost of an entry (the fsync or Raft
+ * round), so a slow disk keeps large entries and its throughput. Not thread-safe.
+ */
+public final class EntryBudget {
+  /** How long after a quiet command the next one is expected. */
+  private static final long QUIET_NANOS = 2_000_000_000;
+
+  /** An entry's work may take this many times its fixed cost. */
+  private static final int WORK_TO_FIXED = 6;
+
+  private static final long WORK_NANOS_MIN = 500_000;
+  private static final int UNITS_MIN = 32;
+
+  /** An entry with at most this much work shows the fixed cost. */
+  private static final int TINY_UNITS_MAX = 4;
+
+  /** The fixed cost is measured again after this many larger entries. */
+  private static final int UNMEASURED_ENTRIES_MAX = 32;
+
+  private static final int SHARED_ENTRIES_MIN = 2;
+  private static final int SMOOTHING = 8;
+
+  /** Both are 0 until they are measured. */
+  private long fixedNanos;
+
+  private long unitNanos;
+  private boolean hasSeenQuiet;
+  private long lastQuietNanos;
+  private long unmeasuredEntries;
+  private long sharedEntries = SHARED_ENTRIES_MIN;
+
+  /**
+   * How much other work the next entry may take; 0 if its quiet commands get it to themselves. At
+   * most one entry in three is theirs alone.
+   *
+   * @param hasQuiet whether the entry has quiet commands
+   * @param waitingUnits the other work that waits
+   */
+  public long next(long nanos, boolean hasQuiet, long waitingUnits) {
+    if (hasQuiet) {
+      hasSeenQuiet = true;
+      lastQuietNanos = nanos;
+      boolean savesTime = waitingUnits * unitNanos > 2 * fixedNanos;
+      if (sharedEntries >= SHARED_ENTRIES_MIN
+          && (savesTime || unmeasuredEntries >= UNMEASURED_ENTRIES_MAX)) {
+        sharedEntries = 0;
+        unmeasuredEntries = 0;
+        return 0;
+      }
+    }
+    sharedEntries++;
+    if (!hasSeenQuiet
+        || nanos - lastQuietNanos > QUIET_NANOS
+        || fixedNanos == 0
+        || unitNanos == 0) {
+      return Long.MAX_VALUE;
+    }
+    return Math.max(UNITS_MIN, Math.max(WORK_NANOS_MIN, WORK_TO_FIXED * fixedNanos) / unitNanos);
+  }
+
+  /** Records how long an entry took from its evaluation to its answers. */
+  public void logged(long units, long nanos) {
+    if (units <= TINY_UNITS_MAX) {
+      unmeasuredEntries = 0;
+      // It falls quickly: delays by other threads are not part of the fixed cost.
+      fixedNanos = nanos < fixedNanos ? (fixedNanos + nanos) / 2 : smooth(fixedNanos, nanos);
+    } else {
+      unmeasuredEntries++;
+      if (units >= UNITS_MIN) {
+        unitNanos = smooth(unitNanos, Math.max(nanos - fixedNanos, nanos / SMOOTHING) / units);
+      }
+    }
+  }
+
+  /** A moving average that one long pause hardly changes. */
+  private static long smooth(long average, long sample) {
+    return average == 0
+        ? sample
+        : average + Math.ceilDiv(Math.min(sample - average, average), SMOOTHING);
+  }
+}

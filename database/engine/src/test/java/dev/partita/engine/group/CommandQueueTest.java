@@ -1,0 +1,260 @@
+package dev.partita.engine.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.engine.fake.NanoClock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Drives the queue with a model of the writer, whose entries take a fixed time plus their work. */
+class CommandQueueTest {
+  private static final PartitionId PARTITION = new PartitionId(1);
+  private static final int BUSY = 1;
+  private static final int QUIET = 2;
+  private static final int BATCH_MAX = 1_024;
+
+  private final NanoClock clock = new NanoClock();
+  private final CommandQueue queue = new CommandQueue(1L << 30, QueueBudget.UNLIMITED, clock);
+  private long fixedNanos = 300_000;
+  private long unitNanos = 10_000;
+
+  private static GroupCommand write(int table, ItemWrite write, boolean isWholeRequest) {
+    return new GroupCommand.WriteItem(
+        PARTITION,
+        table,
+        1,
+        new byte[16],
+        write,
+        300,
+        OutcomeCallback.of(() -> false, isWholeRequest, _ -> {}));
+  }
+
+  private static GroupCommand single(int table) {
+    return write(table, TestWrites.DELETE, true);
+  }
+
+  private static GroupCommand ofBatch(int table) {
+    return write(table, TestWrites.DELETE, false);
+  }
+
+  private static GroupCommand refresh(int table) {
+    return new GroupCommand.RefreshItems(
+        PARTITION, table, 1, Collections.nCopies(128, new byte[16]), 1_000, _ -> {});
+  }
+
+  /** Takes and logs one entry. */
+  private List<GroupCommand> entry() {
+    ArrayDeque<CommandQueue.Taken> taken = new ArrayDeque<>();
+    queue.take(taken, BATCH_MAX, 10_000_000);
+    long[] nanos = taken.stream().mapToLong(one -> evaluationNanos(one.command())).toArray();
+    queue.ended(List.copyOf(taken), nanos);
+    if (!taken.isEmpty()) {
+      clock.advance(Duration.ofNanos(fixedNanos + 2 * Arrays.stream(nanos).sum()));
+      queue.logged();
+    }
+    return taken.stream().map(CommandQueue.Taken::command).toList();
+  }
+
+  private long evaluationNanos(GroupCommand command) {
+    return CommandCost.units(command) * unitNanos / 2;
+  }
+
+  /** Keeps 64 batches of 25 writes waiting. */
+  private void fillBusy() {
+    while (queue.size() < 1_600) {
+      assertTrue(queue.offer(ofBatch(BUSY)));
+    }
+  }
+
+  /** Returns the busy table's writes per second, with a quiet write before every n-th entry. */
+  private double run(int entries, int quietEvery) {
+    long began = clock.monotonicNanos();
+    long written = 0;
+    for (int entry = 0; entry < entries; entry++) {
+      fillBusy();
+      GroupCommand quiet = single(QUIET);
+      boolean hasQuiet = quietEvery > 0 && entry % quietEvery == 0 && queue.offer(quiet);
+      List<GroupCommand> logged = entry();
+      assertEquals(hasQuiet, logged.getFirst().equals(quiet));
+      written += logged.stream().filter(command -> command.tableId() == BUSY).count();
+    }
+    return written * 1e9 / (clock.monotonicNanos() - began);
+  }
+
+  @Test
+  void aQuietWriteComesFirstAndFindsOnlyShortEntriesAhead() {
+    double alone = run(50, 0);
+    double beside = run(500, 10);
+    fillBusy();
+    int ahead = entry().size();
+    assertTrue(ahead <= 200, "writes in an entry " + ahead);
+    assertTrue(beside > 0.8 * alone, beside + " of " + alone);
+    GroupCommand quiet = single(QUIET);
+    queue.offer(quiet);
+    assertEquals(List.of(quiet), entry());
+
+    clock.advance(Duration.ofSeconds(3));
+    fillBusy();
+    assertEquals(BATCH_MAX, entry().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {100_000, 2_000_000, 50_000_000})
+  void constantQuietWritesLeaveTheBusyTableMostOfItsRateOnAnyDisk(long fsyncNanos) {
+    fixedNanos = fsyncNanos;
+    double alone = run(50, 0);
+    run(100, 1);
+    double beside = run(300, 1);
+    assertTrue(beside > 0.75 * alone, beside + " of " + alone);
+  }
+
+  @Test
+  void tablesWithEqualWorkKeepFullEntries() {
+    for (int entry = 0; entry < 100; entry++) {
+      for (int write = 0; queue.size() < 2_000; write++) {
+        queue.offer(ofBatch(1 + write % 40));
+      }
+      assertTrue(entry().size() >= 1_000, "entry " + entry);
+    }
+  }
+
+  @Test
+  void clientsOfATableComeBeforeItsBackfill() {
+    for (int chunk = 0; chunk < 8; chunk++) {
+      queue.offer(refresh(BUSY));
+    }
+    GroupCommand client = single(BUSY);
+    queue.offer(client);
+    assertEquals(client, entry().getFirst());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void foregroundCommandsOfATableKeepTheirOrderAndAllAreTaken(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    IdentityHashMap<GroupCommand, Integer> numbers = new IdentityHashMap<>();
+    int[] lastTaken = new int[4];
+    int next = 0;
+    for (int entry = 0; entry < 600 || !queue.isEmpty(); entry++) {
+      int busy = entry / 100 % lastTaken.length;
+      for (int count = entry < 600 ? random.nextInt(150) : 0; count > 0; count--) {
+        int table = random.nextInt(20) == 0 ? random.nextInt(lastTaken.length) : busy;
+        GroupCommand command =
+            switch (random.nextInt(200)) {
+              case 0, 1 -> new GroupCommand.RollShard(PARTITION, table, _ -> {});
+              case 2 -> refresh(table);
+              default -> ofBatch(table);
+            };
+        if (queue.offer(command)) {
+          numbers.put(command, ++next);
+        }
+      }
+      for (GroupCommand command : entry()) {
+        int number = numbers.remove(command);
+        if (!CommandCost.isBackground(command)) {
+          assertTrue(number > lastTaken[command.tableId()], "entry " + entry);
+          lastTaken[command.tableId()] = number;
+        }
+      }
+    }
+    assertEquals(Map.of(), numbers);
+    assertEquals(0, queue.bytes());
+  }
+
+  /** Offers twice what is served, and returns how many writes were refused. */
+  private int overload(int entries) {
+    int refused = 0;
+    for (int entry = 0; entry < entries; entry++) {
+      entry();
+      for (int write = 0; write < 2 * BATCH_MAX; write++) {
+        refused += queue.offer(single(BUSY)) ? 0 : 1;
+      }
+    }
+    return refused;
+  }
+
+  @Test
+  void overloadIsRefusedAtTheDelayLimitWithoutLosingThroughput() {
+    assertEquals(0, overload(9), "a burst of under 100 ms");
+    overload(50);
+    assertEquals(20 * BATCH_MAX, overload(20), BATCH_MAX / 10.0);
+    assertTrue(queue.size() < 2 * BATCH_MAX, "waiting " + queue.size());
+
+    while (!entry().isEmpty()) {}
+    assertEquals(0, overload(9));
+  }
+
+  @Test
+  void overloadRefusesOnlyNewWritesOfTheHeaviestTable() {
+    overload(30);
+    assertFalse(queue.offer(single(BUSY)));
+    assertFalse(queue.offer(ofBatch(BUSY)));
+    for (int write = 0; write < 100; write++) {
+      assertTrue(queue.offer(single(QUIET)));
+    }
+    TransactionId id = new TransactionId(1, 1);
+    for (int step = 0; step < 3_000; step++) {
+      assertTrue(
+          queue.offer(
+              new TransactionCommand.CommitTransaction(id, List.of(), 1, List.of(), _ -> {})));
+      assertTrue(queue.offer(new TransactionCommand.FinishTransaction(id, 1, _ -> {})));
+    }
+    assertTrue(queue.offer(refresh(BUSY)));
+    assertTrue(queue.offer(write(BUSY, new ItemWrite.Expire(1), false)));
+    assertTrue(queue.offer(new GroupCommand.RollShard(PARTITION, BUSY, _ -> {})));
+  }
+
+  /** A slow disk, a starved processor, and both. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, 1000000000, 10000",
+    "1, 300000, 5000000",
+    "25, 300000, 10000",
+    "25, 1000000000, 5000000"
+  })
+  void aClosedLoopOf500CallersIsNeverRefused(int writesPerRequest, long fixed, long unit) {
+    fixedNanos = fixed;
+    unitNanos = unit;
+    for (int entry = 0; entry < 200; entry++) {
+      while (queue.size() < 500 * writesPerRequest) {
+        assertTrue(queue.offer(write(BUSY, TestWrites.DELETE, writesPerRequest == 1)));
+      }
+      entry();
+    }
+  }
+
+  @Test
+  void backgroundWorkYieldsWhileClientsWaitTooLongButContinues() {
+    assertEquals(0.5, backgroundShare(700), 0.1);
+    assertEquals(0.11, backgroundShare(10_000), 0.05);
+  }
+
+  private double backgroundShare(int clientWrites) {
+    List<GroupCommand> logged = new ArrayList<>();
+    List<GroupCommand> last = new ArrayList<>(Collections.nCopies(clientWrites, ofBatch(BUSY)));
+    last.addAll(Collections.nCopies(8, refresh(QUIET)));
+    for (int entry = 0; entry < 150; entry++) {
+      last.forEach(command -> assertTrue(queue.offer(command)));
+      last = entry();
+      if (entry >= 50) {
+        logged.addAll(last);
+      }
+    }
+    while (!entry().isEmpty()) {}
+    return logged.stream().filter(CommandCost::isBackground).mapToInt(CommandCost::units).sum()
+        / (double) logged.stream().mapToInt(CommandCost::units).sum();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.partita.server;
+
+import dev.partita.base.ThreadsEnd;
+import dev.partita.engine.fairness.ReadThreads;
+import dev.partita.engine.router.ReadFlow;
+import dev.partita.engine.router.ReadPool;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** The read pool of a region. Threads start when needed and end after a minute without work. */
+final class RegionReads implements ReadPool, AutoCloseable {
+  private static final int WAITING_MAX = 20_000;
+  private static final int THREADS_MIN = 2;
+
+  private final ThreadPoolExecutor threads;
+  private final ReadThreads<ReadFlow> reads;
+
+  RegionReads(NodeBasics basics) {
+    int all = basics.configuration().readThreads();
+    int count = Math.max(Math.min(all, THREADS_MIN), all / basics.regionCount());
+    threads =
+        new ThreadPoolExecutor(
+            count,
+            count,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("read-", 1).daemon(true).factory());
+    threads.allowCoreThreadTimeOut(true);
+    reads =
+        new ReadThreads<>(
+            threads,
+            count,
+            WAITING_MAX / basics.regionCount(),
+            basics.clock(),
+            ReadFlow::tableId,
+            flow -> flow.kind() == ReadFlow.Kind.SCAN);
+  }
+
+  @Override
+  public boolean tryExecute(ReadFlow flow, Runnable read) {
+    return reads.tryExecute(flow, read);
+  }
+
+  @Override
+  public void itemRequested() {
+    reads.shortRequested();
+  }
+
+  long refusals() {
+    return reads.refusals();
+  }
+
+  @Override
+  public void close() {
+    ThreadsEnd.await(threads);
+  }
+}
