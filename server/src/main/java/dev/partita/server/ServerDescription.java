@@ -31,7 +31,7 @@ record ServerDescription(
   public Inventory inventory() throws IOException {
     InventoryCollector collector = new InventoryCollector();
     try {
-      monitoring.definitions().forEach(collector::add);
+      monitoring.definitions().forEach(collector::add, collector::addDamaged);
     } catch (ServiceException failed) {
       throw new IOException(failed.getMessage(), failed);
     }

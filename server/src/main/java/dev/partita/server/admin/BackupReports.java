@@ -72,6 +72,8 @@ final class BackupReports {
       database.archives().forEach(each -> databaseByArchive.put(each.id(), database.id()));
       if (database.problem() != null) {
         problems.add(database.problem());
+      } else if (database.lacksRecord()) {
+        problems.add("archive file databases/" + database.id() + " is missing");
       }
     }
     List<Map<String, Object>> archives = new ArrayList<>();
@@ -213,7 +215,12 @@ final class BackupReports {
     Databases.Contents contents =
         database.record() == null ? null : service.databases().contents(database.id());
     Inventory inventory = contents == null ? null : contents.inventory();
-    DisasterPlan plan = new DisasterPlan(database, inventory);
+    DisasterPlan plan =
+        new DisasterPlan(
+            database,
+            inventory,
+            service.databases().hasProgress(database.id()),
+            groupClockMillis());
     problems.addAll(plan.problems());
     List<Map<String, ?>> steps = new ArrayList<>();
     for (BackupAdmin.Step each : admin.plan(new BackupAdmin.Stored(plan.archives(), List.of()))) {

@@ -23,8 +23,19 @@ public final class InventoryCollector {
     if (chars + text.length() <= MONITORING_CHARS_MAX) {
       chars += text.length();
       monitoring.put(definition.name(), text);
-    } else if (leftOut.size() < NAMED_MAX) {
-      leftOut.add(definition.name() + ": only 8 MiB of alarms and auto scaling are archived");
+    } else {
+      leaveOut(definition.name() + ": only 8 MiB of alarms and auto scaling are archived");
+    }
+  }
+
+  /** Names a document that cannot be read. */
+  public void addDamaged(String name) {
+    leaveOut(name + ": it was damaged in the lost database. Create it again");
+  }
+
+  private void leaveOut(String line) {
+    if (leftOut.size() < NAMED_MAX) {
+      leftOut.add(line);
     } else {
       unnamed++;
     }
@@ -35,6 +46,6 @@ public final class InventoryCollector {
     if (unnamed > 0) {
       leftOut.add(unnamed + " further alarms and parts of auto scaling");
     }
-    return new Inventory(identities, monitoring, leftOut);
+    return new Inventory(identities, monitoring, leftOut, null);
   }
 }

@@ -40,11 +40,13 @@ public final class MonitoringRecovery {
     Set<String> tables = restoredTables(lost.record());
     List<String> leftOut = new ArrayList<>();
     try {
-      definitions.forEach(each -> {
-        if (archived.containsKey(each.name())) {
-          present.put(each.name(), each.text());
-        }
-      });
+      definitions.forEach(
+          each -> {
+            if (archived.containsKey(each.name())) {
+              present.put(each.name(), each.text());
+            }
+          },
+          _ -> {});
       for (Map.Entry<String, String> entry : archived.entrySet()) {
         String obstacle = restore(Definition.parse(entry.getValue()), tables);
         if (obstacle != null) {

@@ -54,6 +54,11 @@ public record ProgressFile(ObjectStore store, String database) {
     }
   }
 
+  /** Whether the object is in the store, readable or not. */
+  public boolean exists() throws IOException {
+    return ArchiveFiles.list(store, key()).contains(key());
+  }
+
   private String key() {
     return "progress/" + database;
   }

@@ -2,16 +2,20 @@ package dev.partita.backup.disaster;
 
 import dev.partita.backup.archive.ArchivedTable;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archive.TableDetails;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Workers;
 import dev.partita.base.signature.Sha256;
 import dev.partita.engine.metadata.MetadataLeadership;
+import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.TableStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -139,8 +143,7 @@ public final class DatabaseRecorder {
     long beganAt = sequence.incrementAndGet();
     DatabaseRecord record = describe(own);
     byte[] json =
-        Databases.encode(
-            record, engine.catalog().format() < Inventory.FORMAT ? null : source.inventory());
+        Databases.encode(record, engine.catalog().format() < Inventory.FORMAT ? null : inventory());
     byte[] hash = Sha256.of(json);
     long now = engine.clock().monotonicNanos();
     if (!Arrays.equals(hash, savedHash) || now - savedNanos >= REWRITE_NANOS) {
@@ -154,6 +157,17 @@ public final class DatabaseRecorder {
       savedBytes = json.length;
     }
     savedAt = beganAt;
+  }
+
+  private Inventory inventory() throws IOException {
+    Map<String, Integer> days = new TreeMap<>();
+    for (TableDescriptor table : engine.catalog().tables().values()) {
+      Recovery recovery = Recovery.of(table);
+      if (recovery != null) {
+        days.put(table.uuid(), recovery.days());
+      }
+    }
+    return source.inventory().withRecoveryDays(days);
   }
 
   private DatabaseRecord describe(String own) throws IOException {

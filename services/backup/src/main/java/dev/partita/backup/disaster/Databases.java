@@ -4,6 +4,7 @@ import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.ArchivedTable;
 import dev.partita.backup.archive.ChecksumHeader;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.archive.TableDetails;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.RecordJson;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +135,11 @@ public final class Databases {
     return new Contents(record, inventory);
   }
 
+  /** Whether the store has the progress of a database's idle archives. */
+  public boolean hasProgress(String id) throws IOException {
+    return new ProgressFile(stores.archive(), id).exists();
+  }
+
   void write(String id, byte[] json) throws IOException {
     byte[] content = HEADER.wrap(json);
     stores.archive().put(PREFIX + id, content, content.length);
@@ -165,6 +172,22 @@ public final class Databases {
       }
     }
     return table;
+  }
+
+  /** The recovery period that the table of another database's archive had last; 0 for none. */
+  public int lastRecoveryDays(Manifest archive) throws IOException {
+    TableDetails details = archive.table().details();
+    Contents contents;
+    try {
+      contents = details == null || isLive(archive) ? null : contents(details.database());
+    } catch (PermanentFailure corrupt) {
+      contents = null; // The plan reports it.
+    }
+    String uuid = archive.table().uuid();
+    Inventory inventory =
+        contents == null || contents.record().table(uuid) == null ? null : contents.inventory();
+    Map<String, Integer> days = inventory == null ? null : inventory.recoveryDays();
+    return days == null ? archive.recoveryDays() : days.getOrDefault(uuid, 0);
   }
 
   /** Such an archive follows the settings of its table. */

@@ -128,6 +128,11 @@ public record StoredDatabase(
     return id.startsWith(UNNAMED);
   }
 
+  /** Whether another database has lost its record. This one rewrites its own. */
+  public boolean lacksRecord() {
+    return record == null && !isOwn && !unnamed() && !latest().isEmpty();
+  }
+
   /** The latest restorable archive of each table name. */
   public Collection<Manifest> latest() {
     Map<String, Manifest> latest = new TreeMap<>();

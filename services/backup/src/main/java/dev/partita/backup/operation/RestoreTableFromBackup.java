@@ -13,6 +13,7 @@ import dev.partita.backup.restore.RestoreOverrides;
 import dev.partita.backup.restore.RestoreSources;
 import dev.partita.backup.restore.Restores;
 import dev.partita.base.arn.ResourcePath;
+import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
@@ -20,6 +21,7 @@ import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.StreamSpecification;
+import dev.partita.model.api.TableStatus;
 import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
@@ -104,11 +106,15 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
     if (isForeign && request.isAuthorized) {
       sources.authorizeArchive(context, service, archive);
     }
+    // The command takes TableAlreadyExistsException for the result of its earlier run.
+    TableDescriptor present = service.engine().catalog().find(request.overrides.target());
+    if (present != null && present.status() == TableStatus.DELETING) {
+      throw ApiException.validation(
+          "Table " + present.name() + " is being deleted. Try again when it is gone");
+    }
     // A table that takes the place of a lost one gets its last settings; a copy those archived.
-    ArchivedTable table =
-        request.overrides.target().equals(archive.table().name()) && isForeign
-            ? service.databases().lastSettings(archive)
-            : archive.table();
+    boolean isSuccessor = isForeign && request.overrides.target().equals(archive.table().name());
+    ArchivedTable table = isSuccessor ? service.databases().lastSettings(archive) : archive.table();
     TableDetails details = table.details();
     if (details != null && service.engine().catalog().format() < TableDetails.FORMAT) {
       throw ApiException.validation(
@@ -128,7 +134,9 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
             new RestoreJob.Extras(
                 stream == null ? null : stream.streamViewType(),
                 table.timeToLive(),
-                archive.recoveryDays(),
+                isSuccessor
+                    ? service.databases().lastRecoveryDays(archive)
+                    : archive.recoveryDays(),
                 details == null ? null : details.stream()),
             created -> RestoredSettings.table(created, table, service.engine().identity()));
   }

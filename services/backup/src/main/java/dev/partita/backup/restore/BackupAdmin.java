@@ -4,6 +4,7 @@ import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.ProgressReader;
+import dev.partita.backup.disaster.DisasterPlan;
 import dev.partita.backup.encryption.LockedObjectException;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.store.ObjectStoreException;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What operators need beyond the API. Usable on any node; every method blocks. */
 public final class BackupAdmin {
-  /** Archives that stopped within this time of the last one are restored to a common moment. */
-  private static final long COMMON_MILLIS = 60_000;
-
   private final BackupService service;
 
   public BackupAdmin(BackupService service) {
@@ -96,7 +94,7 @@ public final class BackupAdmin {
     long newest = live.stream().mapToLong(Manifest::millis).max().orElse(0);
     long common =
         live.stream()
-            .filter(each -> each.millis() >= newest - COMMON_MILLIS)
+            .filter(each -> each.millis() >= newest - DisasterPlan.COMMON_MILLIS)
             .mapToLong(Manifest::time)
             .min()
             .orElse(0);

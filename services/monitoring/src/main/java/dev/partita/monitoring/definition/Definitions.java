@@ -17,24 +17,29 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and creates the definitions of a region. Methods block, and throw ServiceException. */
 public record Definitions(
     Documents documents, ServiceHandler.Service cloudWatch, ServiceHandler.Service scaling) {
-  /** Visits all definitions in a stable order, each target before its parts. */
-  public void forEach(Consumer<Definition> visitor) {
+  /**
+   * Visits all definitions in a stable order, each target before its parts.
+   *
+   * @param damaged gets the kind and name of each document that cannot be read
+   */
+  public void forEach(Consumer<Definition> visitor, Consumer<String> damaged) {
     try {
-      visit(visitor);
+      visit(visitor, damaged);
     } catch (CompletionException unavailable) {
       throw new ServiceException(
           ServiceException.Kind.INTERNAL, "Failed to read records: " + unavailable.getMessage());
     }
   }
 
-  private void visit(Consumer<Definition> visitor) {
-    Set<String> taggedTargets = documents.names(ScalingService.TAGS).collect(Collectors.toSet());
-    documents.stream(ScalingService.TARGET, "")
+  private void visit(Consumer<Definition> visitor, Consumer<String> damaged) {
+    Set<String> taggedTargets = tagged(ScalingService.TAGS, damaged);
+    intact(ScalingService.TARGET, "ResourceId", damaged)
         .forEach(target -> {
           visitor.accept(
               select(
@@ -51,7 +56,7 @@ public record Definitions(
             visitor.accept(tagging);
           }
         });
-    documents.stream(ScalingService.POLICY, "")
+    intact(ScalingService.POLICY, "ResourceId", damaged)
         .map(policy ->
             select(
                 "PutScalingPolicy",
@@ -60,7 +65,7 @@ public record Definitions(
                 "PolicyType",
                 "TargetTrackingScalingPolicyConfiguration"))
         .forEach(visitor);
-    documents.stream(ScalingService.ACTION, "")
+    intact(ScalingService.ACTION, "ResourceId", damaged)
         .map(action ->
             select(
                 "PutScheduledAction",
@@ -72,11 +77,31 @@ public record Definitions(
                 "EndTime",
                 "ScalableTargetAction"))
         .forEach(visitor);
-    Set<String> taggedAlarms = documents.names(Alarms.TAGS).collect(Collectors.toSet());
-    documents.stream(Alarms.KIND, "")
+    Set<String> taggedAlarms = tagged(Alarms.TAGS, damaged);
+    intact(Alarms.KIND, "AlarmName", damaged)
         .filter(alarm -> !belongsToPolicy(alarm))
         .map(alarm -> alarm(alarm, taggedAlarms))
         .forEach(visitor);
+  }
+
+  /** The readable documents that have the member which identifies them. */
+  private Stream<Parameters> intact(String kind, String member, Consumer<String> damaged) {
+    return entries(kind, damaged)
+        .mapMulti((entry, next) -> {
+          if (entry.getValue().has(member)) {
+            next.accept(entry.getValue());
+          } else {
+            damaged.accept(kind + " " + entry.getKey());
+          }
+        });
+  }
+
+  private Set<String> tagged(String kind, Consumer<String> damaged) {
+    return entries(kind, damaged).map(Map.Entry::getKey).collect(Collectors.toSet());
+  }
+
+  private Stream<Map.Entry<String, Parameters>> entries(String kind, Consumer<String> damaged) {
+    return documents.entries(kind, name -> damaged.accept(kind + " " + name));
   }
 
   /** A scaling policy creates its own alarms. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -183,6 +184,11 @@ public final class Documents {
         .filter(entry ->
             Arrays.compareUnsigned(entry.getKey().getBytes(StandardCharsets.UTF_8), start) > 0)
         .map(Map.Entry::getValue);
+  }
+
+  /** All documents of a kind by name. {@code damaged} gets the names of unreadable ones. */
+  public Stream<Map.Entry<String, Parameters>> entries(String kind, Consumer<String> damaged) {
+    return store(kind).stream("\0", END, (name, _) -> damaged.accept(name));
   }
 
   /** The names of a kind in order, without the cost of parsing their documents. */

@@ -91,6 +91,8 @@ class SharedBucketTest {
       Files.writeString(objects.resolve("archive/databases/" + id), "damaged");
       assertContains("has 2 databases", backup(rebuilt, US, 1, "restore --all"));
       assertContains("databases/" + id + " is corrupt", backup(rebuilt, US, 1, "verify"));
+      Files.delete(objects.resolve("archive/databases/" + id));
+      assertContains("databases/" + id + " is missing", backup(rebuilt, US, 1, "verify"));
     }
   }
 
