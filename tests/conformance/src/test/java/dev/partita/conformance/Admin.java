@@ -3,6 +3,7 @@ package dev.partita.conformance;
 import dev.partita.testing.reference.Json;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.time.Instant;
 
 /** Sends requests to the admin endpoint of a server, like curl. */
 final class Admin {
@@ -34,6 +35,15 @@ final class Admin {
       throw new AssertionError(name + " " + parameters + ": " + answer.text());
     }
     return answer.json();
+  }
+
+  /**
+   * Shifts the clock to the start of its next minute. Metrics are recorded by the minute, so a test
+   * that starts just before a minute ends would find its requests in two data points.
+   */
+  void startMinute() {
+    Instant now = Instant.parse(control("shift-clock", "'By':'1s'").text("Clock").orElseThrow());
+    control("shift-clock", "'By':'%ds'".formatted(60 - now.getEpochSecond() % 60));
   }
 
   /** Resets all test controls. */

@@ -212,6 +212,7 @@ class AlarmsTest {
 
   @Test
   void latencyHasPercentiles() {
+    new Admin(server).startMinute();
     String table = Tables.withPartitionKey(server.sdk());
     List<Dimension> gets =
         List.of(dimension("TableName", table), dimension("Operation", "GetItem"));

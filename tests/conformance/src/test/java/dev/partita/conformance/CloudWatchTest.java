@@ -18,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.cloudwatch.CloudWatchClient;
@@ -58,6 +59,11 @@ class CloudWatchTest {
   static void stop() {
     client.close();
     server.close();
+  }
+
+  @BeforeEach
+  void startMinute() {
+    new Admin(server).startMinute();
   }
 
   @AfterEach
