@@ -43,6 +43,7 @@
                 <argument>${api-model.version}</argument>
                 <argument>${project.build.outputDirectory}/dev/partita/protocol/model/dynamodb.model</argument>
                 <argument>${project.basedir}/src/main/overlay/overlay.txt</argument>
+                <argument>${project.basedir}/src/main/overlay/streams-model.txt</argument>
                 <argument>${project.basedir}/src/main/overlay/streams.txt</argument>
               </arguments>
             </configuration>

@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.dynamodb.model.ShardIteratorType;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /**
- * Compares the Streams model in streams.txt with the AWS SDK, which is generated from AWS's model.
+ * Compares the Streams model with the AWS SDK, which can be newer than the botocore it came from.
  * It is in this module because no other has the newest SDK for DynamoDB.
  */
 class StreamsModelTest {

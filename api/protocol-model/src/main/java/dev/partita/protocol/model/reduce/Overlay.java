@@ -59,6 +59,12 @@ final class Overlay {
             structure.members.stream().noneMatch(one -> one.name.equals(name)), "there already");
         structure.members.add(new MemberDraft(name, model.shape(rest.get(0)).name, false));
       }
+      case "add-value" -> {
+        ShapeDraft shape = model.shape(words.get(1));
+        require(shape.kind.equals("enum"), "not an enum");
+        require(!shape.values.contains(rest.get(0)), "the enum already has this value");
+        shape.values.add(rest.get(0));
+      }
       case "operation" -> {
         String input = model.shape(rest.get(1)).name;
         require(

@@ -14,13 +14,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ReduceModelTest {
   private static final Path OVERLAY = Path.of("src/main/overlay/overlay.txt");
+  private static final Path STREAMS_MODEL = Path.of("src/main/overlay/streams-model.txt");
   private static final Path STREAMS = Path.of("src/main/overlay/streams.txt");
 
   @Test
   void theModelOfTheArtifactIsReduced(@TempDir Path directory) throws IOException {
     Path target = directory.resolve("deep/dynamodb.model");
     ReduceModel.main(
-        new String[] {"1.2.3", target.toString(), OVERLAY.toString(), STREAMS.toString()});
+        new String[] {
+          "1.2.3",
+          target.toString(),
+          OVERLAY.toString(),
+          STREAMS_MODEL.toString(),
+          STREAMS.toString()
+        });
     String text = Files.readString(target);
     assertTrue(text.startsWith("partita-api-model\t2\t1.2.3\n"), text.substring(0, 40));
     assertEquals(66, text.lines().filter(line -> line.startsWith("operation\t")).count());
@@ -64,6 +71,8 @@ class ReduceModelTest {
             "add-member PutItemInput$TableName TableArn",
             "add-member PutItemInput$Mine Nope",
             "add-member Nope$Mine TableArn",
+            "add-value Select COUNT",
+            "add-value TableArn MINE",
             "operation Prefix PutItem PutItemInput",
             "operation Prefix Mine Nope",
             "mark Nope values-omitted",
