@@ -39,6 +39,7 @@ class FullDiskTest {
   private static final int BODY_BYTES = 225_000;
   private static final int PUTS_MAX = 4 * DISK_MEBIBYTES;
   private static final int REFUSALS_IN_A_ROW = 6;
+  private static final int REFILLS_MAX = 10;
   private static final long REFUSAL_PAUSE_MILLIS = 150;
   private static final long RECOVERY_MILLIS_MAX = 60_000;
   private static final String DISK_FULL =
@@ -48,6 +49,7 @@ class FullDiskTest {
   private SmallDisk disk;
   private ServerProcess server;
   private TableClient client;
+  private int nextNumber;
 
   @BeforeEach
   void startOnASmallDisk() {
@@ -95,7 +97,8 @@ class FullDiskTest {
   private List<Integer> putUntilRefused() throws InterruptedException {
     List<Integer> acknowledged = new ArrayList<>();
     int refusedInARow = 0;
-    for (int number = 0; refusedInARow < REFUSALS_IN_A_ROW; number++) {
+    while (refusedInARow < REFUSALS_IN_A_ROW) {
+      int number = nextNumber++;
       assertTrue(number < PUTS_MAX, "the disk does not fill");
       Answer answer = client.put(TABLE, item(number));
       if (answer.status() == 200) {
@@ -108,6 +111,20 @@ class FullDiskTest {
       }
     }
     return acknowledged;
+  }
+
+  /**
+   * A flush or compaction can free space at any time, so an accepted write is repeated after the
+   * disk is full again. Adds the items that fill it to {@code acknowledged}.
+   */
+  private void assertRefusedWhenFull(Supplier<Answer> write, List<Integer> acknowledged)
+      throws InterruptedException {
+    Answer answer = write.get();
+    for (int refill = 0; answer.status() == 200 && refill < REFILLS_MAX; refill++) {
+      acknowledged.addAll(putUntilRefused());
+      answer = write.get();
+    }
+    assertEquals(DISK_FULL, answer.error());
   }
 
   private void awaitWritable(int number) throws InterruptedException {
@@ -131,13 +148,13 @@ class FullDiskTest {
     succeeded(client.put(TABLE, "indexed", 1));
     List<Integer> acknowledged = putUntilRefused();
     assertTrue(acknowledged.size() > 50, "refused after " + acknowledged.size());
-    assertEquals(DISK_FULL, client.update(TABLE, "key0", 1).error());
+    assertRefusedWhenFull(() -> client.update(TABLE, "key0", 1), acknowledged);
     succeeded(client.delete(TABLE, "key" + acknowledged.removeFirst()));
     // Completes only when the global index has the change too, which needs space.
     succeeded(client.delete(TABLE, "indexed"));
     succeeded(client.createTable("another"));
     assertTrue(client.settledTable("another").isPresent());
-    assertEquals(DISK_FULL, client.put("another", "key", 1).error());
+    assertRefusedWhenFull(() -> client.put("another", "key", 1), acknowledged);
     assertThere(acknowledged);
     assertEquals(acknowledged.size(), client.scan(TABLE).size());
     Files.delete(ballast);
