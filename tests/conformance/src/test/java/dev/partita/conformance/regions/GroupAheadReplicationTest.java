@@ -36,6 +36,7 @@ class GroupAheadReplicationTest {
     regions.stop(EU);
     errorMillis = error.toMillis();
     regions.restart(EU);
+    regions.awaitLinks();
   }
 
   @Test
