@@ -51,14 +51,7 @@ final class Overlay {
           structure.members.add(new MemberDraft(word.substring(0, separator), target, false));
         }
       }
-      case "add-member" -> {
-        int separator = words.get(1).indexOf('$');
-        ShapeDraft structure = model.shape(words.get(1).substring(0, separator));
-        String name = words.get(1).substring(separator + 1);
-        require(
-            structure.members.stream().noneMatch(one -> one.name.equals(name)), "there already");
-        structure.members.add(new MemberDraft(name, model.shape(rest.get(0)).name, false));
-      }
+      case "add-member" -> addMember(model, words.get(1), rest.get(0));
       case "add-value" -> {
         ShapeDraft shape = model.shape(words.get(1));
         require(shape.kind.equals("enum"), "not an enum");
@@ -105,6 +98,14 @@ final class Overlay {
       case "bounds", "step", "words", "mark" -> mark(model, words.get(0), words.get(1), rest);
       default -> throw new IllegalArgumentException("unknown directive");
     }
+  }
+
+  private static void addMember(ModelDraft model, String place, String target) {
+    int separator = place.indexOf('$');
+    ShapeDraft structure = model.shape(place.substring(0, separator));
+    String name = place.substring(separator + 1);
+    require(structure.members.stream().noneMatch(one -> one.name.equals(name)), "there already");
+    structure.members.add(new MemberDraft(name, model.shape(target).name, false));
   }
 
   /** Adds a mark that is copied unchanged into the text that the protocol loads. */
