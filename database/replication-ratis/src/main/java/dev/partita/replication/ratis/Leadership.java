@@ -41,6 +41,9 @@ final class Leadership {
   private volatile @Nullable LeadershipListener listener;
   private volatile boolean closed;
 
+  /** A repair can finish before the listener is set. Guarded by the replica's lock. */
+  private boolean isReplacedBeforeStart;
+
   /** When this node was last elected. */
   private volatile long electedAtNanos;
 
@@ -74,7 +77,15 @@ final class Leadership {
   }
 
   void start(LeadershipListener reported) {
-    listener = reported;
+    replica.applying.lock();
+    try {
+      listener = reported;
+      if (isReplacedBeforeStart) {
+        reported.replaced(replica.store());
+      }
+    } finally {
+      replica.applying.unlock();
+    }
     changed();
   }
 
@@ -253,7 +264,9 @@ final class Leadership {
   /** The replica goes on with another store. Called with the replica locked. */
   void replaced(KeyValueStore store) {
     LeadershipListener told = listener;
-    if (told != null) {
+    if (told == null) {
+      isReplacedBeforeStart = true;
+    } else {
       followOthers(told);
       told.replaced(store);
     }

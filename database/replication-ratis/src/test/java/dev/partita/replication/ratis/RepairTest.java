@@ -125,6 +125,22 @@ class RepairTest {
   }
 
   @Test
+  void aListenerThatStartsAfterARepairGetsTheNewStore() throws IOException {
+    int node = follower();
+    cluster.stop(node);
+    flip(largest(node, "groups/3/.+/CURRENT"));
+
+    TestReplica late =
+        cluster.start(
+            node,
+            cluster.network.seenFrom(node),
+            log -> TestCluster.await(() -> log.health().repairs() > 0));
+
+    assertEquals(1, late.replacements());
+    awaitEqual(node);
+  }
+
+  @Test
   void aTruncatedLogNeverHelpsAShorterHistoryToWin() throws IOException {
     int leader = cluster.leaderIndex();
     int damaged = (leader + 1) % 3;

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,11 @@ final class TestCluster implements AutoCloseable {
 
   /** As above; a group that is new there has {@code founders}. */
   TestReplica start(int index, List<Member> founders) {
+    return start(index, founders, _ -> {});
+  }
+
+  /** As above; {@code opened} runs before the log has a listener. */
+  TestReplica start(int index, List<Member> founders, Consumer<RatisLog> opened) {
     Member self = members.get(index);
     TestNode node =
         new TestNode(
@@ -86,7 +92,9 @@ final class TestCluster implements AutoCloseable {
             new PeerSecurity.Plain(),
             peersOf(self));
     nodes.put(index, node);
-    TestReplica replica = new TestReplica(node, GROUP, founders);
+    RatisLog log = node.node.open(GROUP, founders);
+    opened.accept(log);
+    TestReplica replica = new TestReplica(log);
     replicas.put(index, replica);
     return replica;
   }

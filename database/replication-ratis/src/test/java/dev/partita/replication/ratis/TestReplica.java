@@ -15,7 +15,11 @@ final class TestReplica implements LeadershipListener, AutoCloseable {
   private @Nullable String leader;
 
   TestReplica(TestNode node, int groupId, List<Member> members) {
-    log = node.node.open(groupId, members);
+    this(node.node.open(groupId, members));
+  }
+
+  TestReplica(RatisLog log) {
+    this.log = log;
     log.start(this);
   }
 
