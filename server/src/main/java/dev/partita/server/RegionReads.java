@@ -1,6 +1,7 @@
 package dev.partita.server;
 
 import dev.partita.base.ThreadsEnd;
+import dev.partita.base.thread.BulkThread;
 import dev.partita.engine.fairness.ReadThreads;
 import dev.partita.engine.router.ReadFlow;
 import dev.partita.engine.router.ReadPool;
@@ -26,7 +27,7 @@ final class RegionReads implements ReadPool, AutoCloseable {
             1,
             TimeUnit.MINUTES,
             new LinkedBlockingQueue<>(),
-            Thread.ofPlatform().name("read-", 1).daemon(true).factory());
+            BulkThread.factory("read"));
     threads.allowCoreThreadTimeOut(true);
     reads =
         new ReadThreads<>(

@@ -282,7 +282,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
       }
     }
     boolean close = !exchange.isKeptAlive() || (loop.isClosing() && exchange.next == null);
-    output.write(loop.encoder().encode(channel.alloc(), exchange, prepared, close));
+    loop.encoder().encode(channel.alloc(), exchange, prepared, close, output);
     remove(exchange);
     if (close) {
       if (!ended) {

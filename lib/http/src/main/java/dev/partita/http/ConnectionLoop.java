@@ -245,6 +245,7 @@ final class ConnectionLoop {
       return;
     }
     exchange.reserve();
+    exchange.prepareEarly();
     Exchange top;
     do {
       top = delivered.get();

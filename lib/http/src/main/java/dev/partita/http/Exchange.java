@@ -16,11 +16,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One request and its response. Only the event loop uses it, except for the methods of {@link
- * Responder} and {@link #prepare}.
+ * Responder}, {@link #reserve}, {@link #prepareEarly} and {@link #prepare}.
  */
 final class Exchange implements Responder {
   private static final Logger LOGGER = LoggerFactory.getLogger(Exchange.class);
   private static final long RESERVED_BYTES_MIN = 16 << 10;
+
+  /** Enough for a page of small items. Larger responses take turns by connection. */
+  private static final long EARLY_BYTES_MAX = 4 << 20;
 
   /** Replaces the source of a response after rendering, because the source may be large. */
   private static final ResponseSource RENDERED =
@@ -62,6 +65,9 @@ final class Exchange implements Responder {
 
   /** The response in its final form, if another thread prepared it. */
   private @Nullable PreparedResponse prepared;
+
+  /** The result of {@link #prepareEarly} until the event loop has charged it. */
+  private @Nullable PreparedResponse preparedEarly;
 
   /** Bytes charged to the budget for the request, or for its response once that has arrived. */
   private long charged;
@@ -164,6 +170,19 @@ final class Exchange implements Responder {
     }
   }
 
+  /**
+   * Renders a page on the thread that has read it, if that is allowed. Otherwise its many small
+   * objects would wait in a queue, and every collection meanwhile would have to copy them.
+   */
+  void prepareEarly() {
+    if (isResponseLarge() && responseBytes <= EARLY_BYTES_MAX && !isAbandoned()) {
+      preparedEarly = connection.loop().largeBodies().tryOnCaller(() -> prepare(null));
+      if (preparedEarly != null) {
+        source = RENDERED;
+      }
+    }
+  }
+
   /** Replaces the response by an error, because there is no memory for it. */
   private void dropResponse() {
     source = connection.loop().errorPages()::overloaded;
@@ -184,6 +203,10 @@ final class Exchange implements Responder {
     }
     charged = responseBytes;
     answered = true;
+    if (preparedEarly != null) {
+      prepared(preparedEarly);
+      preparedEarly = null;
+    }
   }
 
   /** Marks an incomplete request. When its turn comes, the connection is closed. */

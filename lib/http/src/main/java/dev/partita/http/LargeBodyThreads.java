@@ -2,7 +2,13 @@ package dev.partita.http;
 
 import dev.partita.base.Clock;
 import dev.partita.base.TurnThreads;
+import dev.partita.base.thread.BulkThread;
 import io.netty.channel.ChannelId;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Threads for large bodies, so that event loops need not spend time on them: here requests are
@@ -25,7 +31,12 @@ final class LargeBodyThreads implements AutoCloseable {
   /** More than one, so that a very large body does not delay all others. */
   private static final int THREADS_MIN = 2;
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(LargeBodyThreads.class);
+
   private final TurnThreads<ChannelId> threads;
+
+  /** Limits the memory of bodies that are being rendered, which is not charged yet. */
+  private final Semaphore callers = new Semaphore(threadCount());
 
   LargeBodyThreads(Clock clock) {
     this.threads = new TurnThreads<>("partita-large-body", threadCount(), WAITING_MAX, clock);
@@ -39,6 +50,24 @@ final class LargeBodyThreads implements AutoCloseable {
   /** Runs {@code work} when it is this connection's turn; false if too much work is waiting. */
   boolean offer(ChannelId connection, Runnable work) {
     return threads.tryExecute(connection, work);
+  }
+
+  /**
+   * Runs {@code work} at once if the caller is a {@link BulkThread} and few others do the same.
+   * Returns null if it did not run or failed.
+   */
+  <T> @Nullable T tryOnCaller(Supplier<T> work) {
+    if (!BulkThread.isCurrent() || !callers.tryAcquire()) {
+      return null;
+    }
+    try {
+      return work.get();
+    } catch (RuntimeException | Error e) {
+      LOGGER.error("Failed to process a large body", e);
+      return null;
+    } finally {
+      callers.release();
+    }
   }
 
   @Override

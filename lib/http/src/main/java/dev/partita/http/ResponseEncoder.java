@@ -13,7 +13,7 @@ import java.util.zip.CRC32;
 
 /**
  * Encodes the responses of one event loop. The head is composed in a reused array, mostly from
- * bytes prepared once a second, and copied with the body into one buffer.
+ * bytes prepared once a second, and copied with the start of the body into one buffer.
  */
 final class ResponseEncoder {
   private static final DateTimeFormatter DATE =
@@ -30,6 +30,9 @@ final class ResponseEncoder {
   private static final byte[] END = ascii("\r\n\r\n");
   private static final int SCRATCH_BYTES = 1024;
   private static final int DIGITS_MAX = 10;
+
+  /** Netty does not pool buffers over 1 MiB, and new memory costs the event loop page faults. */
+  private static final int BODY_BYTES_PER_BUFFER = 64 << 10;
 
   private final byte[] idSuffix;
   private final CRC32 checksum = new CRC32();
@@ -57,9 +60,13 @@ final class ResponseEncoder {
     }
   }
 
-  /** Encodes the complete response. */
-  ByteBuf encode(
-      ByteBufAllocator allocator, Exchange exchange, PreparedResponse prepared, boolean close) {
+  /** Encodes the complete response, and passes it to {@code output} in one or more buffers. */
+  void encode(
+      ByteBufAllocator allocator,
+      Exchange exchange,
+      PreparedResponse prepared,
+      boolean close,
+      ConnectionOutput output) {
     HttpResponse response = prepared.response();
     end = 0;
     statusLine(response.status());
@@ -89,12 +96,16 @@ final class ResponseEncoder {
     }
     append(END);
     int bodyLength = exchange.isHead() ? 0 : prepared.length();
-    ByteBuf buffer = allocator.directBuffer(end + bodyLength);
-    buffer.writeBytes(scratch, 0, end);
-    if (bodyLength > 0) {
-      buffer.writeBytes(prepared.bytes(), prepared.offset(), bodyLength);
-    }
-    return buffer;
+    int headLength = end;
+    int written = 0;
+    do {
+      int length = Math.min(bodyLength - written, BODY_BYTES_PER_BUFFER);
+      ByteBuf buffer = allocator.directBuffer(headLength + length);
+      buffer.writeBytes(scratch, 0, headLength);
+      output.write(buffer.writeBytes(prepared.bytes(), prepared.offset() + written, length));
+      written += length;
+      headLength = 0;
+    } while (written < bodyLength);
   }
 
   private long checksum(PreparedResponse prepared) {

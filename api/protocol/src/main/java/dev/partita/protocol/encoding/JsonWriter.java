@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,6 @@ final class JsonWriter {
   private static final byte[] HEX = {
     '0', '1', '2', '3', '4', '5', '6', '7', '8', '9', 'a', 'b', 'c', 'd', 'e', 'f'
   };
-  private static final byte[] BASE64 = base64Alphabet();
   private static final int ESCAPED_MAX = 6;
   private static final int UTF8_PER_CHAR_MAX = 3;
 
@@ -37,20 +37,6 @@ final class JsonWriter {
 
   JsonWriter(int capacity) {
     bytes = new byte[capacity];
-  }
-
-  private static byte[] base64Alphabet() {
-    byte[] alphabet = new byte[64];
-    for (int index = 0; index < 26; index++) {
-      alphabet[index] = (byte) ('A' + index);
-      alphabet[26 + index] = (byte) ('a' + index);
-    }
-    for (int index = 0; index < 10; index++) {
-      alphabet[52 + index] = (byte) ('0' + index);
-    }
-    alphabet[62] = '+';
-    alphabet[63] = '/';
-    return alphabet;
   }
 
   /** A copy of the text so far. */
@@ -148,29 +134,10 @@ final class JsonWriter {
   /** Writes bytes as base 64. */
   JsonWriter base64(byte[] source, int offset, int length) {
     separate();
-    reserve((length + 2) / 3 * 4 + 2);
+    // The JDK's encoder needs whole arrays, but uses vector instructions.
+    byte[] text = Base64.getEncoder().encode(Arrays.copyOfRange(source, offset, offset + length));
     put('"');
-    int end = offset + length;
-    int position = offset;
-    for (; position + 2 < end; position += 3) {
-      int group =
-          ((source[position] & 0xFF) << 16)
-              | ((source[position + 1] & 0xFF) << 8)
-              | (source[position + 2] & 0xFF);
-      bytes[size++] = BASE64[group >>> 18];
-      bytes[size++] = BASE64[(group >>> 12) & 0x3F];
-      bytes[size++] = BASE64[(group >>> 6) & 0x3F];
-      bytes[size++] = BASE64[group & 0x3F];
-    }
-    if (position < end) {
-      boolean two = position + 1 < end;
-      int group =
-          ((source[position] & 0xFF) << 16) | (two ? (source[position + 1] & 0xFF) << 8 : 0);
-      bytes[size++] = BASE64[group >>> 18];
-      bytes[size++] = BASE64[(group >>> 12) & 0x3F];
-      bytes[size++] = two ? BASE64[(group >>> 6) & 0x3F] : (byte) '=';
-      bytes[size++] = '=';
-    }
+    copy(text, 0, text.length);
     return put('"');
   }
 
@@ -318,7 +285,8 @@ final class JsonWriter {
     }
   }
 
-  private void reserve(int more) {
+  /** Ensures that {@code more} bytes can be written without growing. */
+  void reserve(int more) {
     if (bytes.length - size < more) {
       makeRoom(more);
     }

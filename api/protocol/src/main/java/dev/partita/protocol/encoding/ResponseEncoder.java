@@ -35,6 +35,7 @@ public final class ResponseEncoder {
   private static final byte[] NOTHING = {};
   private static final byte[] EMPTY_OBJECT = {'{', '}'};
   private static final int CAPACITY_INITIAL = 512;
+  private static final int EXPECTED_BYTES_MAX = 4 << 20;
 
   private final TableNames names;
   private final JsonWriter json = new JsonWriter(CAPACITY_INITIAL);
@@ -139,12 +140,22 @@ public final class ResponseEncoder {
       @Nullable ConsumedCapacity consumed) {
     json.startObject();
     if (found != null) {
+      json.reserve(expectedBytes(found));
       itemList("Items", found);
     }
     json.member("Count", count).member("ScannedCount", scannedCount);
     itemMember("LastEvaluatedKey", lastKey);
     capacity.member(consumed);
     return json.endObject().toBytes();
+  }
+
+  /** Growing step by step would allocate three times the page. */
+  private static int expectedBytes(List<Item> found) {
+    long bytes = CAPACITY_INITIAL;
+    for (Item item : found) {
+      bytes += item.retainedBytes() * 3L / 2;
+    }
+    return (int) Math.min(bytes, EXPECTED_BYTES_MAX);
   }
 
   private byte[] batchGet(BatchGetItemResponse batch) {
