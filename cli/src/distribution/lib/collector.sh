@@ -1,5 +1,6 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The launcher uses what is set, and sets what is used.
-# Sourced by the launcher for a server, after memory.sh: choose_collector sets collector_option.
+# Sourced by the launcher for a server, after memory.sh: choose_collector sets collector_option, and
+# size_young_generation adds to heap_option.
 # The serial collector starts fastest and costs least, but a full collection takes about 4 ms per MiB of
 # live objects, and a node that is silent for a second loses its leaderships. G1 marks concurrently.
 # Unlike ZGC, it can use the ahead-of-time cache that the serial collector wrote.
@@ -43,4 +44,22 @@ choose_collector() {
     { [ "$mebibytes" -gt 192 ] && [ "$(count_processors)" -ge 4 ]; }; then
     collector_option=-XX:+UseG1GC
   fi
+}
+
+# Called after choose_collector. The serial collector enlarges its young generation only in a full
+# collection; until then the requests in flight would outlive it, and be copied many times a second.
+size_young_generation() {
+  [ "$collector_option" = -XX:+UseSerialGC ] && [ -n "$heap_option" ] || return 0
+  case "${PARTITA_JAVA_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
+    *-Xm[ns]* | *HeapSize=* | *NewSize=* | *NewRatio=* | *SurvivorRatio=* | *TenuringThreshold=*) return 0 ;;
+  esac
+  young=$((heap / 3))
+  if [ "$young" -ge 128 ]; then
+    young=128
+    # Room for the pages of several scans.
+    heap_option="$heap_option -XX:SurvivorRatio=4"
+  fi
+  # What survives two collections is not a request, and need not be copied 15 times.
+  heap_option="$heap_option -Xms$((young + 32))m -XX:NewSize=${young}m"
+  heap_option="$heap_option -XX:MaxTenuringThreshold=2 -XX:TargetSurvivorRatio=80"
 }

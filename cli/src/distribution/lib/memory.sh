@@ -61,8 +61,8 @@ read_machine() {
   else
     mebibytes=$(($(sysctl -n hw.memsize 2>/dev/null || echo 0) / 1048576))
   fi
-  for file in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
-    if [ -r "$file" ] && read -r value <"$file" && [ "$value" != max ] &&
+  for limit in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
+    if [ -r "$limit" ] && read -r value <"$limit" && [ "$value" != max ] &&
       [ $((value / 1048576)) -lt "$mebibytes" ]; then
       mebibytes=$((value / 1048576))
     fi

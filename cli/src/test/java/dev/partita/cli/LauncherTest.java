@@ -202,6 +202,35 @@ class LauncherTest {
         "-XX:+Use" + name + "GC", collector(8, Map.of(), "--config=" + file, "--memory=16G"));
   }
 
+  @Test
+  void aClusterNodeWithoutAMemorySettingGetsTheSameCollector() throws Exception {
+    String config = "--config=" + Files.writeString(directory.resolve("conf"), "cluster: shop\n");
+    String memory = launch(Map.of(), config).getFirst();
+    assertEquals(collector(8, Map.of(), config, "--" + memory), collector(8, Map.of(), config));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "256M,'','',-XX:NewSize=32m",
+    "16G,'','',-XX:NewSize=128m",
+    "16G,shop,'',''",
+    "1G,'',-Xmx64m,''",
+    "1G,'',-Xms16m,''",
+    "1G,'',-Xmn8m,''",
+    "1G,'',-XX:NewRatio=9,''",
+    "1G,'',-XX:+UseG1GC,''"
+  })
+  void theYoungGenerationIsSizedUnlessTheUserOrG1DoesIt(
+      String memory, String cluster, String options, String expected) throws Exception {
+    Map<String, String> environment =
+        Map.of("PARTITA_CLUSTER", cluster, "PARTITA_JAVA_OPTIONS", options);
+    assertEquals(
+        expected,
+        launch(environment, "--memory=" + memory).stream()
+            .filter(line -> line.startsWith("-XX:NewSize"))
+            .collect(Collectors.joining(" ")));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "-Xmx128m,-XX:+UseSerialGC",
