@@ -19,7 +19,9 @@ final class BackgroundRate implements AutoCloseable {
   /** Pending compactions may be completed within this time. */
   static final int CATCH_UP_SECONDS = 30;
 
-  private static final long UNLIMITED = 1L << 38;
+  /** Finite, because RocksDB keeps the credit of a refill after the rate is lowered. */
+  private static final long LIFTED_BYTES_PER_SECOND = 2L << 30;
+
   private static final long REFILL_MICROS = 20_000;
 
   /** The time constant of the moving average of the ingest. */
@@ -27,10 +29,10 @@ final class BackgroundRate implements AutoCloseable {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  final RateLimiter limiter = new RateLimiter(UNLIMITED, REFILL_MICROS);
+  final RateLimiter limiter = new RateLimiter(LIFTED_BYTES_PER_SECOND, REFILL_MICROS);
 
   /** Until the first update, the pending compactions are unknown. */
-  private long bytesPerSecond = UNLIMITED;
+  private long bytesPerSecond = LIFTED_BYTES_PER_SECOND;
 
   private double recentBytes;
   private long updatedAtNanos;
@@ -62,7 +64,8 @@ final class BackgroundRate implements AutoCloseable {
   private void apply() {
     // A store that is closed too late must not touch freed memory.
     if (limiter.isOwningHandle()) {
-      limiter.setBytesPerSecond(waiters > 0 ? UNLIMITED : Math.min(UNLIMITED, bytesPerSecond));
+      limiter.setBytesPerSecond(
+          Math.max(bytesPerSecond, waiters > 0 ? LIFTED_BYTES_PER_SECOND : 0));
     }
   }
 

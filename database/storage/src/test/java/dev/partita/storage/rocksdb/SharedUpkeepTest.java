@@ -82,9 +82,21 @@ class SharedUpkeepTest {
       assertEquals(FLOOR_BYTES_PER_SECOND + 100 * MIB, rate.limiter.getBytesPerSecond());
       rate.lift();
       rate.update(101 * SECOND, 0, 0);
-      assertTrue(rate.limiter.getBytesPerSecond() > 100_000 * MIB);
+      assertEquals(2_048 * MIB, rate.limiter.getBytesPerSecond());
       rate.restore();
       assertEquals(FLOOR_BYTES_PER_SECOND, rate.limiter.getBytesPerSecond());
+    }
+  }
+
+  /** RocksDB keeps the credit of a refill when the rate is lowered. */
+  @Test
+  void aLiftedLimitLeavesLessThanASecondOfCredit() {
+    RocksDbLibrary.load();
+    try (BackgroundRate rate = new BackgroundRate()) {
+      assertTrue(rate.limiter.getSingleBurstBytes() < FLOOR_BYTES_PER_SECOND);
+      rate.update(SECOND, 0, 0);
+      rate.lift();
+      assertTrue(rate.limiter.getSingleBurstBytes() < FLOOR_BYTES_PER_SECOND);
     }
   }
 
