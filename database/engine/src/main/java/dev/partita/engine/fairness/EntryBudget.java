@@ -10,7 +10,7 @@ public final class EntryBudget {
   private static final long QUIET_NANOS = 2_000_000_000;
 
   /** An entry's work may take this many times its fixed cost. */
-  private static final int WORK_TO_FIXED = 6;
+  private static final int WORK_TO_FIXED = 12;
 
   private static final long WORK_NANOS_MIN = 500_000;
   private static final int UNITS_MIN = 32;
@@ -21,7 +21,9 @@ public final class EntryBudget {
   /** The fixed cost is measured again after this many larger entries. */
   private static final int UNMEASURED_ENTRIES_MAX = 32;
 
-  private static final int SHARED_ENTRIES_MIN = 2;
+  /** Quiet commands get an entry to themselves if the other work is this many fixed costs. */
+  private static final int WAITING_TO_FIXED = 4;
+
   private static final int SMOOTHING = 8;
 
   /** Both are 0 until they are measured. */
@@ -31,11 +33,11 @@ public final class EntryBudget {
   private boolean hasSeenQuiet;
   private long lastQuietNanos;
   private long unmeasuredEntries;
-  private long sharedEntries = SHARED_ENTRIES_MIN;
+  private boolean wasQuietOnly;
 
   /**
    * How much other work the next entry may take; 0 if its quiet commands get it to themselves. At
-   * most one entry in three is theirs alone.
+   * most every second entry is theirs alone.
    *
    * @param hasQuiet whether the entry has quiet commands
    * @param waitingUnits the other work that waits
@@ -44,15 +46,14 @@ public final class EntryBudget {
     if (hasQuiet) {
       hasSeenQuiet = true;
       lastQuietNanos = nanos;
-      boolean savesTime = waitingUnits * unitNanos > 2 * fixedNanos;
-      if (sharedEntries >= SHARED_ENTRIES_MIN
-          && (savesTime || unmeasuredEntries >= UNMEASURED_ENTRIES_MAX)) {
-        sharedEntries = 0;
+      boolean savesTime = waitingUnits * unitNanos > WAITING_TO_FIXED * fixedNanos;
+      if (!wasQuietOnly && (savesTime || unmeasuredEntries >= UNMEASURED_ENTRIES_MAX)) {
+        wasQuietOnly = true;
         unmeasuredEntries = 0;
         return 0;
       }
     }
-    sharedEntries++;
+    wasQuietOnly = false;
     if (!hasSeenQuiet
         || nanos - lastQuietNanos > QUIET_NANOS
         || fixedNanos == 0

@@ -103,9 +103,11 @@ final class CommandQueue {
     lock.lock();
     try {
       Table table = table(command);
-      if (bytes + size > bytesMax
-          || !budget.allows(bytes, bytes + size)
-          || table.bytes + size > bytesMax / 2) {
+      // Deferred commands can exceed the limits. Commits, which count as empty, must still enter.
+      if (size > 0
+          && (bytes + size > bytesMax
+              || !budget.allows(bytes, bytes + size)
+              || table.bytes + size > bytesMax / 2)) {
         return false;
       }
       if (CommandCost.callerShare(command) > 0

@@ -98,13 +98,15 @@ class CommandQueueTest {
   void aQuietWriteComesFirstAndFindsOnlyShortEntriesAhead() {
     double alone = run(50, 0);
     double beside = run(500, 10);
-    fillBusy();
-    int ahead = entry().size();
-    assertTrue(ahead <= 200, "writes in an entry " + ahead);
     assertTrue(beside > 0.8 * alone, beside + " of " + alone);
-    GroupCommand quiet = single(QUIET);
-    queue.offer(quiet);
-    assertEquals(List.of(quiet), entry());
+    for (int round = 0; round < 4; round++) {
+      fillBusy();
+      int ahead = entry().size();
+      assertTrue(ahead <= 400, "writes before the quiet one is acknowledged " + ahead);
+      GroupCommand quiet = single(QUIET);
+      queue.offer(quiet);
+      assertEquals(List.of(quiet), entry());
+    }
 
     clock.advance(Duration.ofSeconds(3));
     fillBusy();
@@ -118,7 +120,7 @@ class CommandQueueTest {
     double alone = run(50, 0);
     run(100, 1);
     double beside = run(300, 1);
-    assertTrue(beside > 0.75 * alone, beside + " of " + alone);
+    assertTrue(beside > 0.8 * alone, beside + " of " + alone);
   }
 
   @Test
@@ -215,6 +217,24 @@ class CommandQueueTest {
     assertTrue(queue.offer(refresh(BUSY)));
     assertTrue(queue.offer(write(BUSY, new ItemWrite.Expire(1), false)));
     assertTrue(queue.offer(new GroupCommand.RollShard(PARTITION, BUSY, _ -> {})));
+  }
+
+  @Test
+  void deferredWritesBeyondTheByteLimitDoNotKeepACommitOut() {
+    CommandQueue small = new CommandQueue(1_200, QueueBudget.UNLIMITED, clock);
+    assertTrue(small.offer(single(BUSY)));
+    ArrayDeque<CommandQueue.Taken> taken = new ArrayDeque<>();
+    small.take(taken, BATCH_MAX, Long.MAX_VALUE);
+    for (int write = 0; write < 4; write++) {
+      assertTrue(small.offer(single(BUSY + write % 2)));
+    }
+    small.defer(taken.remove());
+    assertFalse(small.offer(single(3)));
+    TransactionId id = new TransactionId(1, 1);
+    assertTrue(
+        small.offer(
+            new TransactionCommand.CommitTransaction(id, List.of(), 1, List.of(), _ -> {})));
+    assertTrue(small.offer(new TransactionCommand.FinishTransaction(id, 1, _ -> {})));
   }
 
   /** A slow disk, a starved processor, and both. */
