@@ -123,12 +123,14 @@ class SlowClientsTest {
                     200, "", new byte[request.path().equals("/large") ? LARGE_BYTES : 1]));
     try (TestServer server = new TestServer(small().responseTimeout(NEVER), handler)) {
       List<WireClient> readers = new ArrayList<>();
-      for (int i = 0; i < 8; i++) {
+      // How much of a response stays in the server depends on the kernel's socket buffers.
+      while (readers.size() < 8 || server.server.bufferedBytes() < BUFFERED_BYTES) {
+        assertTrue(readers.size() < 500, "a full server");
         WireClient client = new WireClient(server.address, 4096);
         client.send("GET /large HTTP/1.1\r\nHost: x\r\n\r\n".repeat(50));
         readers.add(client);
+        Thread.sleep(50);
       }
-      TestServer.await("a full server", () -> server.server.bufferedBytes() >= BUFFERED_BYTES);
       while (post(server, 1000) != 200) {
         Thread.sleep(10);
       }
