@@ -5,6 +5,7 @@ import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.ApiResponse;
+import dev.partita.model.api.BatchWriteItemRequest;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
@@ -124,6 +125,8 @@ public final class JsonProtocol implements WireHandler {
     if (checked instanceof OperationRequest<?> other) {
       members = new SentMembers(result.input());
       checked = other.withTables(members.tables());
+    } else if (checked instanceof BatchWriteItemRequest batch) {
+      checked = EncodedBatch.of(batch);
     }
     database.execute(
         members == null && names.arns().isEmpty()
