@@ -48,6 +48,13 @@ public record AuthorizationHeader(
     }
     String amzDate = request.header(DATE);
     String time = amzDate == null ? request.header("date") : amzDate;
+    RecentHeaders.Entry known = lists.recent.find(header, expected);
+    if (known != null && time != null && known.credential().isOfDay(time)) {
+      SigningTime.check(time, nowMillis, machineMillis);
+      known.signedHeaders().checkCovers(request, amzDate != null);
+      String signature = header.substring(known.prefix().length());
+      return new AuthorizationHeader(known.credential(), time, known.signedHeaders(), signature);
+    }
     int space = next(header, ' ', 0);
     int comma = next(header, ',', 0);
     int algorithmEnd = Math.min(space, comma);
@@ -69,11 +76,14 @@ public record AuthorizationHeader(
     SigningTime.check(time, nowMillis, machineMillis);
     SignedHeaders signed = lists.parse(names);
     signed.checkCovers(request, amzDate != null);
-    return new AuthorizationHeader(
-        Credential.parse(header.substring(0, algorithmEnd), credential, time, expected),
-        time,
-        signed,
-        signature);
+    AuthorizationHeader parsed =
+        new AuthorizationHeader(
+            Credential.parse(header.substring(0, algorithmEnd), credential, time, expected),
+            time,
+            signed,
+            signature);
+    lists.recent.add(header, expected, parsed);
+    return parsed;
   }
 
   private static int next(String header, char separator, int start) {

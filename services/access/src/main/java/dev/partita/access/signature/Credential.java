@@ -89,6 +89,11 @@ public record Credential(String accessKeyId, String scope, String region) {
     return new Credential(text.substring(0, day - 1), text.substring(day), regionName);
   }
 
+  /** Whether the scope has the day of {@code time}. */
+  boolean isOfDay(String time) {
+    return time.regionMatches(0, scope, 0, DAY_LENGTH);
+  }
+
   /** Where the part after the one at {@code start} begins; -1 if either does not exist. */
   private static int nextPart(String text, int start) {
     int slash = start < 0 ? -1 : text.indexOf('/', start);

@@ -14,8 +14,8 @@ public final class SignedHeaders {
 
   private static final int NAMES_MAX = 100;
 
-  private final String text;
-  private final String[] names;
+  /** The canonical text before each value, and after the last. */
+  private final String[] separators;
 
   /** The names for lookups; ends before the first that is not in lower case or out of order. */
   private final CharSequence[] wellFormed;
@@ -29,6 +29,8 @@ public final class SignedHeaders {
   public static final class Cache {
     private static final int LISTS_MAX = 256;
     private static final int LENGTH_MAX = 512;
+
+    final RecentHeaders recent = new RecentHeaders();
 
     private final Map<String, SignedHeaders> known = new ConcurrentHashMap<>();
 
@@ -48,12 +50,16 @@ public final class SignedHeaders {
   }
 
   private SignedHeaders(String text) throws AuthenticationException {
-    this.text = text;
-    this.names = text.split(";", NAMES_MAX + 1);
+    String[] names = text.split(";", NAMES_MAX + 1);
     if (names.length > NAMES_MAX) {
       throw new AuthenticationException(
           Kind.INCOMPLETE, "At most " + NAMES_MAX + " headers can be signed.");
     }
+    this.separators = new String[names.length + 1];
+    for (int i = 0; i < names.length; i++) {
+      separators[i] = (i == 0 ? "" : "\n") + names[i] + ':';
+    }
+    separators[names.length] = "\n\n" + text + '\n';
     int count = 0;
     while (count < names.length
         && names[count].compareTo(count == 0 ? "" : names[count - 1]) > 0
@@ -90,14 +96,14 @@ public final class SignedHeaders {
    */
   boolean appendTo(StringBuilder out, HttpRequest request) {
     boolean isWellFormed = true;
-    for (int i = 0; i < names.length; i++) {
-      out.append(names[i]).append(':');
+    int count = separators.length - 1;
+    for (int i = 0; i < count; i++) {
+      out.append(separators[i]);
       // Skipping the values of a repeated name keeps the text as small as the request.
       isWellFormed =
           isWellFormed && i < wellFormed.length && appendValues(out, request, wellFormed[i]);
-      out.append('\n');
     }
-    out.append('\n').append(text).append('\n');
+    out.append(separators[count]);
     return isWellFormed;
   }
 
