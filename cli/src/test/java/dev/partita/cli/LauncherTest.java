@@ -232,6 +232,14 @@ class LauncherTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"'',true", "-Xmx64m,false"})
+  void theLoadGeneratorGetsALargeYoungGenerationUnlessTheUserSetsItsHeap(
+      String options, boolean expected) throws Exception {
+    List<String> printed = launch(Map.of("PARTITA_JAVA_OPTIONS", options), "bench");
+    assertEquals(expected, printed.contains("-XX:NewSize=256m"), printed.toString());
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "-Xmx128m,-XX:+UseSerialGC",
     "-Xmx2g,-XX:+UseG1GC",

@@ -246,6 +246,7 @@ final class Worker {
     } else {
       recordFailure(connection, error);
     }
+    connection.request().call = null; // Thousands of idle connections must not keep bodies alive.
     if (!response.keepAlive()) {
       return;
     }

@@ -3,6 +3,7 @@ package dev.partita.bench.latency;
 import dev.partita.bench.BenchmarkReport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,6 +11,7 @@ import java.util.Optional;
 final class Neighbours {
   private static final Items QUIET = new Items("quiet", 10_000, Items.USUAL_BYTES);
   private static final double QUIET_RATE = 500;
+  private static final Duration CLEAN_UP_DELAY = Duration.ofSeconds(3);
   private static final double WARM_UP_RATE = 4_000;
 
   private final Rounds rounds;
@@ -38,7 +40,7 @@ final class Neighbours {
             sheet.say("warming up");
             Background work = start(row, server);
             quiet(server, QUIET_RATE, rounds.warmUp(2));
-            var _ = work.end();
+            var _ = end(work);
           });
       rounds.repeat(row, this::measure);
     }
@@ -48,11 +50,20 @@ final class Neighbours {
     Quiet idle = quiet(server, QUIET_RATE, rounds.duration());
     Background work = start(sheet.row, server);
     Quiet beside = quiet(server, QUIET_RATE, rounds.duration());
-    Background.Outcome outcome = work.end();
+    Background.Outcome outcome = end(work);
     outcome.problem().ifPresent(sheet::problem);
     compare(sheet, "put", beside.puts, idle.puts);
     compare(sheet, "get", beside.gets, idle.gets);
     sheet.add("other work, items/s", 0, outcome.itemsPerSecond());
+  }
+
+  /** A server frees the space of what a job left about a second later, when it seems at rest. */
+  private Background.Outcome end(Background work) throws IOException, InterruptedException {
+    Background.Outcome outcome = work.end();
+    if (work instanceof RepeatedJobs) {
+      Thread.sleep(Collections.min(List.of(CLEAN_UP_DELAY, rounds.duration())));
+    }
+    return outcome;
   }
 
   private static void compare(
