@@ -307,13 +307,7 @@ final class ConnectionLoop {
     return largeBodies.offer(
         connection,
         () -> {
-          T result = null;
-          try {
-            result = work.get();
-          } catch (RuntimeException | Error e) {
-            LOGGER.error("Failed to process a large body", e);
-          }
-          T outcome = result;
+          T outcome = LargeBodyThreads.resultOrNull(work);
           try {
             eventLoop.execute(() -> done.accept(outcome));
           } catch (RejectedExecutionException e) {

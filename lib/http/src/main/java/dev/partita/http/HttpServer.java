@@ -1,8 +1,8 @@
 package dev.partita.http;
 
 import dev.partita.base.Clock;
+import dev.partita.http.socket.SocketTransport;
 import dev.partita.http.tls.ServerTls;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -11,7 +11,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
@@ -37,7 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class HttpServer implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(HttpServer.class);
 
-  /** One pass of an event loop accepts all of them, because under load a pass takes long. */
   private static final int BACKLOG = 4096;
 
   private static final String LOOPBACK_4 = "127.0.0.1";
@@ -156,17 +154,9 @@ public final class HttpServer implements AutoCloseable {
 
   private InetSocketAddress listen(String host, int port) throws IOException {
     var bound =
-        new ServerBootstrap()
-            .group(eventLoops)
-            .channel(transport.serverChannel())
+        transport
+            .listener(eventLoops, BACKLOG)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .option(
-                ChannelOption.RECVBUF_ALLOCATOR,
-                // Otherwise the epoll transport stops after one connection.
-                new ServerChannelRecvByteBufAllocator()
-                    .respectMaybeMoreData(false)
-                    .maxMessagesPerRead(BACKLOG))
-            .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .handler(new Acceptor())
             .childHandler(new Initializer())

@@ -61,12 +61,19 @@ final class LargeBodyThreads implements AutoCloseable {
       return null;
     }
     try {
+      return resultOrNull(work);
+    } finally {
+      callers.release();
+    }
+  }
+
+  /** Runs {@code work}; logs a failure and returns null. */
+  static <T> @Nullable T resultOrNull(Supplier<T> work) {
+    try {
       return work.get();
     } catch (RuntimeException | Error e) {
       LOGGER.error("Failed to process a large body", e);
       return null;
-    } finally {
-      callers.release();
     }
   }
 

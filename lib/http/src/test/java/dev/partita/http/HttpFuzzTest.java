@@ -3,6 +3,7 @@ package dev.partita.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.partita.http.socket.SocketTransport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;

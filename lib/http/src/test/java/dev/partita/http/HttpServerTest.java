@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.http.socket.SocketTransport;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.util.Arrays;

@@ -129,7 +129,7 @@ class SlowClientsTest {
         WireClient client = new WireClient(server.address, 4096);
         client.send("GET /large HTTP/1.1\r\nHost: x\r\n\r\n".repeat(50));
         readers.add(client);
-        Thread.sleep(50);
+        client.read(/* withBody= */ false);
       }
       while (post(server, 1000) != 200) {
         Thread.sleep(10);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.http.socket.SocketTransport;
 import dev.partita.http.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.http.socket.SocketTransport;
 import dev.partita.http.tls.ServerTls;
 import dev.partita.http.tls.TestCertificates;
 import dev.partita.http.tls.TlsFiles;

@@ -3,21 +3,15 @@ package dev.partita.dax.net;
 import dev.partita.base.Clock;
 import dev.partita.dax.operation.Operations;
 import dev.partita.dax.port.DaxCluster;
+import dev.partita.http.socket.SocketTransport;
 import dev.partita.http.tls.ServerTls;
 import dev.partita.http.tls.TlsFiles;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ServerChannelRecvByteBufAllocator;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -60,6 +54,7 @@ public final class Listener implements AutoCloseable {
   private final AtomicLong tick = new AtomicLong();
   private final ExecutorService requests =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("dax-request").factory());
+  private final SocketTransport transport = SocketTransport.best();
   private final Operations operations;
   private final Discovery discovery;
   private final MemoryPool memory;
@@ -86,7 +81,7 @@ public final class Listener implements AutoCloseable {
         new MultiThreadIoEventLoopGroup(
             Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, LOOPS_MAX),
             new DefaultThreadFactory("dax", true),
-            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+            transport.handlers());
   }
 
   /** Serves TLS with these PEM files, also after they change. Call this before {@link #bind}. */
@@ -106,18 +101,9 @@ public final class Listener implements AutoCloseable {
    */
   public InetSocketAddress bind(InetSocketAddress address, Duration tickPeriod) throws IOException {
     ChannelFuture bound =
-        new ServerBootstrap()
-            .group(loops)
-            .channel(
-                Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+        transport
+            .listener(loops, connectionsMax)
             .option(ChannelOption.SO_REUSEADDR, true)
-            .option(
-                ChannelOption.RECVBUF_ALLOCATOR,
-                // Otherwise epoll accepts one connection per pass, which under load takes long.
-                new ServerChannelRecvByteBufAllocator()
-                    .respectMaybeMoreData(false)
-                    .maxMessagesPerRead(connectionsMax))
-            .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOCATOR, new ReusingAllocator(REUSED_BUFFER_BYTES))
             .childHandler(
                 new ChannelInitializer<Channel>() {
