@@ -123,6 +123,7 @@ record AdminMaker(
             others == null ? List.of() : others.linked(),
             links == null ? OptionalLong::empty : links::certificateDaysLeft));
     commands.addOverloadMetrics(parts.groups(), region.reads()::refusals);
+    commands.addRefusedRequests(shared.refusedRequests());
     commands.add(new SecurityMetrics(shared.tls(), shared.audit()));
     if (global != null) {
       commands.add(new ReplicationRoutes(global.replication()));

@@ -41,6 +41,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,7 @@ public final class Node implements AutoCloseable {
   private final List<RegionServices> services = new ArrayList<>();
 
   private volatile InetSocketAddress address = new InetSocketAddress(0);
+  private volatile LongSupplier refusedRequests = () -> 0;
   private volatile Contents contents = new Contents(0, 0);
   private volatile @Nullable AccessControl access;
   private volatile boolean closing;
@@ -90,6 +92,7 @@ public final class Node implements AutoCloseable {
             served,
             home.directory(),
             this::address,
+            () -> refusedRequests.getAsLong(),
             new Health(readiness(home, gatekeeper)),
             isInitialized,
             links,
@@ -111,7 +114,7 @@ public final class Node implements AutoCloseable {
     if (links != null) {
       parts.open(links).start(); // They are closed before their receivers.
     }
-    startHttp(gatekeeper.gate(new RegionSelector(routes)), tls);
+    startHttp(new TableFlows(gatekeeper.gate(new RegionSelector(routes))), tls);
     services.forEach(this::listening);
   }
 
@@ -217,6 +220,7 @@ public final class Node implements AutoCloseable {
                 new ApiErrorPages(services.getFirst().protocol()),
                 clock,
                 new SplittableRandom(random.nextLong())));
+    refusedRequests = http::refusedRequests;
     address = http.start();
   }
 

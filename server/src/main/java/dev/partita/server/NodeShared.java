@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param served the names of the regions, the home region first
  * @param home the directory of the home region, which holds the default object store
  * @param address where the node listens, once it does
+ * @param refusedRequests how many requests the HTTP server has refused for delay
  * @param isInitialized whether the initial data is loaded
  * @param links null if there are no other regions
  * @param access holds the identities of all regions, in the home region
@@ -31,6 +33,7 @@ record NodeShared(
     List<String> served,
     DataDirectory home,
     Supplier<InetSocketAddress> address,
+    LongSupplier refusedRequests,
     RequestHandler health,
     BooleanSupplier isInitialized,
     @Nullable NodeLinks links,

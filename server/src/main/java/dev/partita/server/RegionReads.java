@@ -33,6 +33,7 @@ final class RegionReads implements ReadPool, AutoCloseable {
         new ReadThreads<>(
             threads,
             count,
+            Runtime.getRuntime().availableProcessors(),
             WAITING_MAX / basics.regionCount(),
             basics.clock(),
             ReadFlow::tableId,

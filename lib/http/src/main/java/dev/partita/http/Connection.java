@@ -62,6 +62,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
   /** How many of its requests wait in the {@link RequestDispatcher}. */
   int queuedRequests;
 
+  /** The lane of the {@link WaitingRequests} in which they wait. */
+  int queuedLane;
+
   /** Requests whose responses have not been written yet, oldest first. */
   private @Nullable Exchange first;
 

@@ -231,6 +231,11 @@ public final class HttpServer implements AutoCloseable {
     return loops.values().stream().mapToInt(ConnectionLoop::requestsInFlight).sum();
   }
 
+  /** How many requests were refused because they would have waited too long for a thread. */
+  public long refusedRequests() {
+    return loops.values().stream().mapToLong(loop -> loop.dispatcher().refusals()).sum();
+  }
+
   /** The bytes currently charged to {@code bufferedBytesMax}. */
   public long bufferedBytes() {
     return budget.lent() + loops.values().stream().mapToLong(loop -> loop.budget().used()).sum();

@@ -1,7 +1,7 @@
 package dev.partita.http;
 
-import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,59 +10,90 @@ import org.slf4j.LoggerFactory;
  * the {@link LargeBodyThreads}.
  *
  * <p>Those in between, such as batches, are cheapest on the event loop, but a burst of them would
- * keep it from its sockets for milliseconds. While the loop also serves small requests, they are
- * queued and handled in short slices, between which it reads its sockets. The queue is bounded by
- * the byte budget, to which the bodies are charged.
+ * keep it from its sockets for milliseconds. While the loop also serves small requests, they become
+ * {@link WaitingRequests} and are handled in short slices, between which it reads its sockets. So
+ * do all requests once one pass over the sockets has found very many: a backlog in socket buffers
+ * could be neither reordered nor measured.
  */
 final class RequestDispatcher {
-  /** A body up to this length is never queued behind those of other connections. */
+  /** A body up to this length is small: it is queued only in a flood. */
   static final int IMMEDIATE_BYTES_MAX = 2 << 10;
+
+  /** How many small requests one pass over the sockets handles at once. */
+  static final int IMMEDIATE_PER_PASS_MAX = 128;
+
+  /** A pass is counted from this request on, so that short ones need no task to end them. */
+  private static final int UNCOUNTED_MAX = IMMEDIATE_PER_PASS_MAX / 2;
 
   private static final Logger LOGGER = LoggerFactory.getLogger(RequestDispatcher.class);
   private static final long SLICE_NANOS = 150_000;
 
-  /** Each small request lengthens the next slice, so that many cannot starve the queue. */
+  /** Each small request that overtakes the queue lengthens the next slice, lest it starve. */
   private static final long SLICE_NANOS_PER_SMALL_REQUEST = 20_000;
 
   /** For this many ticks after a small request, the next one is expected. */
   private static final int EXPECTED_TICKS = 4;
 
   private final ConnectionLoop loop;
-  private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+  private final WaitingRequests waiting;
   private final Runnable slice = this::runSlice;
+  private final Runnable passEnd = () -> handledInPass = 0;
+  private final AtomicLong refusals = new AtomicLong();
   private boolean isScheduled;
   private long expectedThroughTick = -1;
   private long smallSinceSlice;
-
-  private record Queued(Exchange exchange, byte[] body) {}
+  private int handledInPass;
 
   RequestDispatcher(ConnectionLoop loop) {
     this.loop = loop;
+    this.waiting = new WaitingRequests(() -> loop.clock().monotonicNanos());
+  }
+
+  /** How many requests were refused for delay. May be called by any thread. */
+  long refusals() {
+    return refusals.get();
   }
 
   void dispatch(Exchange exchange, byte[] body) {
     Connection connection = exchange.connection();
     if (body.length > HttpServerConfiguration.SMALL_BODY_BYTES_MAX) {
       if (!loop.largeBodies().offer(connection.id(), () -> callUnlessGone(exchange, body))) {
-        connection.answer(exchange, loop.errorPages().overloaded());
+        refuse(exchange);
       }
-    } else if (connection.queuedRequests > 0) {
-      enqueue(exchange, body); // Pipelined requests keep their order.
-    } else if (body.length <= IMMEDIATE_BYTES_MAX) {
+      return;
+    }
+    boolean isSmall = body.length <= IMMEDIATE_BYTES_MAX;
+    if (isSmall) {
       expectedThroughTick = loop.tick() + EXPECTED_TICKS;
-      smallSinceSlice++;
-      call(exchange, body);
-    } else if (isScheduled || loop.tick() <= expectedThroughTick) {
+    }
+    // Pipelined requests keep their order.
+    if (connection.queuedRequests > 0
+        || handledInPass >= IMMEDIATE_PER_PASS_MAX
+        || (isSmall ? waiting.hasSmall() : isScheduled || loop.tick() <= expectedThroughTick)) {
       enqueue(exchange, body);
     } else {
+      smallSinceSlice += isSmall ? 1 : 0;
+      countInPass(1 + WaitingRequests.weight(body));
       call(exchange, body);
     }
   }
 
+  private void countInPass(int weight) {
+    if (handledInPass < UNCOUNTED_MAX && handledInPass + weight >= UNCOUNTED_MAX) {
+      loop.eventLoop().execute(passEnd);
+    }
+    handledInPass += weight;
+  }
+
+  private void refuse(Exchange exchange) {
+    refusals.incrementAndGet();
+    exchange.connection().answer(exchange, loop.errorPages().overloaded());
+  }
+
   private void enqueue(Exchange exchange, byte[] body) {
-    exchange.connection().queuedRequests++;
-    queue.add(new Queued(exchange, body));
-    if (!isScheduled) {
+    if (!waiting.offer(exchange, body, loop.handler().flowOf(body))) {
+      refuse(exchange);
+    } else if (!isScheduled) {
       schedule();
     }
   }
@@ -75,17 +106,12 @@ final class RequestDispatcher {
   }
 
   private void runSlice() {
-    long nanos = SLICE_NANOS + smallSinceSlice * SLICE_NANOS_PER_SMALL_REQUEST;
-    long began = loop.clock().monotonicNanos();
     try {
-      do {
-        Queued next = queue.remove();
-        next.exchange.connection().queuedRequests--;
-        callUnlessGone(next.exchange, next.body);
-      } while (!queue.isEmpty() && loop.clock().monotonicNanos() - began < nanos);
+      waiting.serve(
+          SLICE_NANOS + smallSinceSlice * SLICE_NANOS_PER_SMALL_REQUEST, this::callUnlessGone);
     } finally {
       isScheduled = false;
-      if (!queue.isEmpty()) {
+      if (!waiting.isEmpty()) {
         schedule();
       }
     }

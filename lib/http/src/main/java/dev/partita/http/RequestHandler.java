@@ -36,4 +36,13 @@ public interface RequestHandler {
   default boolean needsSentBodyHash() {
     return false;
   }
+
+  /**
+   * The flow of a request that has to wait for its event loop. Flows take turns, and under overload
+   * those with most waiting are refused first. Called on an event loop; must be much cheaper than
+   * {@link #handle}, and must not throw.
+   */
+  default int flowOf(byte[] body) {
+    return 0;
+  }
 }

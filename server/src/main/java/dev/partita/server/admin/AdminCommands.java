@@ -152,6 +152,11 @@ public final class AdminCommands implements AutoCloseable {
     return routes == null ? Activity.NONE : routes.activity();
   }
 
+  /** Adds the count of requests that the HTTP server refused before parsing to the metrics. */
+  public void addRefusedRequests(LongSupplier refusedRequests) {
+    metrics.add(text -> OverloadMetrics.writeRequests(text, refusedRequests));
+  }
+
   /** Adds the metrics of TLS and the audit log. */
   public void add(SecurityMetrics security) {
     metrics.add(security::write);

@@ -18,4 +18,10 @@ final class OverloadMetrics {
     text.counter(reads, "Reads refused because the read pool's queue was too long.")
         .sample(reads, refusedReads.getAsLong());
   }
+
+  static void writeRequests(MetricsText text, LongSupplier refusedRequests) {
+    String requests = "partita_refused_requests_total";
+    text.counter(requests, "Requests refused before parsing because too many were waiting.")
+        .sample(requests, refusedRequests.getAsLong());
+  }
 }

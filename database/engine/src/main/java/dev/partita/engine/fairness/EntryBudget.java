@@ -10,7 +10,7 @@ public final class EntryBudget {
   private static final long QUIET_NANOS = 2_000_000_000;
 
   /** An entry's work may take this many times its fixed cost. */
-  private static final int WORK_TO_FIXED = 12;
+  private static final int WORK_TO_FIXED = 8;
 
   private static final long WORK_NANOS_MIN = 500_000;
   private static final int UNITS_MIN = 32;
@@ -21,8 +21,8 @@ public final class EntryBudget {
   /** The fixed cost is measured again after this many larger entries. */
   private static final int UNMEASURED_ENTRIES_MAX = 32;
 
-  /** Quiet commands get an entry to themselves if the other work is this many fixed costs. */
-  private static final int WAITING_TO_FIXED = 4;
+  /** Quiet commands get an entry to themselves while entries exceed the limit by this factor. */
+  private static final int OVERSIZE_FACTOR = 2;
 
   private static final int SMOOTHING = 8;
 
@@ -33,6 +33,7 @@ public final class EntryBudget {
   private boolean hasSeenQuiet;
   private long lastQuietNanos;
   private long unmeasuredEntries;
+  private long lastLargeUnits;
   private boolean wasQuietOnly;
 
   /**
@@ -46,7 +47,8 @@ public final class EntryBudget {
     if (hasQuiet) {
       hasSeenQuiet = true;
       lastQuietNanos = nanos;
-      boolean savesTime = waitingUnits * unitNanos > WAITING_TO_FIXED * fixedNanos;
+      // Commands are never divided, so large ones make entries exceed the limit.
+      boolean savesTime = Math.min(waitingUnits, lastLargeUnits) / OVERSIZE_FACTOR > unitsMax();
       if (!wasQuietOnly && (savesTime || unmeasuredEntries >= UNMEASURED_ENTRIES_MAX)) {
         wasQuietOnly = true;
         unmeasuredEntries = 0;
@@ -54,10 +56,11 @@ public final class EntryBudget {
       }
     }
     wasQuietOnly = false;
-    if (!hasSeenQuiet
-        || nanos - lastQuietNanos > QUIET_NANOS
-        || fixedNanos == 0
-        || unitNanos == 0) {
+    return hasSeenQuiet && nanos - lastQuietNanos <= QUIET_NANOS ? unitsMax() : Long.MAX_VALUE;
+  }
+
+  private long unitsMax() {
+    if (fixedNanos == 0 || unitNanos == 0) {
       return Long.MAX_VALUE;
     }
     return Math.max(UNITS_MIN, Math.max(WORK_NANOS_MIN, WORK_TO_FIXED * fixedNanos) / unitNanos);
@@ -72,6 +75,7 @@ public final class EntryBudget {
     } else {
       unmeasuredEntries++;
       if (units >= UNITS_MIN) {
+        lastLargeUnits = units;
         unitNanos = smooth(unitNanos, Math.max(nanos - fixedNanos, nanos / SMOOTHING) / units);
       }
     }

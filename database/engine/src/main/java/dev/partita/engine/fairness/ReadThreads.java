@@ -2,6 +2,7 @@ package dev.partita.engine.fairness;
 
 import dev.partita.base.Clock;
 import dev.partita.base.TurnQueue;
+import dev.partita.base.admission.Admission;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The threads of the read pool. Flows take turns by time, as described at {@link TurnQueue}. A turn
- * cannot be interrupted, so while short requests are about, scans get only half of the threads.
- * Under overload, reads of the heaviest tables are refused. Thread-safe.
+ * cannot be interrupted, so while short requests are about, scans get only half of the threads, and
+ * leave one processor free. Under overload, reads of the heaviest tables are refused. Thread-safe.
  *
  * @param <K> identifies a flow
  */
@@ -27,6 +28,7 @@ public final class ReadThreads<K> {
 
   private final Executor threads;
   private final int threadCount;
+  private final int scansBesideShortMax;
   private final int waitingMax;
   private final Clock clock;
   private final ToIntFunction<K> tableOf;
@@ -57,12 +59,14 @@ public final class ReadThreads<K> {
   public ReadThreads(
       Executor threads,
       int threadCount,
+      int processors,
       int waitingMax,
       Clock clock,
       ToIntFunction<K> tableOf,
       Predicate<K> isScan) {
     this.threads = threads;
     this.threadCount = threadCount;
+    this.scansBesideShortMax = Math.clamp(processors - 1, 1, Math.ceilDiv(threadCount, 2));
     this.waitingMax = waitingMax;
     this.clock = clock;
     this.tableOf = tableOf;
@@ -159,7 +163,7 @@ public final class ReadThreads<K> {
       hasSeenShort = false;
       shortExpectedUntilNanos = nanos + SHORT_EXPECTED_NANOS;
     }
-    return shortExpectedUntilNanos - nanos > 0 ? Math.ceilDiv(threadCount, 2) : threadCount;
+    return shortExpectedUntilNanos - nanos > 0 ? scansBesideShortMax : threadCount;
   }
 
   private void ended(TurnQueue.Flow<K, Runnable> flow, long beganNanos, long nanos) {

@@ -79,16 +79,21 @@ final class BatchEvaluator {
     this.control = new PartitionEvaluator(store, state, time, clock);
   }
 
-  /** Takes the commands of one batch from the head of {@code pending}, at least one. */
-  Batch evaluate(ArrayDeque<Taken> pending) {
-    Batch batch = evaluateNext(pending);
+  /**
+   * Takes the commands of one batch from the head of {@code pending}, at least one.
+   *
+   * @param addLatecomers may add data commands to {@code pending}; called once if that has become
+   *     empty and the batch has room for more
+   */
+  Batch evaluate(ArrayDeque<Taken> pending, Runnable addLatecomers) {
+    Batch batch = evaluateNext(pending, addLatecomers);
     if (!state.moves.sessions.isEmpty()) {
       batch.whenApplied(() -> state.moves.applied(batch.writeSet));
     }
     return batch;
   }
 
-  private Batch evaluateNext(ArrayDeque<Taken> pending) {
+  private Batch evaluateNext(ArrayDeque<Taken> pending, Runnable addLatecomers) {
     if (pending.getFirst().command() instanceof ControlCommand command) {
       long began = time.monotonicNanos();
       Taken taken = pending.removeFirst();
@@ -103,20 +108,29 @@ final class BatchEvaluator {
       queue.ended(List.of(taken), new long[] {time.monotonicNanos() - began});
       return batch;
     }
-    return evaluateData(pending);
+    return evaluateData(pending, addLatecomers);
   }
 
-  private Batch evaluateData(ArrayDeque<Taken> pending) {
+  private Batch evaluateData(ArrayDeque<Taken> pending, Runnable addLatecomers) {
     int expectedBytes = BYTES_PER_WRITE_EXPECTED * (pending.size() + 1);
     WriteSet writeSet = new WriteSet(Math.min(writeSetBytesMax, expectedBytes));
     Batch batch = new Batch(store, state.transactions, writeSet);
-    boolean hasRoom = true;
-    while (hasRoom && !pending.isEmpty() && pending.getFirst().command() instanceof DataCommand) {
-      hasRoom = new SliceEvaluation(nextSlice(pending), pending, batch).run();
+    if (evaluateSlices(pending, batch) && pending.isEmpty()) {
+      addLatecomers.run();
+      evaluateSlices(pending, batch);
     }
     accompanyingRows.write(batch);
     batch.finish();
     return batch;
+  }
+
+  /** Returns false if the batch is full. */
+  private boolean evaluateSlices(ArrayDeque<Taken> pending, Batch batch) {
+    boolean hasRoom = true;
+    while (hasRoom && !pending.isEmpty() && pending.getFirst().command() instanceof DataCommand) {
+      hasRoom = new SliceEvaluation(nextSlice(pending), pending, batch).run();
+    }
+    return hasRoom;
   }
 
   private static List<Taken> nextSlice(ArrayDeque<Taken> pending) {

@@ -13,8 +13,8 @@ import java.util.List;
 
 /** What scheduling needs to know of a command. */
 final class CommandCost {
-  /** The {@link #callerShare} of a whole request: a batch has up to this many writes. */
-  static final int WHOLE_CALLER = 25;
+  /** The {@link #callerShare} of a whole request. A full batch counts as five. */
+  static final int WHOLE_CALLER = 5;
 
   private static final int BYTES_PER_UNIT = 4 << 10;
   private static final int COPIED_BYTES_PER_UNIT = 512;
@@ -49,8 +49,8 @@ final class CommandCost {
   }
 
   /**
-   * The least part of a client's request that the command stands for, in 25ths. Admission control
-   * refuses only commands with a share: those that begin a client's write.
+   * How many fifths of a caller the command counts as. Admission control refuses only commands with
+   * a share: those that begin a client's write.
    */
   static int callerShare(GroupCommand command) {
     if (command instanceof WriteItem write) {

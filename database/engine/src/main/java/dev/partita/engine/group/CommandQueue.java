@@ -2,7 +2,7 @@ package dev.partita.engine.group;
 
 import dev.partita.base.Clock;
 import dev.partita.base.TurnQueue;
-import dev.partita.engine.fairness.Admission;
+import dev.partita.base.admission.Admission;
 import dev.partita.engine.fairness.EntryBudget;
 import dev.partita.engine.fairness.RecentWork;
 import java.util.ArrayDeque;
@@ -223,6 +223,18 @@ final class CommandQueue {
         tables.values().removeIf(this::isIdle);
         tablesKeptMax = Math.max(TABLES_KEPT_MIN, 2 * tables.size());
       }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Moves the quiet commands that have arrived since the last {@link #take} to {@code taken}. */
+  void takeQuiet(ArrayDeque<Taken> taken) {
+    lock.lock();
+    try {
+      long unitsBefore = units;
+      move(quiet, taken, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+      takenUnits += unitsBefore - units;
     } finally {
       lock.unlock();
     }

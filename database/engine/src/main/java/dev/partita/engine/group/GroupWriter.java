@@ -181,7 +181,7 @@ final class GroupWriter {
         return;
       }
       evaluating.addAll(pending);
-      Batch batch = evaluator.evaluate(pending);
+      Batch batch = evaluator.evaluate(pending, isShortOfSpace ? () -> {} : this::addLatecomers);
       evaluating.clear();
       boolean isWholeTake = isNewBatch && pending.isEmpty();
       if (isWholeTake) {
@@ -208,6 +208,12 @@ final class GroupWriter {
       // Stored state cannot be read or an invariant is broken: continuing could spread the damage.
       fatalErrorHandler.fatal("the writer of a replication group failed", broken);
     }
+  }
+
+  /** Quiet commands that arrived during an evaluation join its entry instead of the next. */
+  private void addLatecomers() {
+    queue.takeQuiet(pending);
+    evaluating.addAll(pending);
   }
 
   /** Nobody relies on a sweep that found nothing: a group at rest should log nothing. */

@@ -22,11 +22,15 @@ class ReadThreadsTest {
 
   private final NanoClock clock = new NanoClock();
   private final ArrayDeque<Runnable> calls = new ArrayDeque<>();
-  private final ReadThreads<Flow> pool =
-      new ReadThreads<>(calls::add, 4, WAITING_MAX, clock, Flow::table, Flow::isScan);
+  private ReadThreads<Flow> pool = pool(4);
   private int running;
   private int runningMax;
   private int done;
+
+  private ReadThreads<Flow> pool(int processors) {
+    return new ReadThreads<>(
+        calls::add, 4, processors, WAITING_MAX, clock, Flow::table, Flow::isScan);
+  }
 
   private void runAll() {
     while (running < 4 && !calls.isEmpty()) {
@@ -51,6 +55,16 @@ class ReadThreadsTest {
     runAll();
     assertEquals(16, done);
     return runningMax;
+  }
+
+  @Test
+  void besideShortRequestsScansLeaveAProcessorFreeButContinue() {
+    for (int processors = 1; processors <= 2; processors++) {
+      pool = pool(processors);
+      assertEquals(4, scanConcurrently());
+      pool.shortRequested();
+      assertEquals(1, scanConcurrently());
+    }
   }
 
   @Test

@@ -101,11 +101,11 @@ class CommandQueueTest {
     assertTrue(beside > 0.8 * alone, beside + " of " + alone);
     for (int round = 0; round < 4; round++) {
       fillBusy();
-      int ahead = entry().size();
-      assertTrue(ahead <= 400, "writes before the quiet one is acknowledged " + ahead);
       GroupCommand quiet = single(QUIET);
       queue.offer(quiet);
-      assertEquals(List.of(quiet), entry());
+      List<GroupCommand> logged = entry();
+      assertEquals(quiet, logged.getFirst());
+      assertTrue(logged.size() <= 270, "writes before it is acknowledged " + logged.size());
     }
 
     clock.advance(Duration.ofSeconds(3));
@@ -121,6 +121,20 @@ class CommandQueueTest {
     run(100, 1);
     double beside = run(300, 1);
     assertTrue(beside > 0.8 * alone, beside + " of " + alone);
+  }
+
+  @Test
+  void besideCommandsThatExceedAnEntryQuietWritesGetEverySecondOne() {
+    List<List<GroupCommand>> entries = new ArrayList<>();
+    unitNanos = 100_000;
+    for (int entry = 0; entry < 100; entry++) {
+      while (queue.size() < 8) {
+        queue.offer(refresh(BUSY));
+      }
+      queue.offer(single(QUIET));
+      entries.add(entry());
+    }
+    assertEquals(10, entries.subList(80, 100).stream().filter(one -> one.size() == 1).count());
   }
 
   @Test
@@ -191,7 +205,8 @@ class CommandQueueTest {
   @Test
   void overloadIsRefusedAtTheDelayLimitWithoutLosingThroughput() {
     assertEquals(0, overload(9), "a burst of under 100 ms");
-    overload(50);
+    assertTrue(overload(5) > 0, "no refusal after 150 ms");
+    overload(45);
     assertEquals(20 * BATCH_MAX, overload(20), BATCH_MAX / 10.0);
     assertTrue(queue.size() < 2 * BATCH_MAX, "waiting " + queue.size());
 
@@ -240,16 +255,17 @@ class CommandQueueTest {
   /** A slow disk, a starved processor, and both. */
   @ParameterizedTest
   @CsvSource({
-    "1, 1000000000, 10000",
-    "1, 300000, 5000000",
-    "25, 300000, 10000",
-    "25, 1000000000, 5000000"
+    "500, 1, 1000000000, 10000",
+    "500, 1, 300000, 5000000",
+    "100, 25, 300000, 10000",
+    "100, 25, 1000000000, 5000000"
   })
-  void aClosedLoopOf500CallersIsNeverRefused(int writesPerRequest, long fixed, long unit) {
+  void aClosedLoopOf500WritesOr100BatchesIsNeverRefused(
+      int callers, int writesPerRequest, long fixed, long unit) {
     fixedNanos = fixed;
     unitNanos = unit;
     for (int entry = 0; entry < 200; entry++) {
-      while (queue.size() < 500 * writesPerRequest) {
+      while (queue.size() < callers * writesPerRequest) {
         assertTrue(queue.offer(write(BUSY, TestWrites.DELETE, writesPerRequest == 1)));
       }
       entry();
@@ -259,7 +275,8 @@ class CommandQueueTest {
   @Test
   void backgroundWorkYieldsWhileClientsWaitTooLongButContinues() {
     assertEquals(0.5, backgroundShare(700), 0.1);
-    assertEquals(0.11, backgroundShare(10_000), 0.05);
+    unitNanos = 50_000;
+    assertEquals(0.11, backgroundShare(2_500), 0.05);
   }
 
   private double backgroundShare(int clientWrites) {

@@ -1,13 +1,14 @@
-package dev.partita.engine.fairness;
+package dev.partita.base.admission;
 
 /**
  * Admission control by queue delay, after CoDel (Nichols and Jacobson, 2012): a burst drains, but
  * overload leaves a standing queue.
  *
  * <p>The queue is observed in periods of at least 100 ms and four batches. It is overloaded if
- * every batch of a period left more behind than is served in 20 ms, than the largest batch, and
- * than a fixed minimum. That amount then limits the queue, until a period passes without a refusal
- * or the queue runs empty. So few callers are never refused, however slowly they are served.
+ * every batch of a period left more behind than is served in 20 ms, and than the largest batch.
+ * That amount, but at least a fixed minimum, then limits the queue, until a period passes without
+ * overload or a refusal, or the queue runs empty. So few callers are never refused, however slowly
+ * they are served.
  *
  * <p>Amounts are in any unit that is proportional to callers. Not thread-safe.
  */
@@ -50,7 +51,7 @@ public final class Admission {
 
   /** Records that a batch has left the queue, at a time of the monotonic clock. */
   public void taken(long nanos, long taken, long left) {
-    if (left == 0 && (taken == 0 || limit == NO_LIMIT)) {
+    if (left == 0 && (taken < limitMin || limit == NO_LIMIT)) {
       limit = NO_LIMIT;
       isCongested = false;
       batches = 0;
@@ -58,6 +59,8 @@ public final class Admission {
     }
     if (batches >= PERIOD_BATCHES_MIN && nanos - beganNanos >= PERIOD_NANOS_MIN) {
       endPeriod(nanos - beganNanos);
+    } else if (batches > 0 && !isCongested && leftMin <= servedInTime(nanos - beganNanos)) {
+      batches = 0; // Otherwise overload that begins now would be noticed a whole period later.
     }
     if (batches++ == 0) {
       beganNanos = nanos;
@@ -71,10 +74,15 @@ public final class Admission {
     leftMin = Math.min(leftMin, left);
   }
 
+  /** What is served within the tolerated delay, if the period has lasted {@code nanos}. */
+  private long servedInTime(long nanos) {
+    return served * DELAY_NANOS_MAX / Math.max(1, nanos);
+  }
+
   private void endPeriod(long nanos) {
-    long servedInTime = served * DELAY_NANOS_MAX / nanos;
-    long allowed = Math.max(limitMin, Math.max(servedInTime, batchMax));
-    limit = leftMin > allowed || hasRefused ? allowed : NO_LIMIT;
+    long servedInTime = servedInTime(nanos);
+    long allowed = Math.max(servedInTime, batchMax);
+    limit = leftMin > allowed || hasRefused ? Math.max(limitMin, allowed) : NO_LIMIT;
     isCongested = leftMin > servedInTime || limit != NO_LIMIT;
     batches = 0;
   }
