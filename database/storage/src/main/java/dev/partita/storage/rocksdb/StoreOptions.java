@@ -65,7 +65,6 @@ final class StoreOptions implements AutoCloseable {
 
   final CompactionGuard guard;
   final WrittenFiles written = new WrittenFiles();
-  final PacedDeletion deletion = new PacedDeletion();
   final DBOptions database = new DBOptions();
   final ReadOptions read = new ReadOptions();
   final ReadOptions readCached = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
@@ -96,7 +95,6 @@ final class StoreOptions implements AutoCloseable {
         .setWriteBufferManager(memory.writeBuffers())
         .setMaxBackgroundJobs(memory.threads().jobsPerStore())
         .setRateLimiter(memory.upkeep().rate.limiter)
-        .setSstFileManager(deletion.manager)
         .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
         .setBytesPerSync(BYTES_PER_SYNC)
         // A failed write or fsync is never retried.
@@ -199,7 +197,6 @@ final class StoreOptions implements AutoCloseable {
     readCached.close();
     read.close();
     database.close();
-    deletion.close();
     guard.close();
     written.close();
     pointFamily.close();
