@@ -37,7 +37,7 @@ final class RequestDispatcher {
   private final ConnectionLoop loop;
   private final WaitingRequests waiting;
   private final Runnable slice = this::runSlice;
-  private final Runnable passEnd = () -> handledInPass = 0;
+  private final Runnable passEnd = this::endPass;
   private final AtomicLong refusals = new AtomicLong();
   private boolean isScheduled;
   private long expectedThroughTick = -1;
@@ -83,6 +83,10 @@ final class RequestDispatcher {
       loop.eventLoop().execute(passEnd);
     }
     handledInPass += weight;
+  }
+
+  private void endPass() {
+    handledInPass = 0;
   }
 
   private void refuse(Exchange exchange) {
