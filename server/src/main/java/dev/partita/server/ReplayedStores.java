@@ -73,7 +73,7 @@ final class ReplayedStores implements AutoCloseable {
         String name = String.valueOf(file.getFileName());
         if (name.endsWith(".sst")) {
           link(file, copy.resolve(name));
-        } else if (!name.startsWith("LO")) { // LOCK and LOG
+        } else if (!name.startsWith("LO") && !name.endsWith(".trash")) { // LOCK, LOG, obsolete
           Files.copy(file, copy.resolve(name));
         }
       }

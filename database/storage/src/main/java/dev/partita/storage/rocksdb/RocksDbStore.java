@@ -64,7 +64,7 @@ public final class RocksDbStore implements WritableStore {
   private final Durability durability;
   final Clock clock;
   private final SharedMemory memory;
-  private final StoreOptions options;
+  final StoreOptions options;
   private final RocksDB database;
   private final ColumnFamilyHandle[] families;
   private final UncompactedFamilies uncompacted;
@@ -102,7 +102,7 @@ public final class RocksDbStore implements WritableStore {
     this.tombstones =
         new TombstoneRuns(
             directory, database, families, leases, uncompacted, deletedRanges, heads, clock);
-    this.upkeep = memory.upkeep().add(database, families, leases, clock);
+    this.upkeep = memory.upkeep().add(database, families, options.deletion, leases, clock);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
       // The records of write sets contain families as ids.

@@ -17,8 +17,8 @@ public final class SharedMemory implements AutoCloseable {
   private static final int SHARDS_MAX = 16;
 
   /**
-   * The index and the filter of a data file are single blocks of up to several MB. One that does
-   * not fit in a shard is loaded again for every read.
+   * In files from before format 8, the index and the filter are single blocks of up to several MB.
+   * One that does not fit in a shard is loaded again for every read.
    */
   private static final long SHARD_BYTES_MIN = 64L << 20;
 

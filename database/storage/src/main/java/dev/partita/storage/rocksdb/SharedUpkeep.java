@@ -54,8 +54,13 @@ final class SharedUpkeep implements AutoCloseable {
   }
 
   /** Adds an open store. */
-  Member add(RocksDB database, ColumnFamilyHandle[] families, Leases leases, Clock clock) {
-    Member member = new Member(database, families, leases, clock);
+  Member add(
+      RocksDB database,
+      ColumnFamilyHandle[] families,
+      PacedDeletion deletion,
+      Leases leases,
+      Clock clock) {
+    Member member = new Member(database, families, deletion, leases, clock);
     members.add(member);
     return member;
   }
@@ -95,6 +100,7 @@ final class SharedUpkeep implements AutoCloseable {
   final class Member {
     private final RocksDB database;
     private final ColumnFamilyHandle[] families;
+    private final PacedDeletion deletion;
     private final Leases leases;
     private final Clock clock;
     private volatile boolean hasChanged = true;
@@ -110,9 +116,15 @@ final class SharedUpkeep implements AutoCloseable {
     /** The node's written bytes when the buffers were last seen to shrink or to be empty. */
     private long heldSince;
 
-    private Member(RocksDB database, ColumnFamilyHandle[] families, Leases leases, Clock clock) {
+    private Member(
+        RocksDB database,
+        ColumnFamilyHandle[] families,
+        PacedDeletion deletion,
+        Leases leases,
+        Clock clock) {
       this.database = database;
       this.families = families;
+      this.deletion = deletion;
       this.leases = leases;
       this.clock = clock;
     }
@@ -148,6 +160,7 @@ final class SharedUpkeep implements AutoCloseable {
     private void measure(long now) throws RocksDBException {
       if (hasChanged || pendingBytes > 0) {
         hasChanged = false;
+        deletion.update();
         pendingBytes = StoreProperties.pendingCompactionBytes(database);
         long usedBefore = usedBytes;
         measureBuffers();

@@ -65,6 +65,7 @@ final class StoreOptions implements AutoCloseable {
 
   final CompactionGuard guard;
   final WrittenFiles written = new WrittenFiles();
+  final PacedDeletion deletion;
   final DBOptions database = new DBOptions();
   final ReadOptions read = new ReadOptions();
   final ReadOptions readCached = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
@@ -78,6 +79,7 @@ final class StoreOptions implements AutoCloseable {
   StoreOptions(
       Path directory, Durability durability, SharedMemory memory, int openFilesMax, int format) {
     guard = new CompactionGuard(directory);
+    deletion = new PacedDeletion(directory);
     database
         .setMaxOpenFiles(openFilesMax)
         .setCreateIfMissing(true)
@@ -95,6 +97,7 @@ final class StoreOptions implements AutoCloseable {
         .setWriteBufferManager(memory.writeBuffers())
         .setMaxBackgroundJobs(memory.threads().jobsPerStore())
         .setRateLimiter(memory.upkeep().rate.limiter)
+        .setSstFileManager(deletion.manager)
         .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
         .setBytesPerSync(BYTES_PER_SYNC)
         // A failed write or fsync is never retried.
@@ -197,6 +200,7 @@ final class StoreOptions implements AutoCloseable {
     readCached.close();
     read.close();
     database.close();
+    deletion.close();
     guard.close();
     written.close();
     pointFamily.close();
