@@ -111,10 +111,12 @@ final class StatusCommand implements AdminCommand.Action {
     long time = group.lastTime();
     long now = parts.clock().wallMillis();
     Long ahead = GroupTime.isAhead(time, now) ? GroupTime.aheadMillis(time, now) : null;
+    long files = group.storeStatistics().damagedFiles();
+    Long damaged = files > 0 ? files : null;
     if (place == null) {
       String state = parts.catalog().membership().state(id).name();
       return new ReplicaStatus(
-          id, partitions, waiting, state, Replication.NONE, fault, ahead, Map.of());
+          id, partitions, waiting, state, Replication.NONE, fault, ahead, damaged, Map.of());
     }
     String leader = group.isLeading() ? place.node() : group.leaderHint();
     ReplicaHealth health = health(id);
@@ -126,6 +128,7 @@ final class StatusCommand implements AdminCommand.Action {
         replication(leader, group.lastEntry(), health),
         health == null || health.fault() == null ? fault : health.fault(),
         ahead,
+        damaged,
         Map.of());
   }
 

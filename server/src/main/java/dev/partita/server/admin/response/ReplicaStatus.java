@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param fault why the replica is out of service
  * @param timeAheadMillis how far the group's time is ahead of the node's clock; null unless that is
  *     more than working clocks explain
+ * @param damagedFiles data files that failed to be read since the start; null if there is none
  */
 public record ReplicaStatus(
     long group,
@@ -25,9 +26,10 @@ public record ReplicaStatus(
     Replication replication,
     @Nullable String fault,
     @Nullable Long timeAheadMillis,
+    @Nullable Long damagedFiles,
     Map<String, Object> unknown) {
 
-  /** A replica whose time is not ahead. */
+  /** A replica whose time is not ahead and that has no known damaged files. */
   public ReplicaStatus(
       long group,
       @Nullable Long partitions,
@@ -36,7 +38,7 @@ public record ReplicaStatus(
       Replication replication,
       @Nullable String fault,
       Map<String, Object> unknown) {
-    this(group, partitions, waitingBytes, state, replication, fault, null, unknown);
+    this(group, partitions, waitingBytes, state, replication, fault, null, null, unknown);
   }
 
   public static final RecordCodec<ReplicaStatus> CODEC = new RecordCodec<>(ReplicaStatus::describe);
@@ -53,6 +55,7 @@ public record ReplicaStatus(
         json.inline(Replication.CODEC, ReplicaStatus::replication),
         json.optional("Fault", TEXT, ReplicaStatus::fault),
         json.optional("TimeAheadMilliseconds", NUMBER, ReplicaStatus::timeAheadMillis),
+        json.optional("DamagedFiles", NUMBER, ReplicaStatus::damagedFiles),
         json.unknown(ReplicaStatus::unknown));
   }
 

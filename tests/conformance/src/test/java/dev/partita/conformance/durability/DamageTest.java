@@ -173,6 +173,9 @@ class DamageTest {
         assertEquals(1 + version - ITEMS, client.scan(SOUND_TABLE).size());
         if (version == ITEMS + STARTS) {
           awaitOutput(server, "damaged file " + file + " at byte ");
+          String endpoint = "http://127.0.0.1:" + server.address().getPort();
+          String status = CommandRun.of("admin", "status", "--endpoint", endpoint).output();
+          assertTrue(status.contains("\"DamagedFiles\" : 1"), status);
         }
         server.kill();
       }
