@@ -34,6 +34,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value | humanize }} requests per second fail in the server"
+      - alert: PartitaOverloaded
+        expr: >
+          sum by (job, instance) (rate(partita_refused_requests_total[5m]))
+          > 0.01 * sum by (job, instance) (rate(partita_request_duration_seconds_count[5m]))
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} refuses {{ $value | humanize }} requests per second for overload"
       - alert: PartitaDiskFull
         expr: partita_disk_full == 1
         labels: {severity: critical}

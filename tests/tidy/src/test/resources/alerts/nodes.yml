@@ -82,6 +82,22 @@ tests:
             exp_annotations:
               summary: "10 requests per second fail in the server"
 
+  - name: refusals rise from 0.5 % to 5 % of the requests
+    interval: 1m
+    input_series:
+      - series: partita_request_duration_seconds_count{job="partita", instance="a", operation="PutItem"}
+        values: 0+12000x30
+      - series: partita_refused_requests_total{job="partita", instance="a"}
+        values: 0+60x10 1200+600x19
+    alert_rule_test:
+      - {alertname: PartitaOverloaded, eval_time: 15m, exp_alerts: []}
+      - alertname: PartitaOverloaded
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: partita, instance: a}
+            exp_annotations:
+              summary: "a refuses 10 requests per second for overload"
+
   - name: a disk fills up and is freed
     interval: 1m
     input_series:

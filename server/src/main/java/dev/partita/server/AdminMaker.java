@@ -122,8 +122,7 @@ record AdminMaker(
             shared.served(),
             others == null ? List.of() : others.linked(),
             links == null ? OptionalLong::empty : links::certificateDaysLeft));
-    commands.addOverloadMetrics(parts.groups(), region.reads()::refusals);
-    commands.addRefusedRequests(shared.refusedRequests());
+    commands.addOverloadMetrics(parts.groups(), region.reads()::refusals, shared.refusedRequests());
     commands.add(new SecurityMetrics(shared.tls(), shared.audit()));
     if (global != null) {
       commands.add(new ReplicationRoutes(global.replication()));

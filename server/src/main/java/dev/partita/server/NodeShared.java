@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param served the names of the regions, the home region first
  * @param home the directory of the home region, which holds the default object store
  * @param address where the node listens, once it does
- * @param refusedRequests how many requests the HTTP server has refused for delay
+ * @param refusedRequests how many requests the HTTP server has refused for overload
  * @param isInitialized whether the initial data is loaded
  * @param links null if there are no other regions
  * @param access holds the identities of all regions, in the home region

@@ -129,7 +129,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelActive(ChannelHandlerContext context) {
     if (refused && !handshaking) {
-      fail(loop.errorPages().overloaded());
+      fail(loop.refusal());
     } else if (loop.isClosing()) {
       closeNow();
     }
@@ -140,7 +140,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     boolean isNew = handshaking;
     handshaking = false;
     if (isNew && refused) {
-      fail(loop.errorPages().overloaded());
+      fail(loop.refusal());
     }
   }
 

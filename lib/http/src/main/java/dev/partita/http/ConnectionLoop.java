@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ final class ConnectionLoop {
   private final List<Connection> toFlush = new ArrayList<>();
   private final AtomicInteger requestsInFlight = new AtomicInteger();
   private final AtomicInteger bursts = new AtomicInteger();
+  private final AtomicLong refusals = new AtomicLong();
   private @Nullable Connection newest;
 
   /**
@@ -160,6 +162,16 @@ final class ConnectionLoop {
 
   ErrorPages errorPages() {
     return errorPages;
+  }
+
+  /** Counts a request that is refused for overload, and returns its response. */
+  HttpResponse refusal() {
+    refusals.incrementAndGet();
+    return errorPages.overloaded();
+  }
+
+  long refusals() {
+    return refusals.get();
   }
 
   CrossOrigin crossOrigin() {

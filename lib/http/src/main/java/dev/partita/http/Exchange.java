@@ -236,7 +236,7 @@ final class Exchange implements Responder {
       charged += more;
       prepared = response;
     } else {
-      prepared = PreparedResponse.of(connection.loop().errorPages().overloaded(), null);
+      prepared = PreparedResponse.of(connection.loop().refusal(), null);
     }
     source = RENDERED;
     answered = true;

@@ -231,9 +231,9 @@ public final class HttpServer implements AutoCloseable {
     return loops.values().stream().mapToInt(ConnectionLoop::requestsInFlight).sum();
   }
 
-  /** How many requests were refused because they would have waited too long for a thread. */
+  /** How many requests were refused for lack of a thread, memory or a connection. */
   public long refusedRequests() {
-    return loops.values().stream().mapToLong(loop -> loop.dispatcher().refusals()).sum();
+    return loops.values().stream().mapToLong(ConnectionLoop::refusals).sum();
   }
 
   /** The bytes currently charged to {@code bufferedBytesMax}. */

@@ -1,7 +1,6 @@
 package dev.partita.http;
 
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +27,11 @@ final class RequestDispatcher {
   private static final Logger LOGGER = LoggerFactory.getLogger(RequestDispatcher.class);
   private static final long SLICE_NANOS = 150_000;
 
-  /** Each small request that overtakes the queue lengthens the next slice, lest it starve. */
-  private static final long SLICE_NANOS_PER_SMALL_REQUEST = 20_000;
+  /**
+   * Requests that overtake the queue or are refused lengthen the next slice by their weight.
+   * Otherwise they could take all of the loop's time, as when refused callers retry at once.
+   */
+  private static final long SLICE_NANOS_PER_WEIGHT = 20_000;
 
   /** For this many ticks after a small request, the next one is expected. */
   private static final int EXPECTED_TICKS = 4;
@@ -38,10 +40,9 @@ final class RequestDispatcher {
   private final WaitingRequests waiting;
   private final Runnable slice = this::runSlice;
   private final Runnable passEnd = this::endPass;
-  private final AtomicLong refusals = new AtomicLong();
   private boolean isScheduled;
   private long expectedThroughTick = -1;
-  private long smallSinceSlice;
+  private long weightSinceSlice;
   private int handledInPass;
 
   RequestDispatcher(ConnectionLoop loop) {
@@ -49,16 +50,11 @@ final class RequestDispatcher {
     this.waiting = new WaitingRequests(() -> loop.clock().monotonicNanos());
   }
 
-  /** How many requests were refused for delay. May be called by any thread. */
-  long refusals() {
-    return refusals.get();
-  }
-
   void dispatch(Exchange exchange, byte[] body) {
     Connection connection = exchange.connection();
     if (body.length > HttpServerConfiguration.SMALL_BODY_BYTES_MAX) {
       if (!loop.largeBodies().offer(connection.id(), () -> callUnlessGone(exchange, body))) {
-        refuse(exchange);
+        refuse(exchange, body);
       }
       return;
     }
@@ -72,7 +68,7 @@ final class RequestDispatcher {
         || (isSmall ? waiting.hasSmall() : isScheduled || loop.tick() <= expectedThroughTick)) {
       enqueue(exchange, body);
     } else {
-      smallSinceSlice += isSmall ? 1 : 0;
+      weightSinceSlice += isSmall ? 1 : 0;
       countInPass(1 + WaitingRequests.weight(body));
       call(exchange, body);
     }
@@ -89,14 +85,14 @@ final class RequestDispatcher {
     handledInPass = 0;
   }
 
-  private void refuse(Exchange exchange) {
-    refusals.incrementAndGet();
-    exchange.connection().answer(exchange, loop.errorPages().overloaded());
+  private void refuse(Exchange exchange, byte[] body) {
+    weightSinceSlice += WaitingRequests.weight(body);
+    exchange.connection().answer(exchange, loop.refusal());
   }
 
   private void enqueue(Exchange exchange, byte[] body) {
     if (!waiting.offer(exchange, body, loop.handler().flowOf(body))) {
-      refuse(exchange);
+      refuse(exchange, body);
     } else if (!isScheduled) {
       schedule();
     }
@@ -104,15 +100,14 @@ final class RequestDispatcher {
 
   private void schedule() {
     isScheduled = true;
-    smallSinceSlice = 0;
+    weightSinceSlice = 0;
     // Unlike a task from execute, a scheduled one runs only after the loop has polled its sockets.
     var _ = loop.eventLoop().schedule(slice, 0, TimeUnit.NANOSECONDS);
   }
 
   private void runSlice() {
     try {
-      waiting.serve(
-          SLICE_NANOS + smallSinceSlice * SLICE_NANOS_PER_SMALL_REQUEST, this::callUnlessGone);
+      waiting.serve(SLICE_NANOS + weightSinceSlice * SLICE_NANOS_PER_WEIGHT, this::callUnlessGone);
     } finally {
       isScheduled = false;
       if (!waiting.isEmpty()) {

@@ -194,7 +194,7 @@ final class RequestReceiver {
       }
       if (body != null && refusal == null && !body.append(bytes)) {
         dropBody();
-        refusal = loop.errorPages().overloaded();
+        refusal = loop.refusal();
       }
     }
     if (content instanceof LastHttpContent) {
@@ -242,7 +242,7 @@ final class RequestReceiver {
     long worst = Math.min(bytesMax, (long) length * BodyInflater.RATIO_MAX);
     boolean inline = length <= LargeBodyThreads.INLINE_INFLATE_BYTES_MAX;
     if (!(inline ? loop.budget().take(worst) : loop.budget().takeForLargeBody(worst))) {
-      connection.answer(exchange, loop.errorPages().overloaded());
+      connection.answer(exchange, loop.refusal());
       return;
     }
     exchange.charge(worst);
@@ -255,7 +255,7 @@ final class RequestReceiver {
     if (inline) {
       inflated(exchange, work.get());
     } else if (!loop.offload(connection.id(), work, result -> inflated(exchange, result))) {
-      connection.answer(exchange, loop.errorPages().overloaded());
+      connection.answer(exchange, loop.refusal());
     }
   }
 

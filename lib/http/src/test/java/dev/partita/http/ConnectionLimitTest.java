@@ -44,6 +44,7 @@ class ConnectionLimitTest {
       try (WireClient refused = server.connect()) {
         assertEquals(503, send(refused));
         assertTrue(refused.isEnded());
+        assertEquals(1, server.server.refusedRequests());
       }
       clients.getFirst().close();
       TestServer.await("room", () -> server.server.openConnections() == 2);

@@ -71,6 +71,7 @@ class EarlyRenderingTest {
         WireClient client = server.connect()) {
       client.post("/", "", new byte[0]);
       assertEquals(503, client.read().status());
+      assertEquals(1, server.server.refusedRequests());
     }
     assertEquals(List.of("reader-1"), renderers);
   }

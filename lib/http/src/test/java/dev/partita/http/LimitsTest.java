@@ -344,6 +344,7 @@ class LimitsTest {
         WireClient.Response response = client.read();
         assertEquals(503, response.status());
         assertEquals("overloaded", response.text());
+        assertEquals(1, server.server.refusedRequests());
         assertTrue(server.server.bufferedBytes() <= 6 << 20);
         waiting.forEach(Runnable::run);
         for (WireClient other : clients) {

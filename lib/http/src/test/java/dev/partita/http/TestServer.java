@@ -50,12 +50,22 @@ final class TestServer implements AutoCloseable {
       SocketTransport transport,
       @Nullable ServerTls tls)
       throws IOException {
+    this(configuration, handler, transport, tls, Clock.SYSTEM);
+  }
+
+  TestServer(
+      HttpServerConfiguration.Builder configuration,
+      RequestHandler handler,
+      SocketTransport transport,
+      @Nullable ServerTls tls,
+      Clock clock)
+      throws IOException {
     server =
         new HttpServer(
             configuration.port(0).build(),
             handler,
             new TextErrorPages(),
-            Clock.SYSTEM,
+            clock,
             new SplittableRandom(1),
             tls,
             transport);

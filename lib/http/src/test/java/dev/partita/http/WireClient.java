@@ -88,6 +88,11 @@ final class WireClient implements AutoCloseable {
     socket.shutdownOutput();
   }
 
+  /** Whether a response has begun to arrive. */
+  boolean hasInput() throws IOException {
+    return input.available() > 0;
+  }
+
   Response read() throws IOException {
     return read(true);
   }

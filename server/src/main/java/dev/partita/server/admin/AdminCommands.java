@@ -152,19 +152,15 @@ public final class AdminCommands implements AutoCloseable {
     return routes == null ? Activity.NONE : routes.activity();
   }
 
-  /** Adds the count of requests that the HTTP server refused before parsing to the metrics. */
-  public void addRefusedRequests(LongSupplier refusedRequests) {
-    metrics.add(text -> OverloadMetrics.writeRequests(text, refusedRequests));
-  }
-
   /** Adds the metrics of TLS and the audit log. */
   public void add(SecurityMetrics security) {
     metrics.add(security::write);
   }
 
-  /** Adds the counts of refused commands and reads to the metrics. */
-  public void addOverloadMetrics(Groups groups, LongSupplier refusedReads) {
-    metrics.add(text -> OverloadMetrics.write(text, groups, refusedReads));
+  /** Adds the counts of refused commands, reads and requests to the metrics. */
+  public void addOverloadMetrics(
+      Groups groups, LongSupplier refusedReads, LongSupplier refusedRequests) {
+    metrics.add(text -> OverloadMetrics.write(text, groups, refusedReads, refusedRequests));
   }
 
   private void addChanges(NodeControl control) {

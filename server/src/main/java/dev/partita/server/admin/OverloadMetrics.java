@@ -4,11 +4,12 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroup;
 import java.util.function.LongSupplier;
 
-/** What the writers' queues and the read pool have refused. */
+/** What the writers' queues, the read pool and the HTTP server have refused. */
 final class OverloadMetrics {
   private OverloadMetrics() {}
 
-  static void write(MetricsText text, Groups groups, LongSupplier refusedReads) {
+  static void write(
+      MetricsText text, Groups groups, LongSupplier refusedReads, LongSupplier refusedRequests) {
     String writes = "partita_group_refused_commands_total";
     text.counter(writes, "Commands refused because the writer's queue was too long.");
     for (ReplicationGroup group : groups.all()) {
@@ -17,11 +18,8 @@ final class OverloadMetrics {
     String reads = "partita_refused_reads_total";
     text.counter(reads, "Reads refused because the read pool's queue was too long.")
         .sample(reads, refusedReads.getAsLong());
-  }
-
-  static void writeRequests(MetricsText text, LongSupplier refusedRequests) {
     String requests = "partita_refused_requests_total";
-    text.counter(requests, "Requests refused before parsing because too many were waiting.")
+    text.counter(requests, "Requests that the HTTP server refused for overload.")
         .sample(requests, refusedRequests.getAsLong());
   }
 }

@@ -135,6 +135,7 @@ class AdminEndpointTest {
                     + "error=\"ResourceNotFoundException\",status=\"400\"} 1\n"),
         answer.body());
     assertTrue(answer.body().contains("partita_group_partitions{group=\"2\"} 0\n"));
+    assertTrue(answer.body().contains("\npartita_refused_requests_total 0\n"));
     assertEquals(
         Files.exists(Path.of("/proc/self/status")),
         answer.body().contains("\npartita_resident_bytes "));
