@@ -101,9 +101,14 @@ class CommandQueueTest {
     assertTrue(beside > 0.8 * alone, beside + " of " + alone);
     for (int round = 0; round < 4; round++) {
       fillBusy();
+      // At worst it arrives just too late to join an entry, and waits while that one is logged.
+      long waitNanos = fixedNanos + entry().size() * unitNanos / 2;
+      long began = clock.monotonicNanos();
       GroupCommand quiet = single(QUIET);
       queue.offer(quiet);
       List<GroupCommand> logged = entry();
+      waitNanos += clock.monotonicNanos() - began;
+      assertTrue(waitNanos <= 2 * fixedNanos + 401 * unitNanos, "waited " + waitNanos + " ns");
       assertEquals(quiet, logged.getFirst());
       assertTrue(logged.size() <= 270, "writes before it is acknowledged " + logged.size());
     }
