@@ -170,6 +170,7 @@ class PartitaCommandTest {
     assertEquals(2, run("bench", "compare", "--rows", "queue,neighbour"));
     assertEquals(2, run("bench", "compare", "--rows", "overload", "--by-thread"));
     assertEquals(2, run("bench", "compare", "--rows", "queue", "--direct-reads"));
+    assertEquals(2, run("bench", "compare", "--rows", "growth", "--sorted-fill"));
     assertEquals(2, run("bench", "compare", "--rows", "sweep", "--chart", "no/such/file"));
     assertEquals(2, run("bench", "--keys", "5", "ycsb", "--endpoint", "http://127.0.0.1:1"));
     assertEquals(2, run("bench", "ycsb", "--workloads", "a,g"));

@@ -11,6 +11,7 @@ import dev.partita.bench.latency.LatencyRow;
 import dev.partita.bench.latency.LatencySettings;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.client.JsonTree;
+import dev.partita.storage.format.ItemKeyFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -105,6 +106,9 @@ public final class CompareCommand extends BenchSubcommand {
   @Option(names = "--direct-reads", description = "Bypasses the page cache in growth and soak.")
   private boolean directReads;
 
+  @Option(names = "--sorted-fill", description = "Fills in storage order before a soak: faster.")
+  private boolean sortedFill;
+
   @Option(names = "--soak", paramLabel = "SECONDS", description = "Of overwrites in the row soak.")
   private double soakSeconds = 1_800;
 
@@ -183,9 +187,18 @@ public final class CompareCommand extends BenchSubcommand {
             sizes,
             busyItems,
             new LatencySettings.Queue(queueDeletes, seconds(queuePauseSeconds)),
-            new LatencySettings.Large(largeItems, directReads, seconds(soakSeconds), soakRate),
+            large(),
             Optional.ofNullable(chart));
     return () -> run(systems, latency);
+  }
+
+  private LatencySettings.Large large() {
+    return new LatencySettings.Large(
+        largeItems,
+        directReads,
+        sortedFill ? Optional.of(ItemKeyFormat::hash) : Optional.empty(),
+        seconds(soakSeconds),
+        soakRate);
   }
 
   private static Result run(Optional<ComparisonSettings> systems, LatencySettings latency)

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 
 /** A table far beyond the memory: its fill, and its latency against a tenth of it. */
 final class Growth {
@@ -17,22 +19,24 @@ final class Growth {
   private final Rounds rounds;
   private final Items large;
   private final Items tenth;
+  private final Optional<ToLongFunction<byte[]>> sortedFill;
 
   Growth(Rounds rounds) {
     this.rounds = rounds;
     int itemBytes = rounds.settings().sizes().largeItemBytes();
     this.large = new Items("large", rounds.settings().large().items(), itemBytes);
     this.tenth = new Items("tenth", large.count() / 10, itemBytes);
+    this.sortedFill = rounds.settings().large().sortedFill();
   }
 
   void run(List<LatencyRow> rows) throws IOException, InterruptedException {
     rounds.once(rows.getFirst(), this::fill);
+    if (rows.contains(LatencyRow.SOAK)) {
+      rounds.once(LatencyRow.SOAK, new Soak(rounds, large)::measure);
+    }
     if (rows.contains(LatencyRow.GROWTH)) {
       rounds.once(LatencyRow.GROWTH, this::prepareTenth);
       rounds.repeat(LatencyRow.GROWTH, this::measure);
-    }
-    if (rows.contains(LatencyRow.SOAK)) {
-      rounds.once(LatencyRow.SOAK, new Soak(rounds, large)::measure);
     }
   }
 
@@ -45,22 +49,21 @@ final class Growth {
     StoreWatch watch = new StoreWatch(server);
     double[] rates = new double[10];
     double seconds = 0;
+    long written = 0;
     for (int part = 0; part < rates.length; part++) {
-      long from = large.count() * part / rates.length;
-      long count = large.count() * (part + 1) / rates.length - from;
-      SplittableRandom random = server.random();
-      Work puts =
-          new BatchWrites(
-              large, count, key -> BatchWrites.put(large.item(Items.key(from + key), random)));
+      Work puts = puts(part, rates.length, server.random());
       double taken = server.finish(puts, Server.CONNECTIONS, Optional.empty()).windowSeconds();
       seconds += taken;
-      rates[part] = count / taken;
-      sheet.say("%d items, %.0f/s".formatted(from + count, rates[part]));
+      written += puts.items();
+      rates[part] = puts.items() / taken;
+      sheet.say("%d items, %.0f/s".formatted(written, rates[part]));
     }
     StoreWatch.Summary store = watch.end();
     server.requireCount(large.table(), large.count());
     rounds.rest(sheet);
-    sheet.ratio("fill: rate of the last tenth against the first", rates[9], rates[0]);
+    if (sortedFill.isEmpty()) {
+      sheet.ratio("fill: rate of the last tenth against the first", rates[9], rates[0]);
+    }
     sheet.add("fill: first tenth, items/s", 0, rates[0]);
     sheet.add("fill: last tenth, items/s", 0, rates[9]);
     sheet.add("fill: duration, s", 1, seconds);
@@ -69,6 +72,17 @@ final class Growth {
         "fill: write amplification",
         1,
         (server.use.diskBytesWritten() - writtenBefore) / large.count() / large.itemBytes());
+  }
+
+  private Work puts(int part, int parts, SplittableRandom random) {
+    LongFunction<String> put = key -> BatchWrites.put(large.item(Items.key(key), random));
+    if (sortedFill.isPresent()) {
+      long[] keys = StorageOrder.part(large, part, parts, sortedFill.get());
+      return new BatchWrites(large, keys.length, write -> put.apply(keys[(int) write]));
+    }
+    long from = large.count() * part / parts;
+    long count = large.count() * (part + 1) / parts - from;
+    return new BatchWrites(large, count, write -> put.apply(from + write));
   }
 
   /** Otherwise the first tenth would be slow because of the JIT compiler. */

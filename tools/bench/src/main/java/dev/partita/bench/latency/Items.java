@@ -23,9 +23,13 @@ record Items(String table, long count, int itemBytes) {
   /** pk 2 + 11, sk 2 + 1, g 1 + 8, data 4. */
   private static final int FIXED_BYTES = 29;
 
+  static String partitionKey(long number) {
+    return Long.toString(KEYS_MAX + number);
+  }
+
   /** The members of a key, as JSON without braces. */
   static String key(long number) {
-    return "\"pk\":{\"S\":\"" + (KEYS_MAX + number) + "\"},\"sk\":{\"S\":\"0\"}";
+    return "\"pk\":{\"S\":\"" + partitionKey(number) + "\"},\"sk\":{\"S\":\"0\"}";
   }
 
   /** An item with these key members, which must have the size of a {@link #key}. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * The settings of the rows.
@@ -31,6 +32,10 @@ public record LatencySettings(
     require(
         !large.directReads || !Collections.disjoint(rows, LatencyRow.LARGE),
         "--direct-reads needs the row growth or soak");
+    // Without overwrites, a read would meet only one level of data files.
+    require(
+        large.sortedFill.isEmpty() || rows.contains(LatencyRow.SOAK),
+        "--sorted-fill needs the row soak");
     require(chart.isEmpty() || rows.contains(LatencyRow.SWEEP), "--chart needs the row sweep");
     chart.ifPresent(file ->
         require(
@@ -55,12 +60,21 @@ public record LatencySettings(
    * The rows {@link LatencyRow#GROWTH} and {@link LatencyRow#SOAK}.
    *
    * @param directReads whether the servers bypass the page cache
+   * @param sortedFill the server's hash of partition keys, if the fill is to follow it
    * @param soakRate items per second
    */
-  public record Large(long items, boolean directReads, Duration soak, double soakRate) {
+  public record Large(
+      long items,
+      boolean directReads,
+      Optional<ToLongFunction<byte[]>> sortedFill,
+      Duration soak,
+      double soakRate) {
     /** Checks the ranges. */
     public Large {
       require(items >= 10 && items <= Items.KEYS_MAX, "the large items must be 10 to 10^10");
+      require(
+          sortedFill.isEmpty() || items <= StorageOrder.KEYS_MAX,
+          "--sorted-fill takes up to 2^30 items");
       require(soak.toSeconds() >= Soak.INTERVALS, "the soak must last at least 15 s");
       require(soakRate >= 25 && soakRate <= 10_000_000, "the soak's rate must be 25 to 10^7");
     }
