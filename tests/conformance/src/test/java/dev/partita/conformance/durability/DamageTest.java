@@ -150,7 +150,7 @@ class DamageTest {
 
   /** Also after so many starts that the new files should be compacted. */
   @Test
-  void aDamagedDataFileRefusesWhatItHeldAndNothingElse() throws IOException {
+  void aDamagedDataFileRefusesWhatItHeldAndNothingElse() throws IOException, InterruptedException {
     Path file = itemsFile();
     SplittableRandom random = new SplittableRandom(seed);
     // The items of the first table come first. If the index at the end were damaged, nothing in the
