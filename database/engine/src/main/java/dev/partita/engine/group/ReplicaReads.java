@@ -58,31 +58,52 @@ final class ReplicaReads {
 
   CachedItem readCached(PartitionId partition, byte[] key, boolean consistent) {
     GroupLeader present = leader.get();
-    CachedRead read;
     try {
-      read = store.getCached(ColumnFamily.ITEMS, key);
+      if (present.leadership.isOver()) {
+        return consistent ? CachedItem.NOT_CACHED : readCachedAsFollower(partition, key);
+      }
+      CachedRead read = store.getCached(ColumnFamily.ITEMS, key);
+      PartitionState found = present.state.find(partition);
+      return found == null
+              || present.leadership.isOver()
+              || !found.descriptor.range().contains(key)
+              || (consistent && !log.holdsLease())
+          ? CachedItem.NOT_CACHED
+          : charged(read, found.meter(), key, consistent);
     } catch (StoreClosedException | DamagedFileException retriedWithoutCache) {
       return CachedItem.NOT_CACHED;
     }
-    PartitionState found = present.state.find(partition);
-    if (found == null
-        || present.leadership.isOver()
-        || !found.descriptor.range().contains(key)
-        || (consistent && !log.holdsLease())) {
+  }
+
+  /** The partition must be here before and after the read: it may be moving in or out. */
+  private CachedItem readCachedAsFollower(PartitionId partition, byte[] key) {
+    byte[] descriptorKey = GroupKeys.descriptor(partition);
+    if (!(store.getCached(ColumnFamily.META, descriptorKey) instanceof CachedRead.Found before)) {
       return CachedItem.NOT_CACHED;
     }
-    long now = found.meter().nanos();
-    if (found.meter().isRefusing(Access.READ, now)) {
+    PartitionDescriptor descriptor = PartitionDescriptor.decode(before.value());
+    CachedRead read = store.getCached(ColumnFamily.ITEMS, key);
+    return descriptor.range().contains(key)
+            && store.getCached(ColumnFamily.META, descriptorKey) instanceof CachedRead.Found after
+            && Arrays.equals(before.value(), after.value())
+        ? charged(read, meter(descriptor), key, /* consistent= */ false)
+        : CachedItem.NOT_CACHED;
+  }
+
+  private static CachedItem charged(
+      CachedRead read, PartitionMeter meter, byte[] key, boolean consistent) {
+    long now = meter.nanos();
+    if (meter.isRefusing(Access.READ, now)) {
       return CachedItem.NOT_CACHED; // Who then reads without the cache is refused.
     }
     return switch (read) {
       case CachedRead.Found value -> {
         StoredItem item = StoredItem.read(key, value.value());
-        charge(found.meter(), key, item, consistent, now);
+        charge(meter, key, item, consistent, now);
         yield new CachedItem.Known(item);
       }
       case CachedRead.Absent _ -> {
-        charge(found.meter(), key, null, consistent, now);
+        charge(meter, key, null, consistent, now);
         yield CachedItem.ABSENT;
       }
       case CachedRead.NotCached _ -> CachedItem.NOT_CACHED;
