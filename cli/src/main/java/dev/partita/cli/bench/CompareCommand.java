@@ -48,8 +48,8 @@ public final class CompareCommand extends BenchSubcommand {
           "few (8 connections), many (256), paced (1,000 puts per second), ceiling (the bare"
               + " server), large (data of 10 times the memory). Default: these five. Latency of one"
               + " node: neighbours (or one of neighbour-batch, neighbour-scan, neighbour-backfill,"
-              + " neighbour-backup), overload (overload-put, overload-batch), queue,"
-              + " growth, soak, sweep.")
+              + " neighbour-backup), overload (overload-put, overload-indexed, overload-batch),"
+              + " queue, growth, soak, sweep.")
   private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")
@@ -79,7 +79,7 @@ public final class CompareCommand extends BenchSubcommand {
   @Option(
       names = "--replication-groups",
       paramLabel = "N",
-      description = "Of the cluster. Default: one per node.")
+      description = "Of the cluster. Default: 1, as in any new cluster.")
   private @Nullable Integer groups;
 
   @Option(

@@ -16,6 +16,8 @@ public enum LatencyRow {
   NEIGHBOUR_BACKUP,
   /** PutItem at twice the capacity against half of it. */
   OVERLOAD_PUT,
+  /** The same with local indexes, which make the writer the bottleneck. */
+  OVERLOAD_INDEXED,
   /** The same with BatchWriteItem. */
   OVERLOAD_BATCH,
   /** The head of a queue behind many deletes against a new collection. */
@@ -29,7 +31,7 @@ public enum LatencyRow {
 
   static final Set<LatencyRow> NEIGHBOURS =
       Set.of(NEIGHBOUR_BATCH, NEIGHBOUR_SCAN, NEIGHBOUR_BACKFILL, NEIGHBOUR_BACKUP);
-  static final Set<LatencyRow> OVERLOAD = Set.of(OVERLOAD_PUT, OVERLOAD_BATCH);
+  static final Set<LatencyRow> OVERLOAD = Set.of(OVERLOAD_PUT, OVERLOAD_INDEXED, OVERLOAD_BATCH);
   static final Set<LatencyRow> LARGE = Set.of(GROWTH, SOAK);
 
   /** The rows that a word of the command line selects; empty if it is unknown. */

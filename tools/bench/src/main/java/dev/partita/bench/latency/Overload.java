@@ -13,12 +13,16 @@ final class Overload {
   /** So many that requests queue in the server, which can refuse them, not in the generator. */
   private static final int CONNECTIONS = 2_048;
 
+  private static final int LOCAL_INDEXES = 5;
+
   private final Rounds rounds;
   private final Items items;
+  private final Items indexed;
 
   Overload(Rounds rounds) {
     this.rounds = rounds;
     this.items = new Items("overload", rounds.settings().sizes().keys(), Items.USUAL_BYTES);
+    this.indexed = new Items("indexed", items.count(), items.itemBytes());
   }
 
   void run(List<LatencyRow> rows) throws IOException, InterruptedException {
@@ -28,6 +32,10 @@ final class Overload {
           row,
           (server, sheet) -> {
             sheet.say("warming up");
+            if (row == LatencyRow.OVERLOAD_INDEXED) {
+              server.createIndexed(indexed.table(), LOCAL_INDEXES);
+              server.write(indexed);
+            }
             server.saturated(calls(row, server), CAPACITY_CONNECTIONS, rounds.warmUp(1));
           });
       rounds.repeat(row, this::measure);
@@ -35,13 +43,13 @@ final class Overload {
   }
 
   private CheckedCalls calls(LatencyRow row, Server server) {
-    return row == LatencyRow.OVERLOAD_PUT
-        ? items.puts(server.random())
-        : BatchWrites.offer(items, server.random());
+    return row == LatencyRow.OVERLOAD_BATCH
+        ? BatchWrites.offer(items, server.random())
+        : (row == LatencyRow.OVERLOAD_INDEXED ? indexed : items).puts(server.random());
   }
 
   private void measure(Server server, Sheet sheet) throws IOException, InterruptedException {
-    boolean isPut = sheet.row == LatencyRow.OVERLOAD_PUT;
+    boolean isPut = sheet.row != LatencyRow.OVERLOAD_BATCH;
     BenchmarkReport closed =
         isPut
             ? server.saturated(calls(sheet.row, server), CAPACITY_CONNECTIONS, rounds.duration())

@@ -18,6 +18,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
 /** A running server, and the ways to load it. */
@@ -66,6 +67,29 @@ final class Server {
 
   /** Creates a table with the string keys pk and sk. */
   void create(String table) throws IOException, InterruptedException {
+    create(table, "", "");
+  }
+
+  /** The same with local indexes on {@link Items#INDEX_KEY}, which project all attributes. */
+  void createIndexed(String table, int count) throws IOException, InterruptedException {
+    StringJoiner indexes = new StringJoiner(",", ",\"LocalSecondaryIndexes\":[", "]");
+    for (int index = 0; index < count; index++) {
+      indexes.add(
+          """
+          {"IndexName":"local%d","Projection":{"ProjectionType":"ALL"},
+           "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"},
+                        {"AttributeName":"%s","KeyType":"RANGE"}]}
+          """
+              .formatted(index, Items.INDEX_KEY));
+    }
+    create(
+        table,
+        ",{\"AttributeName\":\"" + Items.INDEX_KEY + "\",\"AttributeType\":\"S\"}",
+        indexes.toString());
+  }
+
+  private void create(String table, String moreAttributes, String moreMembers)
+      throws IOException, InterruptedException {
     call(
         "CreateTable",
         """
@@ -73,15 +97,20 @@ final class Server {
          "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"},
                       {"AttributeName":"sk","KeyType":"RANGE"}],
          "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"},
-                                 {"AttributeName":"sk","AttributeType":"S"}]}
+                                 {"AttributeName":"sk","AttributeType":"S"}%s]%s}
         """
-            .formatted(table));
+            .formatted(table, moreAttributes, moreMembers));
     await("table " + table, () -> describe(table).get("TableStatus").is("ACTIVE"));
   }
 
   /** Creates a table and writes all its items. */
   void fill(Items items) throws IOException, InterruptedException {
     create(items.table());
+    write(items);
+  }
+
+  /** Writes all items of an existing table. */
+  void write(Items items) throws IOException, InterruptedException {
     finish(BatchWrites.fill(items, random()), CONNECTIONS, Optional.empty());
     requireCount(items.table(), items.count());
   }
