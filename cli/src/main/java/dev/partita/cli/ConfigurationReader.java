@@ -133,9 +133,8 @@ final class ConfigurationReader {
     if (groups.isPresent()) {
       builder.replicationGroups(groups.getAsInt());
     } else if (cluster != null) {
-      // So that each node leads one.
-      builder.replicationGroups(
-          Math.min(cluster.members().size(), NodeConfiguration.REPLICATION_GROUPS_MAX));
+      // One group fills its log entries best. The balancer adds more when they are needed.
+      builder.replicationGroups(1);
     }
   }
 

@@ -121,8 +121,8 @@ class ConfigurationReaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3,3", "9,8"})
-  void aClusterHasAGroupPerFoundingNodeUpToEight(int nodes, int groups) throws Exception {
+  @CsvSource({"3,1", "9,1"})
+  void aClusterIsBootstrappedWithOneGroup(int nodes, int groups) throws Exception {
     String members =
         IntStream.range(0, nodes)
             .mapToObj(node -> "n" + node + "=127.0.0.1:" + (9000 + 2 * node))

@@ -5,7 +5,11 @@ import dev.partita.engine.balance.Balancer;
 import dev.partita.engine.balance.ClusterChanges;
 import dev.partita.engine.balance.LoadExchange;
 import dev.partita.engine.balance.LoadMeter;
+import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.server.cluster.ClusterConfiguration;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the balancer to a region. */
 final class BalanceWiring {
@@ -24,7 +28,8 @@ final class BalanceWiring {
             groups.groups(),
             groups.replicas(),
             basics.capacities(),
-            basics.clock());
+            basics.clock(),
+            () -> busyNanos(basics.controls()));
     Balancer balancer =
         new Balancer(
             here,
@@ -36,5 +41,13 @@ final class BalanceWiring {
             basics.configuration().balance());
     balancer.start();
     return balancer;
+  }
+
+  /** Of the average processor, and of the machine that a test's write cap imitates. */
+  private static List<Long> busyNanos(@Nullable TestControls controls) {
+    Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+    return List.of(
+        cpu.toNanos() / Runtime.getRuntime().availableProcessors(),
+        controls == null ? 0 : controls.writeCap().busyNanos());
   }
 }

@@ -129,9 +129,9 @@ public final class Settings {
           .option("N", "Data groups of a new directory. Default: {default}, by processors.")
           .reference(
               "data groups of a new directory or cluster, as many as [memory"
-                  + " allows](limits.md#replication-groups); more can be added later. `auto` is 1"
-                  + " to 8: one per 8 processors on a single server, one per founding node in a"
-                  + " cluster: [cluster size](limits.md#cluster-size)");
+                  + " allows](limits.md#replication-groups); more can be added later. `auto` is one"
+                  + " per 8 processors on a single server, from 1 to 8, and 1 in a cluster, which"
+                  + " [adds groups as needed](../operate/scale.md#the-first-group)");
 
   /** Has no default value: unless it is given, it follows from the heap size. */
   public static final Setting<Long> MEMORY =

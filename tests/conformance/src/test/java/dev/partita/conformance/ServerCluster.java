@@ -186,6 +186,8 @@ public final class ServerCluster implements AutoCloseable {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
+    // Unless a test says otherwise, its requests cross groups and each founder leads one.
+    environment.putIfAbsent("PARTITA_REPLICATION_GROUPS", Integer.toString(founders));
     // Tests expect to read what they have written.
     environment.put("PARTITA_STALENESS_MAX", "0");
     return ServerProcess.launch(directory.resolve("node" + node), environment, options);

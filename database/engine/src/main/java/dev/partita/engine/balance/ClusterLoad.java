@@ -32,5 +32,5 @@ record ClusterLoad(
   }
 
   /** An active node. */
-  record Node(NodeId id, int processors, boolean isShortOfSpace) {}
+  record Node(NodeId id, int processors, boolean isShortOfSpace, boolean hasHeadroom) {}
 }

@@ -139,7 +139,9 @@ final class ClusterView {
     for (ClusterNode node : survey.membership.members()) {
       if (node.state() == ClusterNode.State.ACTIVE && survey.hasReported(node.id())) {
         NodeReport report = survey.report(node.id());
-        nodes.add(new ClusterLoad.Node(node.id(), report.processors(), report.isShortOfSpace()));
+        nodes.add(
+            new ClusterLoad.Node(
+                node.id(), report.processors(), report.isShortOfSpace(), report.hasHeadroom()));
       }
     }
     List<GroupLoad> groups = new ArrayList<>();

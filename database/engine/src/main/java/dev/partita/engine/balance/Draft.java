@@ -29,6 +29,9 @@ final class Draft {
   /** A replica of this size is copied in about an hour. */
   static final long GROUP_BYTES_MAX = 400_000_000_000L;
 
+  /** Dividing a larger group would take hours when its leader becomes saturated. */
+  private static final long SOLE_GROUP_BYTES_MAX = 25_000_000_000L;
+
   /** In multiples of the minimum load. One writer is busy at about this load. */
   private static final double GROUP_LOAD_MAX = 50;
 
@@ -176,6 +179,17 @@ final class Draft {
   /** How many groups are not draining. */
   int keptGroups() {
     return keptGroups;
+  }
+
+  /**
+   * Whether a group may be added to spread load. A sole group puts the most writes into each log
+   * entry, so it is kept until its leader is saturated or it is large.
+   */
+  boolean mayAddGroupForLoad() {
+    return keptGroups < writers
+        && (keptGroups > 1
+            || total(BYTES) >= SOLE_GROUP_BYTES_MAX
+            || hosts.stream().anyMatch(host -> !host.hasHeadroom && host.keptGroups() > 0));
   }
 
   double total(Dimension dimension) {

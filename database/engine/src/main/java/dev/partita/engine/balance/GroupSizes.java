@@ -159,7 +159,7 @@ final class GroupSizes {
             - roomy.stream().mapToDouble(bin -> room(dimension, bin)).sum();
     int targets = roomy.size();
     for (Bin source : sources) {
-      if (lacking <= 0 || (dimension == LOAD && draft.keptGroups() >= draft.writers)) {
+      if (lacking <= 0 || (dimension == LOAD && !draft.mayAddGroupForLoad())) {
         return;
       }
       Bin added = targets-- > 0 ? null : possibleGroup(dimension);

@@ -11,6 +11,7 @@ final class Host {
   final NodeId id;
   final String zone;
   final boolean hasSpace;
+  final boolean hasHeadroom;
 
   /** How many led groups its processors can keep busy: each group has one writer. */
   final int writers;
@@ -30,6 +31,7 @@ final class Host {
     this.id = node.id();
     this.zone = zone;
     this.hasSpace = !node.isShortOfSpace();
+    this.hasHeadroom = node.hasHeadroom();
     this.writers = Math.max(1, node.processors() / PROCESSORS_PER_WRITER);
   }
 

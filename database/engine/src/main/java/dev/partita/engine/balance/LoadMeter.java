@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,11 +49,13 @@ public final class LoadMeter {
   private final @Nullable LocalReplicas replicas;
   private final Capacities capacities;
   private final Clock clock;
+  private final Supplier<List<Long>> nodeBusyNanos;
   private Map<Integer, Watched> watched = new HashMap<>();
 
   /** The histories of a replica's partitions, since it began or ceased to lead. */
   private static final class Watched {
     final boolean leads;
+    final Headroom headroom = new Headroom();
     Map<PartitionId, LoadHistory> histories = new HashMap<>();
     long sampledNanos;
     int looks;
@@ -62,25 +65,33 @@ public final class LoadMeter {
     }
   }
 
-  /** {@code replicas} is null on a single server. */
+  /**
+   * @param replicas null on a single server
+   * @param nodeBusyNanos the total time for which each resource that all groups share, such as the
+   *     average processor, has been busy
+   */
   public LoadMeter(
       TableCatalog catalog,
       Groups groups,
       @Nullable LocalReplicas replicas,
       Capacities capacities,
-      Clock clock) {
+      Clock clock,
+      Supplier<List<Long>> nodeBusyNanos) {
     this.catalog = catalog;
     this.groups = groups;
     this.replicas = replicas;
     this.capacities = capacities;
     this.clock = clock;
+    this.nodeBusyNanos = nodeBusyNanos;
   }
 
   /** Reports on some groups, with a new sample if the last one is about a period old. */
   synchronized NodeReport report(List<Integer> wanted, long periodMillis) {
     Map<Integer, Watched> next = new HashMap<>();
     List<Replica> reported = new ArrayList<>();
+    List<Long> shared = nodeBusyNanos.get();
     boolean isShortOfSpace = false;
+    boolean hasHeadroom = true;
     for (int id : wanted) {
       ReplicationGroup group = groups.here(new ReplicationGroupId(id));
       if (group != null) {
@@ -89,13 +100,17 @@ public final class LoadMeter {
         Watched watch = last == null || last.leads != leads ? new Watched(leads) : last;
         next.put(id, watch);
         List<PartitionDescriptor> live = group.partitions().stream().filter(this::isLive).toList();
-        sample(watch, live, periodMillis);
+        List<Long> busyNanos = new ArrayList<>(shared);
+        busyNanos.add(group.counts().busyNanos());
+        sample(watch, live, busyNanos, periodMillis);
+        hasHeadroom &= watch.headroom.isLeft();
         reported.add(replica(group, watch, live));
         isShortOfSpace |= group.isShortOfSpace();
       }
     }
     watched = next;
-    return new NodeReport(Runtime.getRuntime().availableProcessors(), isShortOfSpace, reported);
+    return new NodeReport(
+        Runtime.getRuntime().availableProcessors(), isShortOfSpace, hasHeadroom, reported);
   }
 
   /** Whether requests go to a partition: it is neither retired nor still being copied here. */
@@ -109,7 +124,8 @@ public final class LoadMeter {
             .equals(partition.id());
   }
 
-  private void sample(Watched watch, List<PartitionDescriptor> live, long periodMillis) {
+  private void sample(
+      Watched watch, List<PartitionDescriptor> live, List<Long> busyNanos, long periodMillis) {
     long now = clock.monotonicNanos();
     double seconds = (now - watch.sampledNanos) / 1e9;
     double period = periodMillis / 1e3;
@@ -128,6 +144,7 @@ public final class LoadMeter {
     }
     watch.histories = next;
     if (isDue) {
+      watch.headroom.add(busyNanos, seconds);
       watch.sampledNanos = now;
       watch.looks = Math.min(watch.looks + 1, LoadHistory.SAMPLES);
     }

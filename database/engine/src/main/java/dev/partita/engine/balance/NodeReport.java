@@ -8,9 +8,11 @@ import java.util.List;
 /**
  * What a node tells the balancer. The bytes are listed in {@code docs/internals/formats.md}.
  *
+ * @param hasHeadroom see {@link Headroom}; false for nodes that do not measure it
  * @param replicas those that were asked for and exist
  */
-record NodeReport(int processors, boolean isShortOfSpace, List<Replica> replicas) {
+record NodeReport(
+    int processors, boolean isShortOfSpace, boolean hasHeadroom, List<Replica> replicas) {
   /** A replica lists this many of its busiest partitions, and as many of its largest. */
   static final int LISTED = 32;
 
@@ -23,6 +25,7 @@ record NodeReport(int processors, boolean isShortOfSpace, List<Replica> replicas
   private static final int PROCESSORS = 1;
   private static final int SHORT_OF_SPACE = 2;
   private static final int REPLICA = 3;
+  private static final int HEADROOM = 4;
 
   private static final int ID = 1;
   private static final int BYTES = 2;
@@ -66,7 +69,8 @@ record NodeReport(int processors, boolean isShortOfSpace, List<Replica> replicas
     FieldWriter fields =
         new FieldWriter()
             .integer(PROCESSORS, processors)
-            .integer(SHORT_OF_SPACE, bit(isShortOfSpace));
+            .integer(SHORT_OF_SPACE, bit(isShortOfSpace))
+            .integer(HEADROOM, bit(hasHeadroom));
     replicas.forEach(replica -> fields.nested(REPLICA, encode(replica)));
     return fields.toRecord();
   }
@@ -101,6 +105,7 @@ record NodeReport(int processors, boolean isShortOfSpace, List<Replica> replicas
     return new NodeReport(
         (int) fields.integer(PROCESSORS, 1),
         flag(fields, SHORT_OF_SPACE),
+        flag(fields, HEADROOM),
         fields.nested(REPLICA).stream().map(NodeReport::replica).toList());
   }
 

@@ -196,7 +196,7 @@ final class NodeSpread {
    */
   private boolean mayGetGroup(Host receiver) {
     return (dimension == LOAD
-            ? draft.keptGroups() < draft.writers && receiver.hasIdleWriter()
+            ? draft.mayAddGroupForLoad() && receiver.hasIdleWriter()
             : draft.keptGroups() < draft.activeNodes)
         && receiver.bins(dimension).stream()
             .allMatch(bin -> bin.isExcluded || bin.isDraining() || (bin.isFree() && bin.accepts()));

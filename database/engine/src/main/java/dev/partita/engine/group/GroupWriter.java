@@ -181,11 +181,14 @@ final class GroupWriter {
         return;
       }
       evaluating.addAll(pending);
+      long beganNanos = systemClock.monotonicNanos();
       Batch batch = evaluator.evaluate(pending, isShortOfSpace ? () -> {} : this::addLatecomers);
+      long endedNanos = systemClock.monotonicNanos();
+      counts.wasBusy(endedNanos - beganNanos);
       evaluating.clear();
       boolean isWholeTake = isNewBatch && pending.isEmpty();
       if (isWholeTake) {
-        prefetcher.evaluated(queue.takenUnits(), systemClock.monotonicNanos() - queue.takenNanos());
+        prefetcher.evaluated(queue.takenUnits(), endedNanos - queue.takenNanos());
       }
       // What changes nothing tells the state that was met: only the leader knows that it is so.
       if (batch.writeSet.isEmpty() && !batch.needsEntry && (log.holdsLease() || isSweep(batch))) {
@@ -274,6 +277,7 @@ final class GroupWriter {
           switch (outcome) {
             case AppendOutcome.Applied _ -> {
               counts.logged(batch.answers().size(), bytes, roundNanos);
+              counts.wasBusy(queue.isBacklogged() || !isWholeTake ? roundNanos : 0);
               batch.apply();
               answer(batch);
               reportChanges(batch);

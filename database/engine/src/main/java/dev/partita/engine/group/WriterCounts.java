@@ -9,6 +9,7 @@ public final class WriterCounts {
   private final LongAdder commands = new LongAdder();
   private final LongAdder bytes = new LongAdder();
   private final LongAdder refusals = new LongAdder();
+  private final LongAdder busyNanos = new LongAdder();
   private final DurationHistogram logRounds = new DurationHistogram();
 
   WriterCounts() {}
@@ -21,6 +22,15 @@ public final class WriterCounts {
     commands.add(batchCommands);
     bytes.add(batchBytes);
     logRounds.add(tookNanos);
+  }
+
+  void wasBusy(long nanos) {
+    busyNanos.add(nanos);
+  }
+
+  /** The time spent evaluating commands, and waiting for the log with more than fit an entry. */
+  public long busyNanos() {
+    return busyNanos.sum();
   }
 
   void refused() {

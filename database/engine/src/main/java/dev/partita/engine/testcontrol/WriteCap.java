@@ -23,6 +23,7 @@ public final class WriteCap {
   /** When the commands logged so far have been paid for. */
   private final AtomicLong paidNanos = new AtomicLong();
 
+  private final AtomicLong busyNanos = new AtomicLong();
   private volatile int perSecond;
 
   WriteCap(Clock clock, Scheduler scheduler) {
@@ -39,6 +40,11 @@ public final class WriteCap {
   /** The cap; 0 if there is none. */
   public int perSecond() {
     return perSecond;
+  }
+
+  /** The total time that the imitated machine would have needed for the capped commands. */
+  public long busyNanos() {
+    return busyNanos.get();
   }
 
   /** Wraps the executor of one group's writer. */
@@ -72,6 +78,7 @@ public final class WriteCap {
       }
       long now = clock.monotonicNanos();
       long cost = commands * NANOS_PER_SECOND / cap;
+      busyNanos.addAndGet(cost);
       runAt(paidNanos.updateAndGet(paid -> (paid - now > 0 ? paid : now) + cost), step);
     }
 

@@ -41,8 +41,15 @@ class LoadMeterTest {
 
   private final MemoryNode node = new MemoryNode(2);
   private final Capacities capacities = new Capacities(node.clock, Capacities.Settings.OBSERVED);
+  private long busyNanos;
   private final LoadMeter meter =
-      new LoadMeter(node.catalog(), node.groups(), null, capacities, node.clock);
+      new LoadMeter(
+          node.catalog(),
+          node.groups(),
+          null,
+          capacities,
+          node.clock,
+          () -> List.of(0L, busyNanos));
 
   private static Item item(int number) {
     return Item.of(
@@ -76,6 +83,24 @@ class LoadMeterTest {
       assertTrue(replica.isMeasured());
       assertEquals(100, replica.load(), 0.001);
     }
+  }
+
+  private boolean hasHeadroomAfter(int seconds, int busyPercent) {
+    boolean hasHeadroom = false;
+    for (int second = 0; second < seconds; second++) {
+      node.clock.advance(Duration.ofSeconds(1));
+      busyNanos += busyPercent * 10_000_000L;
+      hasHeadroom = meter.report(List.of(1), 1_000).hasHeadroom();
+    }
+    return hasHeadroom;
+  }
+
+  @Test
+  void aResourceThatStaysBusyTakesTheHeadroom() {
+    assertTrue(hasHeadroomAfter(10, 55));
+    assertTrue(hasHeadroomAfter(2, 100), "a spike");
+    assertFalse(hasHeadroomAfter(10, 65));
+    assertTrue(hasHeadroomAfter(10, 0));
   }
 
   @Test

@@ -33,6 +33,7 @@ final class ModelCluster {
   final Map<Step.Kind, Integer> counts = new EnumMap<>(Step.Kind.class);
   Membership membership = Membership.NONE.writing(GroupStatus.FORMAT);
   int processors = 8;
+  boolean hasHeadroom;
   int rounds;
   long partitionBytesMoved;
   long replicaBytesMoved;
@@ -195,7 +196,9 @@ final class ModelCluster {
     return new ClusterLoad(
         membership,
         initialGroups,
-        running().stream().map(node -> new ClusterLoad.Node(node, processors, false)).toList(),
+        running().stream()
+            .map(node -> new ClusterLoad.Node(node, processors, false, hasHeadroom))
+            .toList(),
         groups.keySet().stream()
             .map(group ->
                 isDegraded(group) && leader(group) == null

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.NodeReport.Part;
 import dev.partita.engine.balance.NodeReport.Replica;
+import dev.partita.storage.format.FieldWriter;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -54,6 +55,7 @@ class NodeReportTest {
           new NodeReport(
               random.nextInt(1, 500),
               random.nextBoolean(),
+              random.nextBoolean(),
               Stream.generate(this::replica).limit(random.nextInt(4)).toList());
       byte[] record = report.encode();
       assertEquals(report, NodeReport.decode(record));
@@ -65,6 +67,12 @@ class NodeReportTest {
   }
 
   @Test
+  void aNodeThatDoesNotMeasureItsHeadroomHasNone() {
+    byte[] released = new FieldWriter().integer(1, 4).integer(2, 0).toRecord();
+    assertEquals(new NodeReport(4, false, false, List.of()), NodeReport.decode(released));
+  }
+
+  @Test
   void theLargestReportFitsItsBound() {
     long most = Long.MAX_VALUE;
     Part part = new Part(Integer.MAX_VALUE, most, most, Double.MAX_VALUE, true, true);
@@ -72,7 +80,8 @@ class NodeReportTest {
     List<Part> parts = Collections.nCopies(2 * NodeReport.LISTED, part);
     Replica replica =
         new Replica(Integer.MAX_VALUE, true, voters, true, most, Double.MAX_VALUE, true, parts);
-    NodeReport report = new NodeReport(Integer.MAX_VALUE, true, Collections.nCopies(100, replica));
+    NodeReport report =
+        new NodeReport(Integer.MAX_VALUE, true, true, Collections.nCopies(100, replica));
     assertTrue(report.encode().length <= NodeReport.bytesMax(100));
   }
 }

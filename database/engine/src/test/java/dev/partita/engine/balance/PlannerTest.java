@@ -54,6 +54,43 @@ class PlannerTest {
     }
   }
 
+  private static ModelCluster withOneGroup(long bytes, double load) {
+    ModelCluster cluster = new ModelCluster(BalanceSettings.DEFAULT, 1);
+    cluster.hasHeadroom = true;
+    cluster.join(3, 3, NO_LIMIT);
+    for (int partition = 0; partition < 4; partition++) {
+      cluster.put(1, bytes / 4, load / 4, 0);
+    }
+    return cluster;
+  }
+
+  /** The higher load is beyond what the planner assumes that one writer carries. */
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 30_000})
+  void aSoleGroupIsDividedOnlyOnceItsLeaderStaysSaturated(int load) {
+    ModelCluster cluster = withOneGroup(20 * GB, load);
+    for (int round = 0; round < 100; round++) {
+      cluster.hasHeadroom = round % 5 == 0;
+      cluster.round();
+    }
+    assertEquals(Map.of(), cluster.counts);
+
+    for (int round = 0; round < 10 && cluster.groups().size() == 1; round++) {
+      cluster.round();
+    }
+    cluster.hasHeadroom = true;
+    cluster.settle(80, "saturated");
+    assertEquals(3, cluster.groups().size());
+    assertTrue(cluster.largestShare(LOAD) <= 0.4, cluster::toString);
+  }
+
+  @Test
+  void aLargeSoleGroupIsDividedBeforeItsLeaderIsSaturated() {
+    ModelCluster cluster = withOneGroup(30 * GB, 1_000);
+    cluster.settle(80, "large");
+    assertEquals(3, cluster.groups().size());
+  }
+
   @Test
   void aLargeIdleTableIsSpreadBySize() {
     for (int nodes = 4; nodes <= 15; nodes++) {

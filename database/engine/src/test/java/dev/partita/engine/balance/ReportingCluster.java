@@ -126,7 +126,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
     beforeReport.run();
     NodeReport report =
         new NodeReport(
-            8, full.contains(id), wanted.stream().map(group -> replica(id, group)).toList());
+            8, full.contains(id), false, wanted.stream().map(group -> replica(id, group)).toList());
     return reporting.thenApply(_ -> silent.contains(id) ? Optional.empty() : Optional.of(report));
   }
 

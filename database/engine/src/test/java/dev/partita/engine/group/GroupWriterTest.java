@@ -123,6 +123,25 @@ class GroupWriterTest {
     assertEquals("1", valueOf(group.items().read(key("a"))));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 1, 1", "1100, 0, 11"})
+  void theWriterIsBusyWhileItEvaluatesOrLogsAFullEntry(int writes, int readSeconds, int busy) {
+    store.simulateCache(
+        _ -> false,
+        _ -> {
+          store.simulateCache(_ -> true, _ -> {});
+          clock.advance(Duration.ofSeconds(readSeconds));
+        });
+    log.hold();
+    for (int write = 0; write < writes; write++) {
+      submit("key" + write, put("1"), new ArrayList<>());
+    }
+    run();
+    clock.advance(Duration.ofSeconds(11));
+    log.release(null);
+    assertEquals(Duration.ofSeconds(busy).toNanos(), group.counts().busyNanos());
+  }
+
   @Test
   void theNextEntryWaitsForTheCallersOfTheLastOne() throws InterruptedException {
     List<Outcome> outcomes = completeRound(3, Duration.ofDays(1), Duration.ofDays(1));

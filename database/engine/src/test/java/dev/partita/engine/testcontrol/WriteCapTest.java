@@ -39,6 +39,7 @@ class WriteCapTest {
     scheduler.advance(Duration.ofSeconds(10));
     assertEquals(1_000.0, (double) (small.logged + large.logged), 20.0);
     assertTrue(small.logged > 100, "no writer starves: " + small.logged);
+    assertEquals(10.0, cap.busyNanos() / 1e9, 0.3);
   }
 
   @Test
