@@ -3,6 +3,7 @@ package dev.partita.storage.rocksdb;
 import dev.partita.base.retry.Backoff;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.StoreClosedException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -39,6 +40,9 @@ final class DeletedRanges implements AutoCloseable {
 
   /** A retry delays RocksDB's recovery from a full disk by some seconds, so retries are rare. */
   private static final long RETRY_MILLIS = 10_000;
+
+  /** Room for rewriting the upper levels and a few files of each lower one. */
+  private static final long REWRITE_BYTES_MAX = 2L << 30;
 
   /** The interval doubles: sweeps matter most while the log is replayed after a start. */
   private static final Backoff SWEEP = new Backoff(2_000, 3_600_000);
@@ -81,6 +85,14 @@ final class DeletedRanges implements AutoCloseable {
   /** Compacts a range now, until {@link #cancel}. The caller holds a lease. */
   void compact(DeletedRange range) throws RocksDBException {
     database.compactRange(families[range.family.id()], range.start, range.end, options);
+  }
+
+  /** Whether a compaction that is not needed to free space leaves the store's disk enough room. */
+  boolean hasSpace(Path directory) throws RocksDBException {
+    long bytes =
+        database.getAggregatedLongProperty("rocksdb.total-sst-files-size")
+            + database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
+    return directory.toFile().getUsableSpace() > 2 * Math.min(bytes, REWRITE_BYTES_MAX);
   }
 
   private void scheduleSweep(long delayMillis) {

@@ -71,6 +71,7 @@ public final class RocksDbStore implements WritableStore {
   private final DamagedRanges damagedRanges;
   private final Leases leases;
   private final DeletedRanges deletedRanges;
+  private final SmallFiles smallFiles;
   final TombstoneRuns tombstones;
   final QueueHeads heads = new QueueHeads();
   private final SharedUpkeep.Member upkeep;
@@ -102,6 +103,15 @@ public final class RocksDbStore implements WritableStore {
     this.tombstones =
         new TombstoneRuns(
             directory, database, families, leases, uncompacted, deletedRanges, heads, clock);
+    this.smallFiles =
+        new SmallFiles(
+            directory,
+            database,
+            families,
+            leases,
+            uncompacted,
+            deletedRanges,
+            memory.familyBufferBytes());
     this.upkeep = memory.upkeep().add(database, families, options.deletion, leases, clock);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
@@ -414,6 +424,7 @@ public final class RocksDbStore implements WritableStore {
       database.write(options.write, nativeBatch);
       writes.incrementAndGet();
       upkeep.wrote(batch.length);
+      smallFiles.wrote(batch.length);
       logBytes.addAndGet(hasWriteAheadLog(durability) ? batch.length : 0);
     } catch (RocksDBException e) {
       options.guard.writeFailed(e);

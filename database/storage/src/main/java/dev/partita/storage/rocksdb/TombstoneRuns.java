@@ -38,9 +38,6 @@ final class TombstoneRuns {
   /** Limits this work to a tenth of the time. */
   private static final int PAUSE_FACTOR = 9;
 
-  /** Room for rewriting the upper levels and a few files of each lower one. */
-  private static final long REWRITE_BYTES_MAX = 2L << 30;
-
   private final Clock clock;
   private final Path directory;
   private final RocksDB database;
@@ -123,7 +120,7 @@ final class TombstoneRuns {
     try {
       if (isRun(range)) {
         heads.watch(range.family(), range.start());
-        if (!uncompacted.contains(range.family()) && hasSpace()) {
+        if (!uncompacted.contains(range.family()) && compactions.hasSpace(directory)) {
           compactions.compact(range);
         }
       }
@@ -155,13 +152,5 @@ final class TombstoneRuns {
       }
       return true;
     }
-  }
-
-  /** A read must not fill the disk. */
-  private boolean hasSpace() throws RocksDBException {
-    long bytes =
-        database.getAggregatedLongProperty("rocksdb.total-sst-files-size")
-            + database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
-    return directory.toFile().getUsableSpace() > 2 * Math.min(bytes, REWRITE_BYTES_MAX);
   }
 }
