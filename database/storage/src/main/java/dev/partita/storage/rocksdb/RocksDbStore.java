@@ -111,7 +111,7 @@ public final class RocksDbStore implements WritableStore {
             leases,
             uncompacted,
             deletedRanges,
-            memory.familyBufferBytes());
+            options.targetFileBytes());
     this.upkeep = memory.upkeep().add(database, families, options.deletion, leases, clock);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {

@@ -17,12 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Merges runs of small files of items in the last level. When keys arrive in order, as in a
- * restore, a move or a time series, RocksDB moves each flushed file down without rewriting it. A
- * large store would then have more files than it can keep open, and most reads would open one.
+ * Merges runs of small files in the last level. When keys arrive in order, as in a restore, a time
+ * series or a change log, RocksDB moves each flushed file down without rewriting it. A large store
+ * would then have more files than it can keep open, and most reads would open one.
  *
- * <p>A pass goes through the keys once. One begins after the start, and whenever enough has been
- * written for a run.
+ * <p>A pass goes through the keys of all families once. One begins after the start, and whenever
+ * enough has been written for a run.
  */
 final class SmallFiles {
   static final int RUN_FILES = 16;
@@ -32,12 +32,12 @@ final class SmallFiles {
 
   private final Path directory;
   private final RocksDB database;
-  private final ColumnFamilyHandle items;
+  private final ColumnFamilyHandle[] families;
   private final Leases leases;
   private final UncompactedFamilies uncompacted;
   private final DeletedRanges compactions;
 
-  /** The size of a write buffer. Compactions write files of at least twice this size. */
+  /** Below the size of the files that compactions write, or those would be merged again. */
   private final long smallBytes;
 
   private final AtomicLong unseenBytes = new AtomicLong();
@@ -50,14 +50,14 @@ final class SmallFiles {
       Leases leases,
       UncompactedFamilies uncompacted,
       DeletedRanges compactions,
-      long writeBufferBytes) {
+      long targetFileBytes) {
     this.directory = directory;
     this.database = database;
-    this.items = families[ColumnFamily.ITEMS.id()];
+    this.families = families;
     this.leases = leases;
     this.uncompacted = uncompacted;
     this.compactions = compactions;
-    this.smallBytes = writeBufferBytes;
+    this.smallBytes = targetFileBytes * 3 / 4;
     beginPass();
   }
 
@@ -79,27 +79,31 @@ final class SmallFiles {
       var _ =
           compactions
               .thread()
-              .schedule(() -> step(new byte[0]), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+              .schedule(() -> step(0, new byte[0]), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
   /** Merges the first run after a key. Other work of the thread may come before the next. */
-  private void step(byte[] after) {
+  private void step(int ordinal, byte[] after) {
+    ColumnFamily[] all = ColumnFamily.values();
+    if (ordinal == all.length) {
+      isPassing.set(false);
+      beginPassIfDue();
+      return;
+    }
     int lease;
     try {
       lease = leases.enter();
     } catch (StoreClosedException closing) {
       return;
     }
+    ColumnFamily family = all[ordinal];
     try {
-      List<SstFileMetaData> run = nextRun(after);
-      if (!run.isEmpty()
-          && !uncompacted.contains(ColumnFamily.ITEMS)
-          && compactions.hasSpace(directory)) {
+      List<SstFileMetaData> run = nextRun(family, after);
+      if (!run.isEmpty() && !uncompacted.contains(family) && compactions.hasSpace(directory)) {
         byte[] last = run.getLast().largestKey();
-        compactions.compact(
-            new DeletedRange(ColumnFamily.ITEMS, run.getFirst().smallestKey(), last));
-        compactions.thread().execute(() -> step(last));
+        compactions.compact(new DeletedRange(family, run.getFirst().smallestKey(), last));
+        compactions.thread().execute(() -> step(ordinal, last));
         return;
       }
     } catch (RocksDBException e) {
@@ -107,13 +111,12 @@ final class SmallFiles {
     } finally {
       leases.exit(lease);
     }
-    isPassing.set(false);
-    beginPassIfDue();
+    step(ordinal + 1, new byte[0]);
   }
 
-  private List<SstFileMetaData> nextRun(byte[] after) {
+  private List<SstFileMetaData> nextRun(ColumnFamily family, byte[] after) {
     List<SstFileMetaData> files =
-        database.getColumnFamilyMetaData(items).levels().getLast().files();
+        database.getColumnFamilyMetaData(families[family.id()]).levels().getLast().files();
     int length = 0;
     for (int index = 0; index < files.size(); index++) {
       SstFileMetaData file = files.get(index);

@@ -159,6 +159,11 @@ final class StoreOptions implements AutoCloseable {
     }
   }
 
+  /** The smallest size at which a compaction ends a file. */
+  long targetFileBytes() {
+    return family.targetFileSizeBase();
+  }
+
   /** The memory that a write buffer with {@code usedBytes} has allocated. */
   static long allocatedBytes(long usedBytes) {
     return Math.ceilDiv(usedBytes - ARENA_INLINE_BYTES, ARENA_BLOCK_BYTES) * ARENA_BLOCK_BYTES;

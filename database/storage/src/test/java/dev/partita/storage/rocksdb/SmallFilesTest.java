@@ -13,6 +13,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Keys are written in order, so RocksDB alone would keep a file for each flush. */
 @Timeout(300)
@@ -29,10 +31,10 @@ class SmallFilesTest {
     return value;
   }
 
-  private static void writeFiles(RocksDbStore store, int files, int bytes) {
+  private static void writeFiles(RocksDbStore store, ColumnFamily family, int files, int bytes) {
     for (int number = 0; number < files; number++) {
       WriteSet writeSet = new WriteSet();
-      writeSet.put(ColumnFamily.ITEMS, key(number), value(number, bytes));
+      writeSet.put(family, key(number), value(number, bytes));
       store.write(writeSet, new WriteSet());
       store.flush();
     }
@@ -42,12 +44,13 @@ class SmallFilesTest {
     return Directories.names(directory).stream().filter(name -> name.endsWith(".sst")).count();
   }
 
-  private void awaitMerged(OpenedStore opened, int items, int bytes) throws Exception {
-    while (files() > items / 2) {
+  private void awaitMerged(OpenedStore opened, ColumnFamily family, int items, int bytes)
+      throws Exception {
+    while (files() > items * 2 / 3) {
       Thread.sleep(50);
     }
     for (int number = 0; number < items; number++) {
-      assertArrayEquals(value(number, bytes), opened.store.get(ColumnFamily.ITEMS, key(number)));
+      assertArrayEquals(value(number, bytes), opened.store.get(family, key(number)));
     }
     assertEquals(0, opened.damages.size());
   }
@@ -57,19 +60,21 @@ class SmallFilesTest {
     try (OpenedStore opened = new OpenedStore(directory, Durability.ASYNC)) {
       // Lets the pass that follows the start end.
       Thread.sleep(SmallFiles.PAUSE_MILLIS + 200);
-      writeFiles(opened.store, 132, 1 << 20);
-      awaitMerged(opened, 132, 1 << 20);
+      // A flush of large incompressible items slightly exceeds the write buffer of 4 MiB.
+      writeFiles(opened.store, ColumnFamily.ITEMS, 52, 4_300_000);
+      awaitMerged(opened, ColumnFamily.ITEMS, 52, 4_300_000);
     }
   }
 
-  @Test
-  void filesOfAnEarlierRunAreMergedAfterTheStart() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"ITEMS", "CHANGES"})
+  void filesOfAnEarlierRunAreMergedAfterTheStart(ColumnFamily family) throws Exception {
     int items = 3 * SmallFiles.RUN_FILES;
     try (OpenedStore opened = new OpenedStore(directory, Durability.ASYNC)) {
-      writeFiles(opened.store, items, 100);
+      writeFiles(opened.store, family, items, 100);
     }
     try (OpenedStore opened = new OpenedStore(directory, Durability.ASYNC)) {
-      awaitMerged(opened, items, 100);
+      awaitMerged(opened, family, items, 100);
     }
   }
 }
