@@ -66,6 +66,17 @@ public final class EntryBudget {
     return Math.max(UNITS_MIN, Math.max(WORK_NANOS_MIN, WORK_TO_FIXED * fixedNanos) / unitNanos);
   }
 
+  /**
+   * How long the evaluation of an entry may take under overload, when each admitted command waits
+   * for the entry in flight and for its own. The fixed cost may be out of date, so the result is at
+   * least a quarter of {@code usualNanos}.
+   */
+  public long evaluationNanosUnderOverload(long usualNanos) {
+    return fixedNanos == 0
+        ? usualNanos
+        : Math.clamp(WORK_TO_FIXED * fixedNanos / 2, usualNanos / 4, usualNanos);
+  }
+
   /** Records how long an entry took from its evaluation to its answers. */
   public void logged(long units, long nanos) {
     if (units <= TINY_UNITS_MAX) {

@@ -214,7 +214,9 @@ final class CommandQueue {
       boolean hasQuiet = quietCommands > 0;
       move(quiet, taken, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
       if (unitsBefore > 0) {
-        move(turns, taken, countMax, nanosMax, entryBudget.next(takenNanos, hasQuiet, units));
+        long nanos =
+            admission.isLimiting() ? entryBudget.evaluationNanosUnderOverload(nanosMax) : nanosMax;
+        move(turns, taken, countMax, nanos, entryBudget.next(takenNanos, hasQuiet, units));
       }
       takenUnits = unitsBefore - units;
       isBacklogged = commands > 0;

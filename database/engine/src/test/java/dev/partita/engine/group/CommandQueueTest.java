@@ -219,6 +219,22 @@ class CommandQueueTest {
     assertEquals(0, overload(9));
   }
 
+  @ParameterizedTest
+  @CsvSource({"300000, 6000000", "50000000, 71000000"})
+  void overloadShortensEntriesAsFarAsTheDiskAllows(long fsyncNanos, long entryNanosMax) {
+    fixedNanos = fsyncNanos;
+    unitNanos = 40_000;
+    queue.offer(single(BUSY));
+    entry();
+    overload(30);
+    long began = clock.monotonicNanos();
+    int writes = entry().size();
+    long nanos = clock.monotonicNanos() - began;
+    assertTrue(nanos <= entryNanosMax, nanos + " ns");
+    double fullRate = 500.0 / (fixedNanos + 500 * unitNanos);
+    assertTrue((double) writes / nanos > 0.9 * fullRate, writes + " writes in " + nanos + " ns");
+  }
+
   @Test
   void overloadRefusesOnlyNewWritesOfTheHeaviestTable() {
     overload(30);

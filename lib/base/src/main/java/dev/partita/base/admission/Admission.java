@@ -87,6 +87,11 @@ public final class Admission {
     batches = 0;
   }
 
+  /** Whether the queue is overloaded, so that its length is limited. */
+  public boolean isLimiting() {
+    return limit != NO_LIMIT;
+  }
+
   /**
    * Whether requests have waited over 20 ms for a whole period, however few they are. Background
    * work should then yield.
