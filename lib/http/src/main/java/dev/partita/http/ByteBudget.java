@@ -113,6 +113,12 @@ final class ByteBudget {
       return true;
     }
 
+    /** Whether over a third of the part for large bodies is in use, and no client is slow. */
+    boolean isCrowded() {
+      long spare = held - used.getPlain();
+      return borrowed.get() - spare > largeBodyBytesMax / 3 && slowClients.count() == 0;
+    }
+
     /** Takes {@code bytes} even if that exceeds the budget, for data that is already in memory. */
     void takeBeyondLimit(long bytes) {
       long wanted = used.getPlain() + bytes;

@@ -66,6 +66,7 @@ final class ConnectionLoop {
   private final AtomicInteger requestsInFlight = new AtomicInteger();
   private final AtomicInteger bursts = new AtomicInteger();
   private final AtomicLong refusals = new AtomicLong();
+  private final LargeUploads largeUploads = new LargeUploads(this);
   private @Nullable Connection newest;
 
   /**
@@ -168,6 +169,10 @@ final class ConnectionLoop {
   HttpResponse refusal() {
     refusals.incrementAndGet();
     return errorPages.overloaded();
+  }
+
+  LargeUploads largeUploads() {
+    return largeUploads;
   }
 
   long refusals() {

@@ -34,6 +34,9 @@ final class RequestReceiver {
   /** The error to send once the request is complete; null if there is none. */
   private @Nullable HttpResponse refusal;
 
+  /** Whether the refusal is that of a large body, for lack of memory. */
+  private boolean isShed;
+
   private final Pace pace;
 
   RequestReceiver(ConnectionLoop loop, Connection connection) {
@@ -98,6 +101,7 @@ final class RequestReceiver {
     receiving = exchange;
     bodyBytes = 0;
     refusal = null;
+    isShed = false;
     coding = null;
     if (request.protocolVersion().majorVersion() != 1) {
       connection.fail(loop.errorPages().badRequest("Only HTTP/1.0 and HTTP/1.1 are supported"));
@@ -135,9 +139,16 @@ final class RequestReceiver {
       HttpResponse unwanted = loop.handler().refuseHead(exchange.request(new byte[0]));
       if (unwanted != null) {
         refuse(exchange, unwanted);
+      } else if (isLarge() && !loop.largeUploads().admits()) {
+        refuse(exchange, loop.refusal());
+        isShed = true;
       }
     }
     connection.sendContinueIfExpected();
+  }
+
+  private boolean isLarge() {
+    return Math.max(declaredBytes, bodyBytes) > HttpServerConfiguration.SMALL_BODY_BYTES_MAX;
   }
 
   private boolean mayBeLarge(Exchange exchange) {
@@ -195,6 +206,10 @@ final class RequestReceiver {
       if (body != null && refusal == null && !body.append(bytes)) {
         dropBody();
         refusal = loop.refusal();
+        isShed = isLarge();
+        if (isShed) {
+          loop.largeUploads().refused();
+        }
       }
     }
     if (content instanceof LastHttpContent) {
@@ -206,6 +221,8 @@ final class RequestReceiver {
   private void complete(Exchange exchange) {
     BodyBuffer whole = body;
     HttpResponse refused = refusal;
+    boolean isDelayed = isShed;
+    long bytes = bodyBytes;
     receiving = null;
     body = null;
     if (whole != null) {
@@ -215,7 +232,9 @@ final class RequestReceiver {
       connection.end();
     }
     connection.pauseOrResume();
-    if (refused != null) {
+    if (refused != null && isDelayed) {
+      loop.largeUploads().refuseLater(exchange, refused, bytes);
+    } else if (refused != null) {
       connection.answer(exchange, refused);
     } else if (exchange.isOptions()) {
       connection.answer(exchange, exchange.isPrivate() ? loop.errorPages().privatePath() : NOTHING);
