@@ -153,9 +153,7 @@ final class RequestReceiver {
 
   private boolean mayBeLarge(Exchange exchange) {
     return !exchange.isOptions()
-        && (coding != null
-            || declaredBytes == BodyBuffer.UNKNOWN_LENGTH
-            || declaredBytes > HttpServerConfiguration.SMALL_BODY_BYTES_MAX);
+        && (coding != null || declaredBytes == BodyBuffer.UNKNOWN_LENGTH || isLarge());
   }
 
   /** The declared length of the expected body; 0 for none. */
@@ -220,6 +218,7 @@ final class RequestReceiver {
   /** Called when the request is complete. */
   private void complete(Exchange exchange) {
     BodyBuffer whole = body;
+    // Resuming below can begin the next request, which resets these fields.
     HttpResponse refused = refusal;
     boolean isDelayed = isShed;
     long bytes = bodyBytes;

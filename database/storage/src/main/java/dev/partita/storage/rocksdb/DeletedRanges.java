@@ -47,9 +47,11 @@ final class DeletedRanges implements AutoCloseable {
   /** The interval doubles: sweeps matter most while the log is replayed after a start. */
   private static final Backoff SWEEP = new Backoff(2_000, 3_600_000);
 
+  private final Path directory;
   private final RocksDB database;
   private final ColumnFamilyHandle[] families;
   private final Leases leases;
+  private final UncompactedFamilies uncompacted;
   private final DeadSpace deadSpace;
 
   /** By default, a file that is only moved to the last level keeps its tombstones. */
@@ -69,7 +71,14 @@ final class DeletedRanges implements AutoCloseable {
   /** The keys of {@code family} from {@code start} (inclusive) to {@code end} (exclusive). */
   record DeletedRange(ColumnFamily family, byte[] start, byte[] end) {}
 
-  DeletedRanges(RocksDB database, ColumnFamilyHandle[] families, Leases leases) {
+  DeletedRanges(
+      Path directory,
+      RocksDB database,
+      ColumnFamilyHandle[] families,
+      Leases leases,
+      UncompactedFamilies uncompacted) {
+    this.directory = directory;
+    this.uncompacted = uncompacted;
     this.families = families;
     this.database = database;
     this.leases = leases;
@@ -83,12 +92,23 @@ final class DeletedRanges implements AutoCloseable {
   }
 
   /** Compacts a range now, until {@link #cancel}. The caller holds a lease. */
-  void compact(DeletedRange range) throws RocksDBException {
+  private void compact(DeletedRange range) throws RocksDBException {
     database.compactRange(families[range.family.id()], range.start, range.end, options);
   }
 
-  /** Whether a compaction that is not needed to free space leaves the store's disk enough room. */
-  boolean hasSpace(Path directory) throws RocksDBException {
+  /**
+   * For compactions that only make reads faster: returns false and does nothing if the family must
+   * not be compacted or the disk is short of space. The caller holds a lease.
+   */
+  boolean compactIfSafe(DeletedRange range) throws RocksDBException {
+    if (uncompacted.contains(range.family) || !hasSpace()) {
+      return false;
+    }
+    compact(range);
+    return true;
+  }
+
+  private boolean hasSpace() throws RocksDBException {
     long bytes =
         database.getAggregatedLongProperty("rocksdb.total-sst-files-size")
             + database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");

@@ -99,19 +99,12 @@ public final class RocksDbStore implements WritableStore {
     this.damagedRanges = new DamagedRanges(database::getLiveFilesMetaData, opening.damageListener);
     this.uncompacted = new UncompactedFamilies(directory, database, families, damagedRanges);
     this.leases = new Leases(directory.toString());
-    this.deletedRanges = new DeletedRanges(database, families, leases);
+    this.deletedRanges = new DeletedRanges(directory, database, families, leases, uncompacted);
     this.tombstones =
-        new TombstoneRuns(
-            directory, database, families, leases, uncompacted, deletedRanges, heads, clock);
+        new TombstoneRuns(directory, database, families, leases, deletedRanges, heads, clock);
     this.smallFiles =
         new SmallFiles(
-            directory,
-            database,
-            families,
-            leases,
-            uncompacted,
-            deletedRanges,
-            options.targetFileBytes());
+            directory, database, families, leases, deletedRanges, options.targetFileBytes());
     this.upkeep = memory.upkeep().add(database, families, options.deletion, leases, clock);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {

@@ -34,7 +34,6 @@ final class SmallFiles {
   private final RocksDB database;
   private final ColumnFamilyHandle[] families;
   private final Leases leases;
-  private final UncompactedFamilies uncompacted;
   private final DeletedRanges compactions;
 
   /** Below the size of the files that compactions write, or those would be merged again. */
@@ -48,14 +47,12 @@ final class SmallFiles {
       RocksDB database,
       ColumnFamilyHandle[] families,
       Leases leases,
-      UncompactedFamilies uncompacted,
       DeletedRanges compactions,
       long targetFileBytes) {
     this.directory = directory;
     this.database = database;
     this.families = families;
     this.leases = leases;
-    this.uncompacted = uncompacted;
     this.compactions = compactions;
     this.smallBytes = targetFileBytes * 3 / 4;
     beginPass();
@@ -100,11 +97,13 @@ final class SmallFiles {
     ColumnFamily family = all[ordinal];
     try {
       List<SstFileMetaData> run = nextRun(family, after);
-      if (!run.isEmpty() && !uncompacted.contains(family) && compactions.hasSpace(directory)) {
+      if (!run.isEmpty()) {
         byte[] last = run.getLast().largestKey();
-        compactions.compact(new DeletedRange(family, run.getFirst().smallestKey(), last));
-        compactions.thread().execute(() -> step(ordinal, last));
-        return;
+        if (compactions.compactIfSafe(
+            new DeletedRange(family, run.getFirst().smallestKey(), last))) {
+          compactions.thread().execute(() -> step(ordinal, last));
+          return;
+        }
       }
     } catch (RocksDBException e) {
       LOGGER.info("store {}: failed to merge small files: {}", directory, e.getMessage());

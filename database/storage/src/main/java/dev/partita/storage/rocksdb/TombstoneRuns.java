@@ -43,7 +43,6 @@ final class TombstoneRuns {
   private final RocksDB database;
   private final ColumnFamilyHandle[] families;
   private final Leases leases;
-  private final UncompactedFamilies uncompacted;
   private final DeletedRanges compactions;
   private final QueueHeads heads;
 
@@ -57,7 +56,6 @@ final class TombstoneRuns {
       RocksDB database,
       ColumnFamilyHandle[] families,
       Leases leases,
-      UncompactedFamilies uncompacted,
       DeletedRanges compactions,
       QueueHeads heads,
       Clock clock) {
@@ -66,7 +64,6 @@ final class TombstoneRuns {
     this.database = database;
     this.families = families;
     this.leases = leases;
-    this.uncompacted = uncompacted;
     this.compactions = compactions;
     this.heads = heads;
   }
@@ -120,9 +117,7 @@ final class TombstoneRuns {
     try {
       if (isRun(range)) {
         heads.watch(range.family(), range.start());
-        if (!uncompacted.contains(range.family()) && compactions.hasSpace(directory)) {
-          compactions.compact(range);
-        }
+        var _ = compactions.compactIfSafe(range);
       }
     } catch (RocksDBException e) {
       LOGGER.info("store {}: failed to compact tombstones: {}", directory, e.getMessage());

@@ -83,7 +83,7 @@ public final class Admission {
     long servedInTime = servedInTime(nanos);
     long allowed = Math.max(servedInTime, batchMax);
     limit = leftMin > allowed || hasRefused ? Math.max(limitMin, allowed) : NO_LIMIT;
-    isCongested = leftMin > servedInTime || limit != NO_LIMIT;
+    isCongested = leftMin > servedInTime || isLimiting();
     batches = 0;
   }
 
