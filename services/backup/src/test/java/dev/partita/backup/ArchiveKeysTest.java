@@ -171,6 +171,8 @@ class ArchiveKeysTest {
     String backup = "{'TableName':'orders','BackupName':'backup'}";
     assertEquals(200, database.send("CreateBackup", backup).status());
     MemoryBackups.await(() -> database.table().derived().subscriptions().isEmpty());
+    // A sweep would delete the manifest that this test adds.
+    database.service.archiver().close();
     Manifest archive = database.service.archives().list(_ -> true).getFirst();
     String restore = "{'BackupArn':'" + archive.backupArn() + "','TargetTableName':'%s'}";
     ObjectStore folder =
