@@ -6,7 +6,7 @@ import java.time.Duration;
  * When the balancer acts, and how fast. The settings of the metadata leader apply.
  *
  * @param after how long an imbalance must last
- * @param bytesPerSecond the budget of all moves in the cluster, including manual ones
+ * @param bytesPerSecond what moves may send from each node, and to each, including manual ones
  * @param bytesMin sizes are balanced only if some node holds this much
  * @param loadMin loads are balanced only if some node leads this many capacity units per second;
  *     three read units count as one

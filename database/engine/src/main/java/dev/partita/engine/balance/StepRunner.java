@@ -8,6 +8,7 @@ import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.move.MoveEnding;
+import dev.partita.engine.move.MoveLane;
 import dev.partita.replication.AppendOutcome;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class StepRunner {
   private static final Logger LOGGER = LoggerFactory.getLogger(StepRunner.class);
 
-  /** Moves share one budget, so more at once would only make each slower. */
+  /** The moves of a lane share its budget, so more at once would only make each slower. */
   static final int MOVES_MAX = 4;
 
   private static final int NEW_GROUPS_MAX = 4;
@@ -52,8 +54,8 @@ final class StepRunner {
   /** The endings that were looked at, by the ids of their moves. */
   private Set<Long> seenEndings;
 
-  /** Replicas are copied at their own speed. Nothing else is copied until the budget has paid. */
-  private volatile long paidNanos;
+  /** Replicas are copied at their own speed. Their lanes rest until the budget has paid. */
+  private final Map<MoveLane, Long> paidNanos = new ConcurrentHashMap<>();
 
   StepRunner(BalanceLoop.Parts parts, Backoffs backoffs, BooleanSupplier isOver) {
     this.catalog = parts.catalog();
@@ -64,7 +66,6 @@ final class StepRunner {
     this.bytesPerSecond = parts.settings().bytesPerSecond();
     this.started = parts.started();
     this.isOver = isOver;
-    this.paidNanos = clock.monotonicNanos();
     // The node still lists the moves that ended in its earlier leaderships.
     this.seenEndings =
         changes.endings().stream()
@@ -99,6 +100,7 @@ final class StepRunner {
 
   /** Starts steps that were planned from {@code survey}, and returns the groups they involve. */
   Set<Integer> start(List<Step> steps, Survey survey) {
+    paidNanos.values().removeIf(nanos -> clock.monotonicNanos() - nanos >= 0);
     Round round = new Round(survey);
     for (Step step : steps) {
       if (!isOver.getAsBoolean()) {
@@ -106,7 +108,7 @@ final class StepRunner {
       }
     }
     if (!round.placements.isEmpty()) {
-      place(round.placements, survey.membership);
+      place(round.placements, survey.membership, round.charged);
     }
     return round.groups;
   }
@@ -117,20 +119,23 @@ final class StepRunner {
     final List<Step> placements = new ArrayList<>();
     final Set<Integer> groups = new HashSet<>();
     final Set<String> splitTables = new HashSet<>();
-    long moves;
+    final Map<MoveLane, Integer> moves;
+    final List<MoveLane> charged = new ArrayList<>();
     int added;
 
-    /** A copy has had to wait. Those behind it wait too, or it might never get its turn. */
-    boolean isBudgetSpent;
+    /** The lanes of copies that must wait. Later ones wait too, or these might never start. */
+    final Set<MoveLane> reserved = new HashSet<>();
 
     Round(Survey survey) {
       this.survey = survey;
       // A move that waits for a quorum uses no bandwidth.
       this.moves =
-          changes.moves().stream()
-              .filter(move -> survey.leader(move.source().value()) != null)
-              .filter(move -> survey.leader(move.target().value()) != null)
-              .count();
+          MoveLane.count(
+              survey.membership,
+              changes.moves().stream()
+                  .filter(move -> survey.leader(move.source().value()) != null)
+                  .filter(move -> survey.leader(move.target().value()) != null)
+                  .toList());
     }
 
     void start(Step step) {
@@ -140,17 +145,22 @@ final class StepRunner {
           groups.add(move.group());
         }
         case Step.MoveReplica move -> {
-          if (mayCopy(moves == 0)) {
-            paidNanos =
-                clock.monotonicNanos()
-                    + TimeUnit.MILLISECONDS.toNanos(1_000 * move.bytes() / bytesPerSecond);
+          List<MoveLane> lanes =
+              List.of(
+                  new MoveLane(survey.leader(move.group()), /* isSending= */ true),
+                  new MoveLane(move.to(), /* isSending= */ false));
+          if (mayCopy(lanes, 1)) {
+            long nanos = TimeUnit.MILLISECONDS.toNanos(1_000 * move.bytes() / bytesPerSecond);
+            lanes.forEach(lane -> paidNanos.put(lane, clock.monotonicNanos() + nanos));
+            charged.addAll(lanes);
             placements.add(move);
             groups.add(move.group());
           }
         }
         case Step.MovePartition move -> {
-          if (mayCopy(moves < MOVES_MAX)) {
-            moves++;
+          List<MoveLane> lanes = MoveLane.of(survey.membership, move.source(), move.target());
+          if (mayCopy(lanes, MOVES_MAX)) {
+            lanes.forEach(lane -> moves.merge(lane, 1, Integer::sum));
             groups.addAll(List.of(move.source(), move.target()));
             await(
                 move,
@@ -168,9 +178,17 @@ final class StepRunner {
       }
     }
 
-    private boolean mayCopy(boolean hasSlot) {
-      isBudgetSpent |= !hasSlot || clock.monotonicNanos() - paidNanos < 0;
-      return !isBudgetSpent;
+    private boolean mayCopy(List<MoveLane> lanes, int movesMax) {
+      long now = clock.monotonicNanos();
+      for (MoveLane lane : lanes) {
+        if (reserved.contains(lane)
+            || moves.getOrDefault(lane, 0) >= movesMax
+            || now - paidNanos.getOrDefault(lane, now) < 0) {
+          reserved.addAll(lanes);
+          return false;
+        }
+      }
+      return true;
     }
 
     private void split(Step.SplitPartition split) {
@@ -226,7 +244,7 @@ final class StepRunner {
   }
 
   /** Stores all changes of placements together, unless the membership has changed since. */
-  private void place(List<Step> steps, Membership planned) {
+  private void place(List<Step> steps, Membership planned, List<MoveLane> charged) {
     Membership next = placed(planned, steps);
     AtomicBoolean isCurrent = new AtomicBoolean();
     pending.incrementAndGet();
@@ -238,9 +256,8 @@ final class StepRunner {
         outcome -> {
           if (outcome instanceof AppendOutcome.Applied && isCurrent.get()) {
             steps.forEach(this::count);
-          } else if (!(outcome instanceof AppendOutcome.Unknown)
-              && steps.stream().anyMatch(Step.MoveReplica.class::isInstance)) {
-            paidNanos = clock.monotonicNanos(); // Nothing will be copied.
+          } else if (!(outcome instanceof AppendOutcome.Unknown)) {
+            charged.forEach(paidNanos::remove); // Nothing will be copied.
           }
           pending.decrementAndGet();
         });

@@ -6,6 +6,7 @@ import dev.partita.engine.group.MoveReply;
 import dev.partita.engine.group.MoveStep;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.RecordKind;
+import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.storage.format.KeyRange;
 
 /** The bytes of the steps of moves and of their replies; see docs/internals/formats.md. */
@@ -20,12 +21,16 @@ final class MoveFormat {
   private static final int ACTIVATE = 5;
   private static final int CLEAR = 6;
   private static final int ABANDON = 7;
+  private static final int OFFER = 8;
+  private static final int FORWARD = 9;
 
   private static final int RECEIVED = 1;
   private static final int CHUNK = 2;
   private static final int SEALED = 3;
   private static final int SESSION_LOST = 4;
   private static final int REJECTED = 5;
+  private static final int OFFERED = 6;
+  private static final int UNDELIVERED = 7;
 
   private MoveFormat() {}
 
@@ -33,14 +38,10 @@ final class MoveFormat {
     switch (step) {
       case MoveStep.Receive(var child, var range) ->
           out.tag(RECEIVE).number(child.value()).bytes(range.start()).bytes(range.end());
-      case MoveStep.Export export ->
-          out.tag(EXPORT)
-              .number(export.parent().value())
-              .number(export.child().value())
-              .number(export.session())
-              .number(export.number())
-              .number(export.bytesMax())
-              .flag(export.freezes());
+      case MoveStep.Export export -> export(out.tag(EXPORT), export);
+      case MoveStep.Offer(var export) -> export(out.tag(OFFER), export);
+      case MoveStep.Forward(var export, var target) ->
+          export(out.tag(FORWARD), export).number(target.value());
       case MoveStep.Import(var child, var chunk) ->
           chunk(out.tag(IMPORT).number(child.value()), chunk);
       case MoveStep.Seal(var parent, var child, var received) ->
@@ -58,6 +59,9 @@ final class MoveFormat {
       case MoveReply.Received received -> received(out.tag(RECEIVED), received);
       case MoveReply.Chunk chunk -> chunk(out.tag(CHUNK), chunk);
       case MoveReply.Sealed(var handover) -> out.tag(SEALED).bytes(handover.encode());
+      case MoveReply.Offered chunk -> offered(out.tag(OFFERED), chunk);
+      case MoveReply.Undelivered(var outcome) ->
+          OutcomeFormat.write(out.tag(UNDELIVERED), null, outcome);
       case MoveReply.SessionLost _ -> out.tag(SESSION_LOST);
       case MoveReply.Rejected(String reason) -> out.tag(REJECTED).text(reason);
     }
@@ -67,9 +71,9 @@ final class MoveFormat {
     int tag = in.tag();
     return switch (tag) {
       case RECEIVE -> new MoveStep.Receive(partition(in), KeyRange.of(in.bytes(), in.bytes()));
-      case EXPORT ->
-          new MoveStep.Export(
-              partition(in), partition(in), in.number(), in.number(), in.count(), in.flag());
+      case EXPORT -> export(in);
+      case OFFER -> new MoveStep.Offer(export(in));
+      case FORWARD -> new MoveStep.Forward(export(in), new ReplicationGroupId(in.count()));
       case IMPORT -> new MoveStep.Import(partition(in), chunk(in));
       case SEAL -> new MoveStep.Seal(partition(in), partition(in), received(in));
       case ACTIVATE -> new MoveStep.Activate(partition(in), Handover.decode(in.bytes()));
@@ -85,6 +89,8 @@ final class MoveFormat {
       case RECEIVED -> received(in);
       case CHUNK -> chunk(in);
       case SEALED -> new MoveReply.Sealed(Handover.decode(in.bytes()));
+      case OFFERED -> offered(in);
+      case UNDELIVERED -> new MoveReply.Undelivered(OutcomeFormat.read(in));
       case SESSION_LOST -> new MoveReply.SessionLost();
       case REJECTED -> new MoveReply.Rejected(in.text());
       default -> throw MessageReader.unknown(tag);
@@ -93,6 +99,43 @@ final class MoveFormat {
 
   private static PartitionId partition(MessageReader in) {
     return new PartitionId(in.number());
+  }
+
+  private static MessageWriter export(MessageWriter out, MoveStep.Export export) {
+    return out.number(export.parent().value())
+        .number(export.child().value())
+        .number(export.session())
+        .number(export.number())
+        .number(export.bytesMax())
+        .flag(export.freezes());
+  }
+
+  private static MoveStep.Export export(MessageReader in) {
+    return new MoveStep.Export(
+        partition(in), partition(in), in.number(), in.number(), in.count(), in.flag());
+  }
+
+  private static void offered(MessageWriter out, MoveReply.Offered chunk) {
+    out.number(chunk.session())
+        .number(chunk.number())
+        .number(chunk.bytes())
+        .flag(chunk.hasChanges())
+        .text(chunk.remaining().name())
+        .number(chunk.changesLeft())
+        .number(chunk.bytesCopied())
+        .number(chunk.bytesTotal());
+  }
+
+  private static MoveReply.Offered offered(MessageReader in) {
+    return new MoveReply.Offered(
+        in.number(),
+        in.number(),
+        in.count(),
+        in.flag(),
+        MoveReply.Remaining.valueOf(in.text()),
+        in.count(),
+        in.number(),
+        in.number());
   }
 
   private static void received(MessageWriter out, MoveReply.Received received) {

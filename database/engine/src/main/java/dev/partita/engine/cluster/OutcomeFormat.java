@@ -84,7 +84,9 @@ final class OutcomeFormat {
               ? IMAGE_BYTES_MAX
               : 12 * IMAGE_BYTES_MAX;
       case GroupCommand.MergeItems _ -> IMAGE_BYTES_MAX;
-      case GroupCommand.Move move when !(move.step() instanceof MoveStep.Import) ->
+      case GroupCommand.Move move
+          when !(move.step() instanceof MoveStep.Import
+              || move.step() instanceof MoveStep.Relayed) ->
           MoveFormat.REPLY_BYTES_MAX;
       case GroupCommand _ -> LEAST_BYTES_MAX;
     };

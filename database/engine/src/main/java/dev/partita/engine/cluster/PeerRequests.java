@@ -26,6 +26,7 @@ import dev.partita.engine.group.ThrottledException;
 import dev.partita.engine.group.TransactionSize;
 import dev.partita.engine.group.UnreachableException;
 import dev.partita.engine.group.WrongPartitionException;
+import dev.partita.engine.move.ChunkRelay;
 import dev.partita.engine.router.ReadFlow;
 import dev.partita.engine.router.ReadPool;
 import dev.partita.engine.router.StaleReads.PastState;
@@ -45,8 +46,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what other nodes ask of the groups here. Commands go to the writers and reads take
- * turns on the read pool, as those of clients of this node do; nothing is passed on to a third
- * node.
+ * turns on the read pool, as those of clients of this node do; only the chunks of moves are passed
+ * on to a third node.
  */
 public final class PeerRequests {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRequests.class);
@@ -125,12 +126,20 @@ public final class PeerRequests {
                 }
                 return group == null
                     ? () -> answer.accept(new Outcome.NotLeader(null))
-                    : () -> group.submit(command);
+                    : () -> submit(group, command);
               });
       step.run();
     } catch (MalformedMessageException wrong) {
       LOGGER.warn("Malformed command from node {}", from, wrong);
       answer.accept(NOT_UNDERSTOOD);
+    }
+  }
+
+  private void submit(ReplicationGroup group, GroupCommand command) {
+    if (command instanceof GroupCommand.Move move) {
+      ChunkRelay.submit(groups, group, move);
+    } else {
+      group.submit(command);
     }
   }
 

@@ -44,6 +44,30 @@ public sealed interface MoveReply {
     }
   }
 
+  /**
+   * A {@link Chunk} without its records.
+   *
+   * @param bytes the size of the records
+   */
+  record Offered(
+      long session,
+      long number,
+      int bytes,
+      boolean hasChanges,
+      Remaining remaining,
+      int changesLeft,
+      long bytesCopied,
+      long bytesTotal)
+      implements MoveReply {
+    /** See {@link Chunk#isSkipped}. */
+    public boolean isSkipped() {
+      return bytes == 0 && number > 0;
+    }
+  }
+
+  /** The target responded to a forwarded chunk with {@code outcome} instead of storing it. */
+  record Undelivered(Outcome outcome) implements MoveReply {}
+
   /** What is left to copy after a chunk. The names are sent between nodes. */
   enum Remaining {
     SCAN,

@@ -36,6 +36,24 @@ public sealed interface MoveStep {
       boolean freezes)
       implements MoveStep {}
 
+  /** A step that the source's node turns into others, so that chunks need no third node. */
+  sealed interface Relayed extends MoveStep {
+    /** The first format in which it may be sent to another node. */
+    int FORMAT = 9;
+
+    /** How to read the chunk. */
+    Export export();
+  }
+
+  /** Reads a chunk, keeps it in the source, and reports {@link MoveReply.Offered}. */
+  record Offer(Export export) implements Relayed {}
+
+  /**
+   * Imports an offered chunk into the target. Reports {@link MoveReply.Received}, {@link
+   * MoveReply.Undelivered}, or the outcome of the failed export.
+   */
+  record Forward(Export export, ReplicationGroupId target) implements Relayed {}
+
   /** In the target: stores a chunk if it is the next, and reports {@link MoveReply.Received}. */
   record Import(PartitionId child, MoveReply.Chunk chunk) implements MoveStep {}
 

@@ -66,6 +66,8 @@ final class PartitionEvaluator {
       case MoveStep.Seal seal -> exports.seal(tableId, seal, batch);
       case MoveStep.Activate activate -> imports.activate(activate, batch);
       case MoveStep.Clear clear -> exports.clear(clear, batch);
+      case MoveStep.Relayed _ ->
+          new Outcome.OfMove(new MoveReply.Rejected("a relayed step reached the group's writer"));
       case MoveStep.Abandon abandon -> {
         Outcome settled = exports.abandon(tableId, abandon);
         yield settled == null ? imports.abandon(tableId, abandon, batch) : settled;

@@ -1,8 +1,11 @@
 package dev.partita.engine.move;
 
 import dev.partita.base.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
-/** Paces all moves together. Thread-safe. */
+/** Paces the moves of each {@link MoveLane}. Thread-safe. */
 final class Bandwidth {
   private static final int CHUNK_BYTES_MIN = 4 << 10;
   private static final int CHUNK_BYTES_MAX = 512 << 10;
@@ -12,13 +15,12 @@ final class Bandwidth {
   private static final long BURST_NANOS = 50_000_000;
 
   private final Clock clock;
+  private final Map<MoveLane, Long> paidUntilNanos = new HashMap<>();
   private long bytesPerSecond;
-  private long paidUntilNanos;
   private long bytesUsed;
 
   Bandwidth(Clock clock) {
     this.clock = clock;
-    this.paidUntilNanos = clock.monotonicNanos();
   }
 
   synchronized void set(long rate) {
@@ -26,7 +28,7 @@ final class Bandwidth {
       throw new IllegalArgumentException("the bandwidth of moves must be positive: " + rate);
     }
     bytesPerSecond = rate;
-    paidUntilNanos = clock.monotonicNanos();
+    paidUntilNanos.clear();
   }
 
   synchronized long bytesPerSecond() {
@@ -42,12 +44,16 @@ final class Bandwidth {
   }
 
   /** Charges a chunk, and returns the milliseconds to wait before reading the next. */
-  synchronized long use(int bytes) {
+  synchronized long use(List<MoveLane> lanes, int bytes) {
     long now = clock.monotonicNanos();
-    long debt =
-        Math.max(paidUntilNanos - now, -BURST_NANOS) + bytes * 1_000_000_000L / bytesPerSecond;
-    paidUntilNanos = now + debt;
+    long debt = 0;
+    for (MoveLane lane : lanes) {
+      long before = Math.max(paidUntilNanos.getOrDefault(lane, now) - now, -BURST_NANOS);
+      long after = before + bytes * 1_000_000_000L / bytesPerSecond;
+      paidUntilNanos.put(lane, now + after);
+      debt = Math.max(debt, after);
+    }
     bytesUsed += bytes;
-    return Math.max(0, debt / 1_000_000);
+    return debt / 1_000_000;
   }
 }

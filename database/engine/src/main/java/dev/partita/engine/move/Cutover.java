@@ -29,20 +29,21 @@ final class Cutover {
 
   /** Checks first that the target still responds: after the seal, the range waits for it. */
   void start() {
-    job.receive(received -> {
+    job.delivery.receive(received -> {
       deadlineNanos = job.parts.clock().monotonicNanos() + FROZEN_NANOS_MAX;
       drain(received);
     });
   }
 
   private MoveStep export(MoveReply.Received received, boolean freezes) {
-    return new MoveStep.Export(
-        job.move.parent(),
-        job.move.child(),
-        received.session(),
-        received.chunks(),
-        Integer.MAX_VALUE,
-        freezes);
+    return new MoveStep.Offer(
+        new MoveStep.Export(
+            job.move.parent(),
+            job.move.child(),
+            received.session(),
+            received.chunks(),
+            Integer.MAX_VALUE,
+            freezes));
   }
 
   private void drain(MoveReply.Received before) {
@@ -50,9 +51,10 @@ final class Cutover {
         job.move.source(),
         export(before, /* freezes= */ true),
         outcome -> {
-          if (outcome instanceof Outcome.OfMove(MoveReply.Chunk chunk)) {
-            job.parts.bandwidth().use(chunk.bytes());
-            job.deliver(chunk, before, received -> seal(received, chunk.remaining()));
+          if (outcome instanceof Outcome.OfMove(MoveReply.Offered chunk)) {
+            job.delivery.charge(chunk);
+            job.delivery.deliver(
+                chunk, /* freezes= */ true, before, received -> seal(received, chunk.remaining()));
           } else {
             job.sourceFailed(outcome);
           }

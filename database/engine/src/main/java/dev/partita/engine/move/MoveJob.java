@@ -44,8 +44,9 @@ final class MoveJob {
   final MoveParts parts;
   final PartitionMove move;
   final int mapId;
+  final String tableName;
+  final ChunkDelivery delivery = new ChunkDelivery(this);
 
-  private final String tableName;
   private final @Nullable String indexName;
   private final CatalogWriter writer;
   private final BooleanSupplier isClosed;
@@ -292,7 +293,7 @@ final class MoveJob {
     parts.ended().accept(new MoveEnding(progress(), result, reason));
   }
 
-  void copied(MoveReply.Chunk chunk) {
+  void copied(MoveReply.Offered chunk) {
     bytesCopied = chunk.bytesCopied();
     bytesTotal = chunk.bytesTotal();
     targetFailingSinceNanos = null;
@@ -370,47 +371,6 @@ final class MoveJob {
     }
   }
 
-  /** Asks the target what it has, which also reserves the range. */
-  void receive(Consumer<MoveReply.Received> next) {
-    TableDescriptor table = parts.catalog().find(tableName);
-    PartitionMap map = table == null ? null : table.map(mapId);
-    int place = map == null ? -1 : map.placeOf(move.parent());
-    if (map == null || place < 0) {
-      abandon("the partition no longer exists");
-      return;
-    }
-    sendToTarget(new MoveStep.Receive(move.child(), map.range(place)), next);
-  }
-
-  /** Imports a chunk, unless it is empty. */
-  void deliver(
-      MoveReply.Chunk chunk, MoveReply.Received before, Consumer<MoveReply.Received> next) {
-    if (chunk.isSkipped()) {
-      copied(chunk);
-      next.accept(before);
-    } else {
-      sendToTarget(
-          new MoveStep.Import(move.child(), chunk),
-          received -> {
-            copied(chunk);
-            next.accept(received);
-          });
-    }
-  }
-
-  private void sendToTarget(MoveStep step, Consumer<MoveReply.Received> next) {
-    send(
-        move.target(),
-        step,
-        outcome -> {
-          if (outcome instanceof Outcome.OfMove(MoveReply.Received received)) {
-            next.accept(received);
-          } else {
-            targetFailed(outcome);
-          }
-        });
-  }
-
   /** Sends a step; its outcome is the job's next step. */
   void send(ReplicationGroupId group, MoveStep step, Consumer<Outcome> next) {
     submit(group, step, outcome -> after(0, () -> next.accept(outcome)));
@@ -418,7 +378,7 @@ final class MoveJob {
 
   /** Sends a step beside the job's steps. The callback must not block. */
   void submit(ReplicationGroupId group, MoveStep step, Consumer<Outcome> callback) {
-    parts.groups().find(group).submit(new GroupCommand.Move(mapId, step, callback));
+    parts.submit(group, new GroupCommand.Move(mapId, step, callback));
   }
 
   private void store(UnaryOperator<PartitionMap> change, Runnable next) {

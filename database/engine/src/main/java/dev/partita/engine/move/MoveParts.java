@@ -3,7 +3,12 @@ package dev.partita.engine.move;
 import dev.partita.base.Clock;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.controlplane.MovePlans;
+import dev.partita.engine.group.Group;
+import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.MoveStep;
+import dev.partita.engine.group.ReplicationGroup;
+import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.TableCatalog;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -23,4 +28,14 @@ record MoveParts(
     Bandwidth bandwidth,
     @Nullable String hindrance,
     Predicate<MovePhase> isHeld,
-    Consumer<MoveEnding> ended) {}
+    Consumer<MoveEnding> ended) {
+  /** Sends a step to a group. Until all nodes can relay chunks, this one does. */
+  void submit(ReplicationGroupId id, GroupCommand.Move command) {
+    Group group = groups.find(id);
+    if (group instanceof ReplicationGroup || catalog.format() < MoveStep.Relayed.FORMAT) {
+      ChunkRelay.submit(groups, group, command);
+    } else {
+      group.submit(command);
+    }
+  }
+}

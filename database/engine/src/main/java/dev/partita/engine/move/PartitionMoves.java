@@ -12,6 +12,7 @@ import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * metadata group; the next leader resumes what is stored. Thread-safe.
  */
 public final class PartitionMoves implements AutoCloseable {
-  /** How many partitions may move at once. Each holds about 2 MiB here and 10 MiB in its source. */
+  /** How many moves may use a {@link MoveLane} at once. Each holds about 12 MiB in its source. */
   public static final int RUNNING_MAX = 16;
 
-  /** The bandwidth of all moves together, unless another is set. */
+  /** The bandwidth of a lane, unless another is set. */
   public static final long BYTES_PER_SECOND_DEFAULT = 32 << 20;
 
   private static final int ENDINGS_MAX = 100;
@@ -42,7 +42,10 @@ public final class PartitionMoves implements AutoCloseable {
 
   private final MoveParts parts;
   private final Map<PartitionId, MoveJob> jobs = new ConcurrentHashMap<>();
-  private final AtomicInteger starting = new AtomicInteger();
+
+  /** The lanes of the moves whose plans are not stored yet. Guarded by itself. */
+  private final List<MoveLane> starting = new ArrayList<>();
+
   private final Queue<MoveEnding> endings = new ConcurrentLinkedQueue<>();
   private final LongAdder completed = new LongAdder();
   private final LongAdder abandoned = new LongAdder();
@@ -108,11 +111,13 @@ public final class PartitionMoves implements AutoCloseable {
       return CompletableFuture.failedFuture(MoveRejectedException.notLeader());
     } else if (parts.hindrance() != null) {
       return rejected(parts.hindrance());
-    } else if (starting.incrementAndGet() + running() > RUNNING_MAX) {
-      starting.decrementAndGet();
-      return rejected("at most %d partitions can move at once".formatted(RUNNING_MAX));
     }
-    var _ = started.whenComplete((_, _) -> starting.decrementAndGet());
+    List<MoveLane> lanes = lanes(new Request(tableName, mapId, partition, target));
+    if (!reserve(lanes)) {
+      return rejected(
+          "at most %d partitions can move at once from or to a node".formatted(RUNNING_MAX));
+    }
+    var _ = started.whenComplete((_, _) -> release(lanes));
     parts
         .plans()
         .edit(
@@ -126,6 +131,31 @@ public final class PartitionMoves implements AutoCloseable {
 
   private record Request(
       String tableName, int mapId, PartitionId partition, ReplicationGroupId target) {}
+
+  private List<MoveLane> lanes(Request request) {
+    TableDescriptor table = parts.catalog().find(request.tableName);
+    PartitionMap map = table == null ? null : table.map(request.mapId);
+    int place = map == null ? -1 : map.placeOf(request.partition);
+    // The plan rejects a partition that does not exist.
+    ReplicationGroupId source =
+        map == null || place < 0 ? request.target : map.partitions().get(place).group();
+    return MoveLane.of(parts.catalog().membership(), source.value(), request.target.value());
+  }
+
+  private boolean reserve(List<MoveLane> lanes) {
+    synchronized (starting) {
+      Map<MoveLane, Integer> used = MoveLane.count(parts.catalog().membership(), running());
+      starting.forEach(lane -> used.merge(lane, 1, Integer::sum));
+      return lanes.stream().allMatch(lane -> used.getOrDefault(lane, 0) < RUNNING_MAX)
+          && starting.addAll(lanes);
+    }
+  }
+
+  private void release(List<MoveLane> lanes) {
+    synchronized (starting) {
+      lanes.forEach(starting::remove);
+    }
+  }
 
   private void plan(MovePlans.Edit edit, Request request, CompletableFuture<MoveProgress> started) {
     TableDescriptor table = edit.table();
@@ -190,10 +220,10 @@ public final class PartitionMoves implements AutoCloseable {
         move.child(), _ -> MoveJob.start(parts, table, mapId, move, () -> closed));
   }
 
-  private long running() {
+  private List<MoveProgress> running() {
     return progress().stream()
         .filter(move -> move.phase() != MovePhase.ABANDONING && move.phase() != MovePhase.CLEARING)
-        .count();
+        .toList();
   }
 
   private void ended(MoveEnding ending) {
@@ -229,17 +259,17 @@ public final class PartitionMoves implements AutoCloseable {
     return abandoned.sum();
   }
 
-  /** How many bytes it has carried between groups. */
+  /** How many bytes the moves that it directed have copied. */
   public long bytesCopied() {
     return parts.bandwidth().bytesUsed();
   }
 
-  /** The bandwidth of all moves together. */
+  /** The bandwidth of each lane. */
   public long bytesPerSecond() {
     return parts.bandwidth().bytesPerSecond();
   }
 
-  /** Sets the bandwidth of all moves together, which must be positive. */
+  /** Sets the bandwidth of each lane, which must be positive. */
   public void setBytesPerSecond(long rate) {
     parts.bandwidth().set(rate);
   }

@@ -7,8 +7,8 @@ import dev.partita.engine.metadata.PartitionMove;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Carries chunks from the source to the target until the target has nearly caught up. The next
- * chunk is read while the target stores the previous one.
+ * Has the source send chunks to the target until the target has nearly caught up. The next chunk is
+ * read while the target stores the previous one.
  */
 final class RangeCopy {
   private static final int RESTARTS_MAX = 10;
@@ -38,7 +38,7 @@ final class RangeCopy {
   void resume() {
     shortestBacklog = Integer.MAX_VALUE;
     stagnantChunks = 0;
-    job.receive(received -> {
+    job.delivery.receive(received -> {
       MoveReply.Received from =
           received.session() == lostSession ? MoveReply.Received.NOTHING : received;
       if (from.session() == MoveStep.NO_SESSION) {
@@ -54,8 +54,9 @@ final class RangeCopy {
     PartitionMove move = job.move;
     int bytes = job.parts.bandwidth().chunkBytes();
     MoveStep step =
-        new MoveStep.Export(
-            move.parent(), move.child(), session, number, bytes, /* freezes= */ false);
+        new MoveStep.Offer(
+            new MoveStep.Export(
+                move.parent(), move.child(), session, number, bytes, /* freezes= */ false));
     runAfter(delayMillis, () -> job.submit(move.source(), step, exported::complete));
     return exported;
   }
@@ -78,7 +79,7 @@ final class RangeCopy {
 
   private void take(MoveReply.Received received, Outcome outcome) {
     switch (outcome) {
-      case Outcome.OfMove(MoveReply.Chunk chunk) -> {
+      case Outcome.OfMove(MoveReply.Offered chunk) -> {
         changesBytes += chunk.hasChanges() ? chunk.bytes() : 0;
         if (changesBytes > CHANGES_BYTES_FREE + CHANGES_FACTOR_MAX * chunk.bytesTotal()) {
           changesBytes = 0;
@@ -104,18 +105,18 @@ final class RangeCopy {
     }
   }
 
-  private void carry(MoveReply.Received before, MoveReply.Chunk chunk) {
-    long delayMillis = job.parts.bandwidth().use(chunk.bytes());
+  private void carry(MoveReply.Received before, MoveReply.Offered chunk) {
+    long delayMillis = job.delivery.charge(chunk);
     if (isLast(chunk)) {
-      job.deliver(chunk, before, _ -> job.caughtUp());
+      job.delivery.deliver(chunk, /* freezes= */ false, before, _ -> job.caughtUp());
     } else {
       long number = chunk.number() + (chunk.isSkipped() ? 0 : 1);
       CompletableFuture<Outcome> next = export(chunk.session(), number, delayMillis);
-      job.deliver(chunk, before, received -> take(received, next));
+      job.delivery.deliver(chunk, /* freezes= */ false, before, received -> take(received, next));
     }
   }
 
-  private boolean isLast(MoveReply.Chunk chunk) {
+  private boolean isLast(MoveReply.Offered chunk) {
     if (chunk.remaining() != MoveReply.Remaining.CHANGES) {
       return chunk.remaining() == MoveReply.Remaining.NOTHING;
     }

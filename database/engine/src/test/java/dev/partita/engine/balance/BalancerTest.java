@@ -13,9 +13,12 @@ import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import dev.partita.engine.membership.PlacementPlan;
 import dev.partita.engine.move.MoveEnding.Result;
+import dev.partita.engine.move.MoveLane;
 import dev.partita.engine.move.MoveProgress;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -185,15 +188,40 @@ class BalancerTest {
   }
 
   @Test
-  void fewMovesRunAtOnceAndOneInEachGroup() {
+  void fewMovesRunAtOnceOnEachNodeAndOneInEachGroup() {
     ReportingCluster cluster = new ReportingCluster(16, 16, 64, 6);
     cluster.load = one -> one.group().value() <= 8 ? 1_000 : 0;
     cluster.pass(1_000);
-    assertEquals(StepRunner.MOVES_MAX, cluster.moves.size());
+    assertTrue(cluster.moves.size() > StepRunner.MOVES_MAX, cluster.moves::toString);
+    Map<MoveLane, Integer> lanes =
+        MoveLane.count(cluster.catalog().membership(), List.copyOf(cluster.moves));
+    assertTrue(Collections.max(lanes.values()) <= StepRunner.MOVES_MAX, lanes::toString);
     Set<Object> groups = new HashSet<>();
     for (MoveProgress move : cluster.moves) {
       assertTrue(groups.add(move.source()) && groups.add(move.target()));
     }
+  }
+
+  @Test
+  void threeNodesShareTheLimitOfMovesBecauseEachReceivesAll() {
+    ReportingCluster cluster = new ReportingCluster(3, 16, 64, 6);
+    cluster.load = one -> one.group().value() <= 8 ? 1_000 : 0;
+    for (int group = 1; group <= 8; group++) {
+      int drained = group;
+      cluster.change(
+          present -> present.with(drained, present.status(drained).in(GroupStatus.State.DRAINING)));
+    }
+    cluster.pass(1_000);
+    assertEquals(StepRunner.MOVES_MAX, cluster.moves.size());
+  }
+
+  /** The nodes that have gained a replica, once for each. */
+  private static List<NodeId> gains(Membership before, Membership after) {
+    return after.placements().entrySet().stream()
+        .flatMap(group ->
+            group.getValue().nodes().stream()
+                .filter(node -> !before.placements().get(group.getKey()).nodes().contains(node)))
+        .toList();
   }
 
   private static ReportingCluster withLargeReplicasOnOneNode() {
@@ -226,20 +254,21 @@ class BalancerTest {
     assertEquals(0, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
     cluster.beforeReport = () -> {};
     cluster.pass(DUE + 100);
-    assertEquals(1, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
+    assertEquals(2, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
   }
 
   @Test
-  void replicaMovesAreStoredAndPaidForFromTheBudget() {
+  void replicaMovesAreStoredAndPaidForFromTheBudgetsOfTheirNodes() {
     ReportingCluster cluster = withLargeReplicasOnOneNode();
     Membership before = cluster.catalog().membership();
     cluster.pass(DUE + 900);
     Membership after = cluster.catalog().membership();
     assertNotEquals(before, after);
     assertEquals(after, PlacementPlan.next(after, 40, List.of()));
-    assertEquals(1, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
+    assertEquals(2, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
+    assertEquals(2, Set.copyOf(gains(before, after)).size());
     assertEquals(List.of(), cluster.requests);
     cluster.pass(200);
-    assertEquals(2, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
+    assertEquals(4, cluster.balancer.started(Step.Kind.MOVE_REPLICA));
   }
 }

@@ -13,6 +13,7 @@ import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.RecordKind;
+import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.storage.format.FieldWriter;
 import dev.partita.storage.format.KeyRange;
 import java.util.List;
@@ -25,15 +26,15 @@ record GeneratedMoves(
     Random random, Supplier<byte[]> bytes, Supplier<PartitionDescriptor> descriptors) {
   GroupCommand command() {
     MoveStep step =
-        switch (random.nextInt(7)) {
+        switch (random.nextInt(9)) {
           case 0 -> new MoveStep.Receive(partition(), KeyRange.of(bytes.get(), bytes.get()));
-          case 1 ->
-              new MoveStep.Export(
-                  partition(), partition(), number(), number(), count(), random.nextBoolean());
+          case 1 -> export();
           case 2 -> new MoveStep.Import(partition(), chunk());
           case 3 -> new MoveStep.Seal(partition(), partition(), received());
           case 4 -> new MoveStep.Activate(partition(), handover());
           case 5 -> new MoveStep.Clear(partition());
+          case 6 -> new MoveStep.Offer(export());
+          case 7 -> new MoveStep.Forward(export(), new ReplicationGroupId(1 + random.nextInt(999)));
           default -> new MoveStep.Abandon(partition(), partition());
         };
     return new GroupCommand.Move(count(), step, _ -> {});
@@ -41,13 +42,31 @@ record GeneratedMoves(
 
   Outcome outcome() {
     return new Outcome.OfMove(
-        switch (random.nextInt(5)) {
+        switch (random.nextInt(7)) {
           case 0 -> received();
           case 1 -> chunk();
           case 2 -> new MoveReply.Sealed(handover());
           case 3 -> new MoveReply.SessionLost();
+          case 4 ->
+              new MoveReply.Offered(
+                  number(),
+                  number(),
+                  count(),
+                  random.nextBoolean(),
+                  chunk().remaining(),
+                  count(),
+                  number(),
+                  number());
+          case 5 ->
+              new MoveReply.Undelivered(
+                  random.nextBoolean() ? outcome() : new Outcome.Unavailable("reason " + count()));
           default -> new MoveReply.Rejected("reason " + count());
         });
+  }
+
+  private MoveStep.Export export() {
+    return new MoveStep.Export(
+        partition(), partition(), number(), number(), count(), random.nextBoolean());
   }
 
   private MoveReply.Received received() {
