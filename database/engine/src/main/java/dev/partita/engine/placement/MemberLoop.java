@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -90,7 +91,7 @@ final class MemberLoop {
     if (next != null || !replicas(learners).equals(members.learners())) {
       change(voters, learners);
     } else {
-      giveToFirst(wanted.getFirst());
+      giveToFirst(wanted.getFirst(), membership);
     }
   }
 
@@ -154,7 +155,7 @@ final class MemberLoop {
     return nodes.stream().map(node -> node.id().text()).collect(Collectors.joining(", "));
   }
 
-  private void giveToFirst(ClusterNode first) {
+  private void giveToFirst(ClusterNode first, Membership membership) {
     if (first.id().equals(here)
         || !isThere(first)
         || members.isSlow(first)
@@ -165,10 +166,21 @@ final class MemberLoop {
     long now = clock.monotonicNanos();
     if (couldLeadSince == 0) {
       couldLeadSince = now;
-    } else if (now - couldLeadSince >= calmNanos) {
+    } else if (now - couldLeadSince >= waitNanos(first.id(), membership)) {
       couldLeadSince = 0;
       handOver(first);
     }
+  }
+
+  /** A node's groups return one by one during a second period, so that it warms up gradually. */
+  private long waitNanos(NodeId first, Membership membership) {
+    List<Integer> led =
+        membership.placements().entrySet().stream()
+            .filter(each -> each.getValue().nodes().getFirst().equals(first))
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    return calmNanos + calmNanos / Math.max(1, led.size()) * Math.max(0, led.indexOf(group));
   }
 
   private void handOver(ClusterNode to) {
