@@ -7,9 +7,7 @@ import dev.partita.backup.features.Features;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.kinesis.KinesisDestinations;
 import dev.partita.backup.restore.RestoreSources;
-import dev.partita.engine.Engine;
-import dev.partita.engine.controlplane.ControlPlane;
-import dev.partita.engine.system.SystemTable;
+import dev.partita.engine.owner.TableOwners;
 import dev.partita.model.api.Operation;
 import dev.partita.server.region.RegionSettings;
 import java.util.LinkedHashMap;
@@ -22,22 +20,20 @@ record BackupWiring(
     BackupHost host, KinesisDestinations kinesis, Monitoring monitoring, RestoreSources sources)
     implements AutoCloseable {
   static BackupWiring start(
-      NodeBasics basics,
+      Region region,
       NodeShared shared,
-      DataGroups groups,
-      ControlPlane controlPlane,
-      SideFlows flows,
-      Engine engine,
+      TableOwners owners,
       TableAccess tables,
       Monitoring monitoring) {
+    NodeBasics basics = region.basics();
     EngineAccess access =
         new EngineAccess(
-            groups.catalog(),
-            groups.groups(),
-            controlPlane,
-            flows.router(),
-            engine.descriptions(),
-            new SystemTable(engine, groups.catalog(), controlPlane, /* consistent= */ true),
+            region.catalog(),
+            region.groups().groups(),
+            region.controlPlane(),
+            region.flows().router(),
+            region.engine().descriptions(),
+            region.records(),
             basics.capacities(),
             basics.identity(),
             basics.clock(),
@@ -57,7 +53,8 @@ record BackupWiring(
             ObjectStoreWiring.encryption(configuration),
             basics.scheduler(),
             new Features(
-                kinesis, new ServerDescription(configuration, shared.access(), monitoring)));
+                kinesis, new ServerDescription(configuration, shared.access(), monitoring)),
+            owners);
     host.start();
     shared.backups().put(basics.identity().region(), host);
     if (basics.identity().region().equals(shared.served().getFirst())) {

@@ -1,6 +1,7 @@
 package dev.partita.server;
 
 import dev.partita.engine.metadata.MetadataUnavailableException;
+import dev.partita.engine.owner.TableOwners;
 import dev.partita.engine.testcontrol.LinkFaults;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.global.control.ControlHost;
@@ -19,7 +20,11 @@ import java.io.IOException;
 record GlobalWiring(RegionLinks links, Replication replication, GlobalTableControl control) {
 
   static GlobalWiring start(
-      Parts parts, Region region, NodeLinks nodeLinks, TableRequestPoints points)
+      Parts parts,
+      Region region,
+      NodeLinks nodeLinks,
+      TableOwners owners,
+      TableRequestPoints points)
       throws IOException, MetadataUnavailableException {
     NodeBasics basics = region.basics();
     ClusterLink cluster = region.link();
@@ -43,7 +48,8 @@ record GlobalWiring(RegionLinks links, Replication replication, GlobalTableContr
                     basics.clock(),
                     basics.random(),
                     points::replicated,
-                    basics.configuration().get(ClusterSettings.REPLICATION_AHEAD_MAX))));
+                    basics.configuration().get(ClusterSettings.REPLICATION_AHEAD_MAX)),
+                owners));
     ControlHost host =
         new ControlHost(
             region.catalog(),

@@ -4,6 +4,7 @@ import dev.partita.access.authorization.TableAccess;
 import dev.partita.engine.Engine;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.owner.TableOwners;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Route;
 import dev.partita.model.api.Database;
@@ -48,19 +49,17 @@ final class RegionServices {
     Monitoring monitoring =
         parts.open(Monitoring.start(basics, catalog, engine, region.controlPlane(), flows, points));
     TableAccess access = tableAccess(region, shared.access());
+    TableOwners owners =
+        new TableOwners(
+            catalog,
+            region.groups().groups(),
+            region.controlPlane(),
+            link == null ? null : link.network());
     BackupWiring backups =
-        parts.open(
-            BackupWiring.start(
-                basics,
-                shared,
-                region.groups(),
-                region.controlPlane(),
-                flows,
-                engine,
-                access,
-                monitoring));
+        parts.open(BackupWiring.start(region, shared, owners, access, monitoring));
     NodeLinks links = shared.links();
-    GlobalWiring global = links == null ? null : GlobalWiring.start(parts, region, links, points);
+    GlobalWiring global =
+        links == null ? null : GlobalWiring.start(parts, region, links, owners, points);
     this.operations =
         access.operations(
             backups.operations(

@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -119,6 +120,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
             receivers,
             peers,
             new AtomicReference<>(""),
+            new LongAdder(),
             regions);
     CertificateFiles certificates = configuration.certificates();
     this.sockets =
@@ -322,6 +324,11 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   /** Bytes that are held for requests and answers now. */
   public long heldBytes() {
     return here.held().held();
+  }
+
+  /** The size of all frames that other nodes have sent to this one. */
+  public long receivedBytes() {
+    return here.receivedBytes().sum();
   }
 
   /** Connections that are open or being made. */

@@ -11,6 +11,7 @@ import dev.partita.peer.certificate.RefusedCertificateException;
 import io.netty.channel.Channel;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,7 @@ record Surroundings(
     Map<Integer, Receiver> receivers,
     Map<NodeId, Peer> peers,
     AtomicReference<String> identity,
+    LongAdder receivedBytes,
     @Nullable RegionHandshake regions) {
   private static final int IDENTITY_FORMAT = 3;
 

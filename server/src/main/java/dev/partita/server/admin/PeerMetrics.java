@@ -41,6 +41,9 @@ final class PeerMetrics {
         "partita_peers_held_bytes",
         "Requests and answers between nodes that this node holds.",
         network.heldBytes());
+    String received = "partita_peers_received_bytes_total";
+    text.counter(received, "Requests and answers from other nodes, without the Raft logs.")
+        .sample(received, network.receivedBytes());
     String certificate = "partita_certificate_days";
     text.gauge(certificate, "Whole days until the node's certificate expires.");
     network.certificateDaysLeft().ifPresent(days -> text.sample(certificate, days));

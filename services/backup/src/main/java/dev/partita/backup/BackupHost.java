@@ -6,17 +6,25 @@ import dev.partita.backup.encryption.EncryptionSettings;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Workers;
+import dev.partita.backup.owner.BackupCalls;
+import dev.partita.backup.owner.LeaderServices;
+import dev.partita.backup.owner.OwnerServices;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.Scheduler;
 import dev.partita.base.retry.Backoff;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwners;
+import dev.partita.engine.owner.TableOwnership;
+import dev.partita.engine.task.Ownership;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskGroup;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +39,9 @@ public final class BackupHost implements AutoCloseable {
   private final Scheduler scheduler;
   private final Extensions extensions;
   private final TaskRunner<Task> probes;
+  private final TableOwners owners;
+  private final BackupCalls calls;
+  private final TaskGroup starter;
   private volatile @Nullable BackupService service;
   private boolean closed;
 
@@ -41,6 +52,15 @@ public final class BackupHost implements AutoCloseable {
 
     /** Called regularly on the leader for each table with subscriptions; must not block. */
     void follow(BackupService service, TableDescriptor table, Workers workers);
+
+    /** The same on the table's owner, whose tasks must end with {@code ownership}. */
+    default void follow(
+        BackupService service, TableDescriptor table, Workers workers, TableOwnership ownership) {
+      follow(service, table, workers);
+    }
+
+    /** Called regularly on the other nodes of a cluster, which may take over; must not block. */
+    default void standBy(TableDescriptor table, Workers workers) {}
 
     /** What a disaster recovery needs besides the tables. */
     default DatabaseSource database() {
@@ -62,6 +82,20 @@ public final class BackupHost implements AutoCloseable {
       EncryptionSettings encryption,
       Scheduler scheduler,
       Extensions extensions) {
+    this(engine, stores, encryption, scheduler, extensions, engine.leaderOwnsAll());
+  }
+
+  /** A host that leaves the work for each table to its owner. */
+  public BackupHost(
+      EngineAccess engine,
+      Supplier<ObjectStores> stores,
+      EncryptionSettings encryption,
+      Scheduler scheduler,
+      Extensions extensions,
+      TableOwners owners) {
+    this.owners = owners;
+    this.calls = new BackupCalls(owners, new Services());
+    this.starter = new TaskGroup(TaskSettings.of("backup-start", scheduler), Ownership.LOCAL);
     this.engine = engine;
     this.encryption = encryption;
     this.stores = stores;
@@ -82,6 +116,35 @@ public final class BackupHost implements AutoCloseable {
     }
     // The delay keeps the probe out of the server's start time.
     scheduler.schedule(probes::start, PROBE_MILLIS);
+    if (owners.isCluster()) {
+      calls.listen();
+      engine.catalog().listen(this::startIfSubscribed);
+    }
+  }
+
+  /** Any node of a cluster may come to own a table. */
+  private void startIfSubscribed(TableDescriptor table) {
+    if (service == null && !table.derived().subscriptions().isEmpty()) {
+      starter.ensure(
+          "service",
+          _ ->
+              () -> {
+                service();
+                return Task.DONE;
+              });
+    }
+  }
+
+  private final class Services implements BackupCalls.Local {
+    @Override
+    public LeaderServices leader() throws IOException {
+      return service().archiver().services();
+    }
+
+    @Override
+    public OwnerServices owner() {
+      return service().ownerServices();
+    }
   }
 
   /** Starts the service if a leader finds that the database has used it. */
@@ -117,7 +180,11 @@ public final class BackupHost implements AutoCloseable {
     if (present == null) {
       present =
           new BackupService(
-              engine, new ArchiveEncryption(engine, stores.get(), encryption), extensions);
+              engine,
+              new ArchiveEncryption(engine, stores.get(), encryption),
+              extensions,
+              owners,
+              calls);
       present.start();
       service = present;
     }
@@ -132,6 +199,7 @@ public final class BackupHost implements AutoCloseable {
   @Override
   public void close() {
     probes.close();
+    starter.close();
     synchronized (this) {
       closed = true;
     }

@@ -9,16 +9,21 @@ import dev.partita.backup.job.Job;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Records;
+import dev.partita.backup.owner.BackupCalls;
+import dev.partita.backup.owner.OwnerServices;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.MetadataLeadership;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwners;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -26,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Archives and jobs. Any node can read them; the metadata leader changes and runs them. */
+/** Archives and jobs. Any node can read them; the metadata leader admits them. */
 public final class BackupService {
   /** Kind and key of the record that makes a new leader start this service. */
   static final String USED = "backups-used";
@@ -50,6 +55,9 @@ public final class BackupService {
   private final ReentrantLock admission = new ReentrantLock();
   private final ThreadScheduler supervisor = new ThreadScheduler("backup", 1);
   private final TaskRunner<LeaderWork> runner;
+  private final TableOwners owners;
+  private final BackupCalls calls;
+  private final OwnerWork owned;
   private final ThreadPoolExecutor requests =
       new ThreadPoolExecutor(
           REQUEST_THREADS,
@@ -60,7 +68,14 @@ public final class BackupService {
           Thread.ofPlatform().daemon().name("backup-request-", 0).factory());
   private volatile boolean marked;
 
-  BackupService(EngineAccess engine, ArchiveEncryption stores, BackupHost.Extensions extensions) {
+  BackupService(
+      EngineAccess engine,
+      ArchiveEncryption stores,
+      BackupHost.Extensions extensions,
+      TableOwners owners,
+      BackupCalls calls) {
+    this.owners = owners;
+    this.calls = calls;
     this.engine = engine;
     this.stores = stores;
     this.archives =
@@ -71,12 +86,16 @@ public final class BackupService {
         new TaskRunner<>(
             TaskSettings.of("backup", supervisor).interrupting(),
             engine.catalog().taskOwner(),
-            (leadership, _) -> new LeaderWork(this, extensions, leadership));
+            (leadership, _) -> new LeaderWork(this, extensions, leadership, owners, calls));
+    this.owned = new OwnerWork(this, extensions, owners, calls);
   }
 
   void start() {
     stores.start();
     runner.start();
+    if (owners.isCluster()) {
+      owned.start();
+    }
   }
 
   /** The work of the present leadership. Waits while the runner is still starting it. */
@@ -99,10 +118,23 @@ public final class BackupService {
   }
 
   private void wakeArchive(String id) {
+    TableDescriptor table = engine.subscribedTo(id);
     LeaderWork present = runner.current();
-    if (present != null) {
+    if (table != null && owners.home(table.name()) != TableOwners.METADATA_GROUP) {
+      calls.wake(table.name(), id);
+    } else if (present != null) {
       present.archiver.wake(id);
     }
+  }
+
+  OwnerServices ownerServices() {
+    return owned;
+  }
+
+  /** How many jobs run on this node, or wait for one of its threads. */
+  public int jobsHere() {
+    LeaderWork present = runner.current();
+    return owned.jobs.size() + (present == null ? 0 : present.jobs.pool().size());
   }
 
   /** Checks the data format and the object store. Call it before storing a new job or archive. */
@@ -180,15 +212,19 @@ public final class BackupService {
     return leader().jobs;
   }
 
-  /** The writer of archives; only on the metadata leader. */
+  /** Starts and deletes archives; only on the metadata leader. */
   public Archiver archiver() throws IOException {
     return leader().archiver;
   }
 
-  /** The age of each table's latest restorable time; empty unless this node is the leader. */
+  /** The age of the latest restorable time of each table that this node owns. */
   public Map<String, Long> recoveryLagMillis() {
     LeaderWork present = runner.current();
-    return present == null ? Map.of() : present.archiver.recoveryLagMillis();
+    Map<String, Long> lags = new TreeMap<>(owned.archives.recoveryLagMillis());
+    if (present != null) {
+      lags.putAll(present.archiver.recoveryLagMillis());
+    }
+    return lags;
   }
 
   /** Counts the recovery gaps and failed backups that this node has detected. */
@@ -208,6 +244,7 @@ public final class BackupService {
   void close() {
     requests.shutdownNow();
     runner.close();
+    owned.close();
     supervisor.close();
     stores.close();
   }

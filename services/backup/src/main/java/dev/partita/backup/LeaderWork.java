@@ -5,9 +5,12 @@ import dev.partita.backup.disaster.DatabaseRecorder;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Workers;
+import dev.partita.backup.owner.OwnerServices;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
+import dev.partita.engine.owner.TableOwners;
+import dev.partita.engine.owner.TableOwnership;
 import dev.partita.engine.task.Task;
 import java.io.IOException;
 
@@ -24,21 +27,29 @@ final class LeaderWork implements Task {
   final Archiver archiver;
   private final BackupService service;
   private final BackupHost.Extensions extensions;
+  private final TableOwners owners;
   private final Workers subscribers;
   private boolean resumed;
   private long reviewedMillis;
 
   LeaderWork(
-      BackupService service, BackupHost.Extensions extensions, MetadataLeadership leadership) {
-    int threads =
-        Math.clamp(
-            Math.round((double) Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_THREAD), 1, 8);
+      BackupService service,
+      BackupHost.Extensions extensions,
+      MetadataLeadership leadership,
+      TableOwners owners,
+      OwnerServices calls) {
+    int threads = threads();
+    this.owners = owners;
     this.service = service;
     this.extensions = extensions;
     this.leadership = leadership;
     this.jobs =
         new Jobs(
-            service.engine().systemTable(), leadership, threads, service.failedJobs()::increment);
+            service.engine().systemTable(),
+            leadership,
+            threads,
+            service.failedJobs()::increment,
+            owners.isCluster() ? dispatcher(owners, calls) : null);
     this.archiver =
         new Archiver(
             service.engine(),
@@ -48,8 +59,24 @@ final class LeaderWork implements Task {
             threads,
             service.gaps()::increment,
             new DatabaseRecorder(
-                service.engine(), leadership, service.databases(), extensions.database()));
+                service.engine(), leadership, service.databases(), extensions.database()),
+            new Archiver.Owners(owners, calls));
     this.subscribers = new Workers("subscriber", threads, leadership);
+  }
+
+  static int threads() {
+    return Math.clamp(
+        Math.round((double) Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_THREAD), 1, 8);
+  }
+
+  private static Jobs.Dispatcher dispatcher(TableOwners owners, OwnerServices calls) {
+    return (kind, id, tableName) -> {
+      boolean isElsewhere = owners.home(tableName) != TableOwners.METADATA_GROUP;
+      if (isElsewhere) {
+        calls.run(tableName, kind, id);
+      }
+      return isElsewhere;
+    };
   }
 
   /** Jobs start before the archiver, which must not delete the files that they read. */
@@ -70,10 +97,16 @@ final class LeaderWork implements Task {
   @Override
   public long step() throws IOException {
     resumeOnce();
+    archiver.cancelDeposed();
+    subscribers.cancelDeposed();
     for (TableDescriptor table : service.engine().catalog().tables().values()) {
-      if (!table.derived().subscriptions().isEmpty()) {
+      TableOwnership ownership =
+          table.derived().subscriptions().isEmpty()
+              ? null
+              : owners.asMetadataLeader(leadership, table.name());
+      if (ownership != null) {
         archiver.follow(table);
-        extensions.follow(service, table, subscribers);
+        extensions.follow(service, table, subscribers, ownership);
       }
       TableLoad load = table.derived().load();
       if (load != null && !jobs.isRunning(load.jobId())) {

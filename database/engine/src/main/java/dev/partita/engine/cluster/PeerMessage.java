@@ -29,7 +29,10 @@ public enum PeerMessage {
   ADMIN_COMMAND(50),
   LOAD_REPORT(51),
   SPLIT_KEY(52),
-  DISK_NOTICE(67);
+  DISK_NOTICE(67),
+  TABLE_OWNER(70),
+  BACKUP_OWNER(71),
+  SENDER_OWNER(72);
 
   private final int kind;
 

@@ -50,6 +50,13 @@ public final class TableFeed {
   private final int tableId;
   private final String name;
   private final Duration patience;
+  private final @Nullable Editor editor;
+
+  /** Edits the subscriptions of a table from a node that may not lead the metadata group. */
+  public interface Editor {
+    /** Stores the result of {@code edit}, which it may call more than once. */
+    void edit(TableFeed feed, Consumer<List<Subscription>> edit) throws IOException;
+  }
 
   public TableFeed(
       TableCatalog catalog, Groups groups, ControlPlane controlPlane, TableDescriptor table) {
@@ -69,6 +76,22 @@ public final class TableFeed {
     this.controlPlane = controlPlane;
     this.tableId = table.tableId();
     this.name = table.name();
+    this.editor = null;
+  }
+
+  private TableFeed(TableFeed feed, Editor editor) {
+    this.patience = feed.patience;
+    this.catalog = feed.catalog;
+    this.groups = feed.groups;
+    this.controlPlane = feed.controlPlane;
+    this.tableId = feed.tableId;
+    this.name = feed.name;
+    this.editor = editor;
+  }
+
+  /** The same feed, whose subscriptions are edited by {@code other}. */
+  public TableFeed editedBy(Editor other) {
+    return new TableFeed(this, other);
   }
 
   /** Rejects the request while the cluster may still contain nodes without the feed. */
@@ -127,9 +150,13 @@ public final class TableFeed {
     return new ApiException(new ApiError(ErrorType.TABLE_NOT_FOUND, "Table not found: " + name));
   }
 
-  /** Edits the subscriptions atomically. Works only on the metadata leader. */
+  /** Edits the subscriptions atomically. Without an {@link Editor}, only on the metadata leader. */
   public void edit(Consumer<List<Subscription>> edit) throws IOException {
     checkFormat(catalog);
+    if (editor != null) {
+      editor.edit(this, edit);
+      return;
+    }
     Blocking.change(
         controlPlane,
         name,

@@ -214,6 +214,16 @@ public final class ReplicationGroup implements Group {
     return !leader.leadership.isOver();
   }
 
+  /** The present leadership, or the last one. */
+  public Leadership leadership() {
+    return leader.leadership;
+  }
+
+  /** Whether no other replica can have become the leader before this call. May wait. */
+  public boolean awaitLease() {
+    return parts.log().awaitLease();
+  }
+
   /** The node that leads if this replica does not; null if it is not known. */
   public @Nullable String leaderHint() {
     return leaderHint;

@@ -22,8 +22,8 @@ public interface Ownership {
       };
 
   /**
-   * The fencing token: greater than the epoch of every earlier owner of the task. A receiver that
-   * keeps the highest epoch it has seen can reject the late requests of a deposed owner.
+   * The fencing token: greater than the epoch of every earlier leader of the same group. A receiver
+   * that keeps the highest epoch it has seen can reject the late requests of a deposed owner.
    */
   long epoch();
 

@@ -18,12 +18,14 @@ public final class TaskGroup implements AutoCloseable {
     T create(TaskContext context) throws IOException;
   }
 
+  private record Successor(Ownership ownership, Factory<Task> factory) {}
+
   private final TaskSettings settings;
   private final Ownership ownership;
   private final Map<String, TaskLoop<Task>> loops = new LinkedHashMap<>();
 
   /** Tasks that wait for the end of a stopped one with the same key. */
-  private final Map<String, Factory<Task>> successors = new LinkedHashMap<>();
+  private final Map<String, Successor> successors = new LinkedHashMap<>();
 
   private volatile boolean isStopped;
 
@@ -37,26 +39,31 @@ public final class TaskGroup implements AutoCloseable {
   }
 
   /** Starts a task, unless one with this key exists or the group is over. */
-  public synchronized void ensure(String key, Factory<Task> factory) {
-    if (isOver()) {
+  public void ensure(String key, Factory<Task> factory) {
+    ensure(key, ownership, factory);
+  }
+
+  /** The same for a task with a narrower ownership; see {@link #cancelDeposed}. */
+  public synchronized void ensure(String key, Ownership own, Factory<Task> factory) {
+    if (isOver() || own.isOver()) {
       return;
     }
     TaskLoop<Task> existing = loops.get(key);
     if (existing == null) {
-      TaskLoop<Task> loop =
-          new TaskLoop<>(settings.forKey(key), ownership, factory, () -> ended(key));
+      TaskLoop<Task> loop = new TaskLoop<>(settings.forKey(key), own, factory, () -> ended(key));
       loops.put(key, loop);
       loop.start();
     } else if (existing.isOver()) {
-      successors.putIfAbsent(key, factory);
+      existing.stop();
+      successors.put(key, new Successor(own, factory));
     }
   }
 
   private synchronized void ended(String key) {
     loops.remove(key);
-    Factory<Task> successor = successors.remove(key);
+    Successor successor = successors.remove(key);
     if (successor != null) {
-      ensure(key, successor);
+      ensure(key, successor.ownership, successor.factory);
     }
   }
 
@@ -82,6 +89,16 @@ public final class TaskGroup implements AutoCloseable {
         loop.stop();
       }
     });
+  }
+
+  /** Stops the tasks whose ownership is over, without waiting for their next step. */
+  public synchronized void cancelDeposed() {
+    loops.values().stream().filter(TaskLoop::isOver).toList().forEach(TaskLoop::stop);
+  }
+
+  /** How many tasks have not ended. */
+  public synchronized int size() {
+    return loops.size();
   }
 
   /** Whether the group has been closed, its parent has stopped, or the ownership is over. */

@@ -54,6 +54,27 @@ class TaskGroupTest {
   }
 
   @Test
+  void aTaskWithItsOwnOwnershipEndsWithItAndIsReplaced() {
+    AssignedOwner owner = new AssignedOwner();
+    owner.assign(1);
+    group.ensure("a", owner.current(), _ -> () -> Task.IDLE);
+    ensure("b", "b", () -> Task.IDLE);
+    assertAfter(0, "b");
+
+    owner.revoke();
+    ensure("a", "successor", () -> Task.IDLE);
+    assertAfter(0, "successor");
+
+    owner.assign(1);
+    group.ensure("c", owner.current(), _ -> () -> Task.IDLE);
+    assertAfter(0);
+    owner.revoke();
+    group.cancelDeposed();
+    assertAfter(0);
+    assertEquals(2, group.size());
+  }
+
+  @Test
   void tasksAreWokenAndCancelledSeparately() {
     ensure("a", "a", () -> Task.IDLE);
     ensure("b", "b", () -> Task.IDLE);

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Closes the time of a table for an upload, and records when a group is ahead of the clock. */
-record ArchiveClosing(Archiver archiver, TableFeed feed) {
+record ArchiveClosing(OwnedArchives archiver, TableFeed feed) {
   private static final Logger LOGGER = LoggerFactory.getLogger(ArchiveClosing.class);
   private static final int CUT_ATTEMPTS = 10;
   private static final long CUT_PAUSE_MILLIS = 20;

@@ -6,6 +6,7 @@ import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.NotReadyException;
 import dev.partita.backup.job.Workers;
 import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.feed.ChangeReader;
@@ -29,7 +30,7 @@ final class Follower implements Workers.Step {
   private static final long RUN_HEAP_BYTES = 12 << 20;
   private static final int ROW_HEAP_BYTES = 200;
 
-  private final Archiver archiver;
+  private final OwnedArchives archiver;
   private final TableFeed feed;
   private final int tableId;
   private final String id;
@@ -42,13 +43,9 @@ final class Follower implements Workers.Step {
 
   /** The progress of an idle table that waits for a shared upload. */
   private record Offer(
-      IdleProgress progress,
-      long upload,
-      ProgressFile.Entry entry,
-      UnaryOperator<Timeline> closing,
-      long nextMillis) {}
+      ProgressFile.Entry entry, UnaryOperator<Timeline> closing, long nextMillis) {}
 
-  Follower(Archiver archiver, TableFeed feed, int tableId, String id) {
+  Follower(OwnedArchives archiver, TableFeed feed, int tableId, String id) {
     this.archiver = archiver;
     this.feed = feed;
     this.tableId = tableId;
@@ -67,6 +64,8 @@ final class Follower implements Workers.Step {
       if (manifest != null && manifest.state() == Manifest.State.OPEN) {
         return follow(table, subscription, manifest);
       }
+    } catch (NotReadyException starting) {
+      return SEALING_MILLIS; // The request wakes this task when it ends.
     } catch (FeedBrokenException broken) {
       archiver.interrupt(id, String.valueOf(broken.getMessage()));
     }
@@ -95,7 +94,7 @@ final class Follower implements Workers.Step {
 
   private long follow(TableDescriptor table, Subscription subscription, Manifest manifest)
       throws IOException {
-    isUrgent = archiver.takeUrgency(id);
+    isUrgent = archiver.workers().takeUrgency(id);
     Offer waiting = offer;
     offer = null;
     if (waiting != null && !isUrgent) {
@@ -128,13 +127,13 @@ final class Follower implements Workers.Step {
 
   /** The latest restorable time advances only after the store has it. */
   private long publish(Offer waiting) throws IOException {
-    long waitMillis = waiting.progress.publish(waiting.upload);
+    long waitMillis = archiver.leader().publish(id, waiting.entry);
     if (waitMillis > 0) {
       offer = waiting;
       return waitMillis;
     }
     archiver.observe(tableId, archiver.writer(id).advance(waiting.entry, waiting.closing));
-    return Math.max(0, waiting.nextMillis - archiver.monotonicMillis());
+    return Math.max(0, waiting.nextMillis - archiver.workers().monotonicMillis());
   }
 
   private Manifest upload(Manifest manifest) throws IOException {
@@ -175,11 +174,10 @@ final class Follower implements Workers.Step {
       // Closing may have recorded a skew.
       Manifest present = Objects.requireNonNullElse(archiver.archives().own(id), manifest);
       ProgressFile.Entry entry = writer.progressTo(change.apply(present));
-      IdleProgress progress = entry == null ? null : archiver.progress(present);
-      if (entry != null && progress != null) {
+      if (entry != null && IdleProgress.covers(present, archiver.catalog())) {
         reader.confirm();
-        long nextMillis = archiver.monotonicMillis() + INTERVAL_MILLIS;
-        offer = new Offer(progress, progress.offer(id, entry), entry, closing, nextMillis);
+        long nextMillis = archiver.workers().monotonicMillis() + INTERVAL_MILLIS;
+        offer = new Offer(entry, closing, nextMillis);
         return present;
       }
     }

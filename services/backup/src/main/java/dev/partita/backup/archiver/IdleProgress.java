@@ -1,12 +1,15 @@
 package dev.partita.backup.archiver;
 
 import dev.partita.backup.archive.ArchiveFiles;
+import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.engine.metadata.TableCatalog;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +22,7 @@ final class IdleProgress {
   private final ProgressFile file;
   private final LongSupplier monotonicMillis;
   private final Map<String, ProgressFile.Entry> entries = new HashMap<>();
+  private final Set<String> pending = new HashSet<>();
   private long uploads;
   private long dueMillis;
 
@@ -37,10 +41,19 @@ final class IdleProgress {
     }
   }
 
-  /** Adds an entry to the next upload, and returns the number of that upload. */
+  /** Whether an archive may report here that its table is idle, instead of uploading manifests. */
+  static boolean covers(Manifest manifest, TableCatalog catalog) {
+    return manifest.table().details() != null
+        && manifest.kind() != Manifest.Kind.USER
+        && catalog.format() >= ProgressFile.FORMAT;
+  }
+
+  /** Adds an entry unless it is there, and returns the number of the first upload that has it. */
   synchronized long offer(String id, ProgressFile.Entry entry) {
-    entries.put(id, entry);
-    return uploads + 1;
+    if (!entry.equals(entries.put(id, entry))) {
+      pending.add(id);
+    }
+    return pending.contains(id) ? uploads + 1 : uploads;
   }
 
   /** Performs an upload if it is due. Returns 0 once it is stored, else the time to wait. */
@@ -51,6 +64,7 @@ final class IdleProgress {
         return waitMillis;
       }
       file.write(entries);
+      pending.clear();
       uploads++;
       dueMillis = monotonicMillis.getAsLong() + UPLOAD_INTERVAL_MILLIS;
     }
@@ -60,6 +74,7 @@ final class IdleProgress {
   /** Drops the entry of a deleted archive. It uploads nothing, so it works on a full store. */
   synchronized void remove(String id) throws IOException {
     entries.remove(id);
+    pending.remove(id);
     if (entries.isEmpty()) {
       file.write(entries);
     }

@@ -39,9 +39,8 @@ final class Maintenance implements Workers.Step {
   /** A merge overtakes one that is this many times larger. */
   private static final int OVERTAKING_RATIO = 4;
 
-  private final Archiver archiver;
+  private final OwnedArchives archiver;
   private final String id;
-  private final Workers.Step saveDatabase;
 
   /** The merges in progress; a later, smaller one runs first. */
   private final Deque<Merge> merges = new ArrayDeque<>();
@@ -54,24 +53,23 @@ final class Maintenance implements Workers.Step {
   private long sweptMillis;
   private List<Run> sweptChanges = List.of();
 
-  Maintenance(Archiver archiver, String id) {
+  Maintenance(OwnedArchives archiver, String id) {
     this.archiver = archiver;
     this.id = id;
-    this.saveDatabase = archiver.saveDatabase();
   }
 
   @Override
   public long run() throws IOException {
     Manifest manifest = archiver.archives().own(id);
     if (manifest == null) {
-      archiver.release(id);
+      archiver.workers().release(id);
       return Workers.DONE;
     }
     if (manifest.state() == Manifest.State.DELETED || archiver.retention().isExpired(manifest)) {
       if (archiver.isPinned(id)) {
         return PINNED_MILLIS;
       }
-      archiver.purge(id);
+      archiver.workers().purge(id);
       return 0;
     }
     ArchiveWriter writer = archiver.writer(id);
@@ -132,7 +130,8 @@ final class Maintenance implements Workers.Step {
 
   private long sweepIntervalMillis(Timeline timeline) {
     return timeline.changes().equals(sweptChanges)
-        ? Math.max(SWEEP_INTERVAL_MILLIS, IDLE_SWEEP_MILLIS * archiver.tablesWithRecovery())
+        ? Math.max(
+            SWEEP_INTERVAL_MILLIS, IDLE_SWEEP_MILLIS * archiver.workers().tablesWithRecovery())
         : SWEEP_INTERVAL_MILLIS;
   }
 
@@ -223,12 +222,12 @@ final class Maintenance implements Workers.Step {
     }
     if (scan == null) {
       // No archive becomes restorable without the settings that the database had at its start.
-      saveDatabase.run();
+      archiver.leader().saveDatabase();
       scan = new BaseScan(writer, feed, manifest.timeline());
     }
     if (scan.advance()) {
       scan = null;
-      archiver.wake(id);
+      archiver.workers().wake(id);
     }
     return true;
   }

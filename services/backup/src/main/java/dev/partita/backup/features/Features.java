@@ -20,6 +20,7 @@ import dev.partita.backup.transfer.bulk.BulkOperations;
 import dev.partita.backup.transfer.exports.Exports;
 import dev.partita.backup.transfer.imports.Imports;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwnership;
 import dev.partita.model.api.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,5 +82,16 @@ public final class Features implements BackupHost.Extensions {
   @Override
   public void follow(BackupService service, TableDescriptor table, Workers workers) {
     kinesis.follow(service, table, workers);
+  }
+
+  @Override
+  public void follow(
+      BackupService service, TableDescriptor table, Workers workers, TableOwnership ownership) {
+    kinesis.follow(service, table, workers, ownership);
+  }
+
+  @Override
+  public void standBy(TableDescriptor table, Workers workers) {
+    kinesis.standBy(table, workers);
   }
 }

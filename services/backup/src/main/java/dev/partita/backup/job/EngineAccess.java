@@ -12,6 +12,7 @@ import dev.partita.engine.group.Images;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.table.TableDescriptions;
+import dev.partita.engine.owner.TableOwners;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.system.SystemTable;
@@ -19,6 +20,7 @@ import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.TableStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of the engine that backups use.
@@ -66,6 +68,19 @@ public record EngineAccess(
 
   public TableFeed feed(TableDescriptor table) {
     return new TableFeed(catalog, groups, controlPlane, table);
+  }
+
+  /** Owners as on a single server. */
+  public TableOwners leaderOwnsAll() {
+    return new TableOwners(catalog, groups, controlPlane, null);
+  }
+
+  /** The table that has a subscription; null if none has. */
+  public @Nullable TableDescriptor subscribedTo(String subscription) {
+    return catalog.tables().values().stream()
+        .filter(table -> table.derived().subscription(subscription) != null)
+        .findAny()
+        .orElse(null);
   }
 
   public TableLoads loads() {

@@ -14,4 +14,9 @@ public interface Job {
   default @Nullable String archiveId() {
     return null;
   }
+
+  /** The table whose owner runs it; null if the metadata leader does. */
+  default @Nullable String ownerTable() {
+    return null;
+  }
 }

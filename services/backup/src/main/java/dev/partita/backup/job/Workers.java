@@ -37,6 +37,24 @@ public final class Workers implements AutoCloseable {
     tasks.ensure(key, _ -> step.get()::run);
   }
 
+  /** The same for a task that stops when an ownership ends; see {@link #cancelDeposed}. */
+  public void ensure(String key, Ownership ownership, Supplier<Step> step) {
+    tasks.ensure(key, ownership, _ -> step.get()::run);
+  }
+
+  /** Interrupts the tasks whose ownership is over. */
+  public void cancelDeposed() {
+    tasks.cancelDeposed();
+  }
+
+  boolean contains(String key) {
+    return tasks.contains(key);
+  }
+
+  int size() {
+    return tasks.size();
+  }
+
   /** Runs the next step of a task without its delay, unless the task is backing off. */
   public void wake(String key) {
     tasks.wake(key);

@@ -46,11 +46,15 @@ final class Delivery implements Workers.Step {
   private long progressNanos;
 
   Delivery(
-      KinesisDestinations destinations, EngineAccess engine, TableDescriptor table, String id) {
+      KinesisDestinations destinations,
+      EngineAccess engine,
+      TableFeed feed,
+      int tableId,
+      String id) {
     this.destinations = destinations;
     this.engine = engine;
-    this.feed = engine.feed(table);
-    this.tableId = table.tableId();
+    this.feed = feed;
+    this.tableId = tableId;
     this.id = id;
     this.progressNanos = engine.clock().monotonicNanos();
   }

@@ -4,15 +4,19 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.Workers;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwnership;
 import dev.partita.model.api.Operation;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The Kinesis destinations of a node. The SDK loads on first use. */
 public final class KinesisDestinations implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(KinesisDestinations.class);
   static final String UNCONFIGURED =
       "Kinesis destinations need the server setting kinesis-endpoint (aws or a URL)";
   private final boolean configured;
@@ -22,6 +26,7 @@ public final class KinesisDestinations implements AutoCloseable {
   private final LongAdder skipped = new LongAdder();
   private final LongAdder failures = new LongAdder();
   private @Nullable KinesisProducer producer;
+  private volatile boolean isWarm;
 
   /**
    * @param configured if false, nothing is ever contacted
@@ -43,12 +48,41 @@ public final class KinesisDestinations implements AutoCloseable {
 
   /** Starts the delivery for a table's destination unless it runs. Does not block. */
   public void follow(BackupService service, TableDescriptor table, Workers workers) {
+    TableOwnership ownership = service.engine().leaderOwnsAll().find(table.name());
+    if (ownership != null) {
+      follow(service, table, workers, ownership);
+    }
+  }
+
+  /** The same for as long as this node owns the table. */
+  public void follow(
+      BackupService service, TableDescriptor table, Workers workers, TableOwnership ownership) {
     Destination destination = Destination.of(table.derived().subscriptions());
     if (destination != null) {
+      String id = destination.id();
       workers.ensure(
-          "kinesis " + table.name() + " " + destination.id(),
-          () -> new Delivery(this, service.engine(), table, destination.id()));
+          "kinesis " + table.name() + " " + id,
+          ownership,
+          () -> new Delivery(this, service.engine(), ownership.feed(table), table.tableId(), id));
     }
+  }
+
+  /** Loads the SDK once, which would otherwise delay a takeover by seconds. Does not block. */
+  public void standBy(TableDescriptor table, Workers workers) {
+    Destination destination = isWarm ? null : Destination.of(table.derived().subscriptions());
+    if (destination != null) {
+      isWarm = true;
+      workers.ensure("kinesis client", () -> () -> warmUp(destination.streamArn()));
+    }
+  }
+
+  private long warmUp(String streamArn) {
+    try {
+      var _ = producer().canUse(streamArn);
+    } catch (IOException failed) {
+      LOGGER.warn("This node could not deliver to {}: {}", streamArn, failed.getMessage());
+    }
+    return Workers.DONE;
   }
 
   /** Counts the times that undelivered changes were dropped. */

@@ -1,8 +1,6 @@
 package dev.partita.backup.transfer;
 
 import dev.partita.backup.BackupService;
-import dev.partita.backup.job.Job;
-import dev.partita.backup.job.Jobs;
 import dev.partita.base.Clock;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -15,13 +13,13 @@ public final class TimeSlice {
   private static final long NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
   private static final int WORK_PER_SKIP = 20;
 
-  private final Jobs jobs;
+  private final BackupService service;
   private final Clock clock;
   private final long startNanos;
   private long nanos = NANOS_MIN;
 
   public TimeSlice(BackupService service) throws IOException {
-    jobs = service.jobs();
+    this.service = service;
     clock = service.engine().clock();
     startNanos = clock.monotonicNanos();
   }
@@ -32,6 +30,6 @@ public final class TimeSlice {
   }
 
   public boolean isOver() {
-    return clock.monotonicNanos() - startNanos > nanos && jobs.running(Job.class).size() > 1;
+    return clock.monotonicNanos() - startNanos > nanos && service.jobsHere() > 1;
   }
 }

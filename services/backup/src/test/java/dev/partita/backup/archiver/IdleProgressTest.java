@@ -2,6 +2,7 @@ package dev.partita.backup.archiver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.job.JobIds;
@@ -33,7 +34,8 @@ class IdleProgressTest {
   @Test
   void twoThousandArchivesShareOneRequest() throws IOException {
     IdleProgress progress = new IdleProgress(file, () -> now);
-    assertEquals(0, progress.publish(progress.offer("0", ENTRY)));
+    assertEquals(
+        0, progress.publish(progress.offer("0", new ProgressFile.Entry("older", 0, null))));
     store.requests.clear();
     long[] uploads = new long[2_000];
     for (int table = 0; table < uploads.length; table++) {
@@ -47,6 +49,16 @@ class IdleProgressTest {
     }
     assertEquals(List.of("PUT progress/database"), List.copyOf(store.requests));
     assertEquals(2_000, file.read().size());
+  }
+
+  @Test
+  void anEntryThatIsOfferedAgainKeepsItsUpload() throws IOException {
+    IdleProgress progress = new IdleProgress(file, () -> now);
+    assertEquals(0, progress.publish(progress.offer("stored", ENTRY)));
+    assertTrue(progress.publish(progress.offer("waiting", ENTRY)) > 0);
+
+    assertEquals(0, progress.publish(progress.offer("stored", ENTRY)));
+    assertTrue(progress.publish(progress.offer("waiting", ENTRY)) > 0);
   }
 
   @Test

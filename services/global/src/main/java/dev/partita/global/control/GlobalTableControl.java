@@ -57,7 +57,7 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
 
   private GlobalTableControl(ControlHost host, ReplicationProgress progress) {
     this.host = host;
-    this.local = new LocalReplicas(host);
+    this.local = new LocalReplicas(host, progress);
     this.coordination = new Coordination(host, local);
     this.actions = new ReplicaActions(host, local, coordination);
     this.reconciler = new Reconciler(host, local, coordination, progress, reconciling);

@@ -8,6 +8,7 @@ import dev.partita.engine.metadata.GlobalTable;
 import dev.partita.engine.metadata.Member;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.global.replication.ReplicationProgress;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
@@ -29,9 +30,11 @@ final class LocalReplicas {
   private static final Logger LOGGER = LoggerFactory.getLogger(LocalReplicas.class);
 
   private final ControlHost host;
+  private final ReplicationProgress progress;
   private final DesiredTables desired;
 
-  LocalReplicas(ControlHost host) {
+  LocalReplicas(ControlHost host, ReplicationProgress progress) {
+    this.progress = progress;
     this.host = host;
     this.desired = new DesiredTables(host);
   }
@@ -102,6 +105,7 @@ final class LocalReplicas {
   void stop(TableDescriptor table) throws IOException {
     ReplicationRecord record = recordOf(host.catalog().find(table.name()), table);
     if (record != null && record.needsStop()) {
+      progress.announce(table.tableId());
       long time = cut(table);
       editRecord(table, own -> own.stoppedAt(time));
     }

@@ -2,10 +2,11 @@ package dev.partita.global.replication;
 
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
+import java.util.Comparator;
 
 /**
- * Replication of one table from this region to another. Counts start at zero when a node becomes
- * the metadata leader.
+ * Replication of one table from this region to another. Counts start at zero when a node takes over
+ * the table.
  *
  * @param region the receiving region
  * @param lagMillis age of the oldest write that is known to be undelivered; 0 if there is none
@@ -27,6 +28,9 @@ public record ReplicaStatus(
     long resyncs,
     long heldBackItems,
     String error) {
+
+  static final Comparator<ReplicaStatus> ORDER =
+      Comparator.comparing(ReplicaStatus::table).thenComparing(ReplicaStatus::region);
 
   /** What the sender is doing. The names are sent between nodes. */
   public enum State {

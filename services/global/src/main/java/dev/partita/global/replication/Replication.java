@@ -2,6 +2,7 @@ package dev.partita.global.replication;
 
 import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwners;
 import dev.partita.global.link.RegionLinks;
 import java.io.IOException;
 import java.util.List;
@@ -18,9 +19,9 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
   private final Inbox inbox;
   private final TombstoneFloors tombstones;
 
-  private Replication(ReplicationHost host) {
+  private Replication(ReplicationHost host, TableOwners owners) {
     this.host = host;
-    this.senders = new Senders(host, threads);
+    this.senders = new Senders(host, threads, owners);
     this.reports = senders.reports();
     this.inbox = new Inbox(host, reports);
     this.tombstones = new TombstoneFloors(host, reports, threads);
@@ -28,7 +29,12 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
 
   /** Starts to receive, and to send whenever this node is the metadata leader. */
   public static Replication start(ReplicationHost host) {
-    Replication replication = new Replication(host);
+    return start(host, host.leaderOwnsAll());
+  }
+
+  /** Starts to receive, and to send the tables that this node owns. */
+  public static Replication start(ReplicationHost host, TableOwners owners) {
+    Replication replication = new Replication(host, owners);
     replication.reports.listen();
     replication.inbox.listen();
     replication.senders.start();
@@ -58,9 +64,22 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
     if (table == null || roster == null) {
       return table != null;
     }
-    Progress progress = senders.progress(table, roster, /* isUrgent= */ true);
-    return roster.others().stream()
-        .allMatch(each -> each.isDeleting() || progress.to(each.number()).delivered() >= time);
+    try {
+      Progress progress = reports.owners().progress(table, roster, /* isUrgent= */ true);
+      return roster.others().stream()
+          .allMatch(each -> each.isDeleting() || progress.to(each.number()).delivered() >= time);
+    } catch (IOException unavailable) {
+      return false; // The status of the senders names the cause.
+    }
+  }
+
+  @Override
+  public void announce(int tableId) throws IOException {
+    TableDescriptor table = host.catalog().find(tableId);
+    Roster roster = Roster.of(table);
+    if (table != null && roster != null) {
+      var _ = reports.owners().progress(table, roster, /* isUrgent= */ false);
+    }
   }
 
   /** The links to the other regions. */
@@ -68,7 +87,7 @@ public final class Replication implements ReplicationProgress, AutoCloseable {
     return host.links();
   }
 
-  /** The senders that run on this node; empty unless it is the metadata leader. */
+  /** The senders that run on this node. */
   public List<ReplicaStatus> localStatuses() {
     return senders.statuses();
   }

@@ -8,6 +8,7 @@ import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwners;
 import dev.partita.global.link.RegionLinks;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,10 @@ public record ReplicationHost(
 
   TableFeed feed(TableDescriptor table) {
     return new TableFeed(catalog, groups, controlPlane, table);
+  }
+
+  TableOwners leaderOwnsAll() {
+    return new TableOwners(catalog, groups, controlPlane, null);
   }
 
   /** Monotonic time; only differences are meaningful. */

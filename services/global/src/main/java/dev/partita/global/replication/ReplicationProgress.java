@@ -1,8 +1,10 @@
 package dev.partita.global.replication;
 
+import java.io.IOException;
+
 /**
- * What the control plane asks before it completes a change of members. The methods do not block and
- * are meant to be polled on the metadata leader.
+ * What the control plane asks before it completes a change of members. The methods are meant to be
+ * polled on the metadata leader, and may wait briefly for the node that sends a table.
  */
 public interface ReplicationProgress {
   /**
@@ -17,4 +19,7 @@ public interface ReplicationProgress {
    * @param time a group time, such as the result of {@code TableFeed.cut()}
    */
   boolean isDelivered(int tableId, long time);
+
+  /** Returns once the senders of a table know its present members and their states. */
+  default void announce(int tableId) throws IOException {}
 }

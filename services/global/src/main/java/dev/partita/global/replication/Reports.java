@@ -13,10 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 
 /**
- * Fetches what only a metadata leader knows, that of this region or of another: the progress and
- * status of its senders. Never blocks.
+ * Fetches the progress and status of senders through a metadata leader, that of this region or of
+ * another. Never blocks.
  */
 final class Reports {
   /** Set in a {@link Messages#PROGRESS} request whose sender waits for progress. */
@@ -29,18 +31,20 @@ final class Reports {
   private static final int KIND = PeerMessage.REPLICATION_REPORT.kind();
   private static final int STATUS_BYTES_MAX = 8 << 20;
   private static final int TIMEOUT_MILLIS = 5_000;
+  private static final int THREADS_MAX = 1_024;
 
   private final ReplicationHost host;
-  private final Senders senders;
+  private final OwnerReports owners;
+  private final Semaphore threads = new Semaphore(THREADS_MAX);
   private final LeaderCall leader;
 
-  Reports(ReplicationHost host, Senders senders) {
-    this(host, senders, new LeaderCall(host.catalog(), host.transport()));
+  Reports(ReplicationHost host, OwnerReports owners) {
+    this(host, owners, new LeaderCall(host.catalog(), host.transport()));
   }
 
-  Reports(ReplicationHost host, Senders senders, LeaderCall leader) {
+  Reports(ReplicationHost host, OwnerReports owners, LeaderCall leader) {
     this.host = host;
-    this.senders = senders;
+    this.owners = owners;
     this.leader = leader;
   }
 
@@ -48,25 +52,53 @@ final class Reports {
   void listen() {
     Transport transport = host.transport();
     if (transport != null) {
-      transport.receive(KIND, (_, request, responder) -> responder.answer(answer(request.body())));
+      transport.receive(KIND, (_, request, responder) -> answer(request.body(), responder::answer));
+      owners.listen();
+    }
+  }
+
+  /** Asks the owners of tables directly, and blocks. For the metadata leader. */
+  OwnerReports owners() {
+    return owners;
+  }
+
+  private void answer(byte[] body, Consumer<byte[]> end) {
+    if (!owners.mayBlock()) {
+      end.accept(answer(body));
+    } else if (threads.tryAcquire()) {
+      Thread.startVirtualThread(() -> {
+        byte[] answer = answer(body);
+        threads.release();
+        end.accept(answer);
+      });
+    } else {
+      end.accept(Messages.refusal(new IOException("the metadata leader is too busy")));
     }
   }
 
   private byte[] answer(byte[] body) {
-    if (!host.catalog().isLed()) {
-      return Messages.refusal(new IOException("the metadata leader has changed"));
+    try {
+      return report(FieldReader.ofRecord(body)).toRecord();
+    } catch (IOException | RuntimeException failure) {
+      return Messages.refusal(failure);
     }
-    FieldReader request = FieldReader.ofRecord(body);
+  }
+
+  private FieldWriter report(FieldReader request) throws IOException {
+    if (!host.catalog().isLed()) {
+      throw new IOException("the metadata leader has changed");
+    }
     if (!request.has(TABLE_ID)) {
       FieldWriter response = new FieldWriter();
-      senders.statuses().forEach(status -> response.nested(STATUS, status.encode()));
-      return response.toRecord();
+      owners.statuses().forEach(status -> response.nested(STATUS, status.encode()));
+      return response;
     }
     TableDescriptor table = host.catalog().find((int) request.integer(TABLE_ID, 0));
     Roster roster = Roster.of(table);
-    return table == null || roster == null
-        ? Messages.refusal(new IOException("the table has no replicas"))
-        : senders.progress(table, roster, request.integer(URGENT, 0) == 1).encode().toRecord();
+    if (table == null || roster == null) {
+      throw new IOException("the table has no replicas");
+    }
+    return owners.progress(table, roster, request.integer(URGENT, 0) == 1).encode();
   }
 
   private CompletableFuture<FieldReader> askLeader(FieldWriter request, int responseBytesMax) {
@@ -75,7 +107,7 @@ final class Reports {
     CompletableFuture<CallResult<byte[]>> called = new CompletableFuture<>();
     leader.once(
         new LeaderRequest<byte[]>(
-            end -> end.accept(new CallResult.Answered<>(answer(body))),
+            end -> answer(body, answer -> end.accept(new CallResult.Answered<>(answer))),
             () -> new Transport.Request(KIND, body, responseBytesMax, TIMEOUT_MILLIS),
             CallResult.Answered::new),
         called::complete);

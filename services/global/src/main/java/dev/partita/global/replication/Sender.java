@@ -8,6 +8,7 @@ import dev.partita.engine.feed.OutgoingWrites;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.feed.TableReplica;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwnership;
 import dev.partita.global.replication.ReplicaStatus.State;
 import java.io.IOException;
 import java.util.List;
@@ -39,6 +40,7 @@ final class Sender implements Runnable {
   private record Delivered(int departures, long time) {}
 
   private final ReplicationHost host;
+  private final TableOwnership ownership;
   private final TableFeed feed;
   private final TableReplica replica;
   private final Subscriber subscriber;
@@ -48,6 +50,7 @@ final class Sender implements Runnable {
   private volatile Delivered delivered = new Delivered(0, 0);
   private volatile long hurriedUntil = Long.MIN_VALUE;
   private volatile @Nullable ChangeWatch watching;
+  private boolean isConfirmed;
   private long closedAt;
   private long confirmedAt;
   private long measuredAt;
@@ -58,13 +61,15 @@ final class Sender implements Runnable {
 
   Sender(
       ReplicationHost host,
+      TableOwnership ownership,
       Reports reports,
       Semaphore budget,
       TableDescriptor table,
       String globalId,
       Roster.Member receiver) {
     this.host = host;
-    this.feed = host.feed(table);
+    this.ownership = ownership;
+    this.feed = ownership.feed(table);
     this.replica = new TableReplica(feed);
     this.budget = budget;
     this.figures = new SenderFigures(host, table.name(), receiver.region());
@@ -123,6 +128,11 @@ final class Sender implements Runnable {
    * withheld writes may have become due.
    */
   private void follow() throws IOException {
+    if (!isConfirmed) {
+      // A new owner must know all that its predecessor was told, such as a disassociation.
+      ownership.confirm();
+      isConfirmed = true;
+    }
     String subscription = subscriber.subscribe().id();
     OutgoingWrites changes = replica.changes(subscription);
     subscriber.opened(changes.since());
@@ -203,7 +213,8 @@ final class Sender implements Runnable {
     if (page == null) {
       return null;
     }
-    // Read after the page: a stop that is not visible yet will be later than these writes.
+    // Read after the page: a stop that the owner has not heard of will be later than these writes.
+    ownership.checkLease();
     long stop = Math.min(withheldAfter, subscriber.roster().stop());
     List<VersionedWrite> writes =
         page.writes().stream().filter(write -> write.version().time() <= stop).toList();

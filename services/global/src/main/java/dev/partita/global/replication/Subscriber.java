@@ -6,6 +6,7 @@ import dev.partita.engine.feed.TableFeed;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,7 @@ final class Subscriber {
   SenderState subscribe() throws IOException {
     Roster roster = roster();
     SenderState present = SenderState.find(feed.table(), globalId, member);
+    state = present;
     String reason = damage;
     if (present == null || reason != null) {
       Roster.Member receiver = Objects.requireNonNull(roster.member(member));
@@ -83,8 +85,6 @@ final class Subscriber {
           new SenderState(
               present.id(), globalId, member, roster.departures(), present.since(), ""));
       figures.resyncing("a member has left, and its last writes may have reached only this one");
-    } else {
-      state = present;
     }
     return state();
   }
@@ -102,11 +102,17 @@ final class Subscriber {
     }
   }
 
-  /** Replaces the stored state, and drops the subscriptions of members that have left. */
+  /**
+   * Replaces the stored state, and drops the subscriptions of members that have left. Fails if
+   * another owner of the table has changed the state since it was read.
+   */
   void store(SenderState next) throws IOException {
+    SenderState expected = state;
+    AtomicBoolean isCurrent = new AtomicBoolean();
     feed.edit(all -> {
       Roster roster = rosterIfMember();
-      if (roster != null) {
+      isCurrent.set(Objects.equals(expected, SenderState.find(feed.table(), globalId, member)));
+      if (roster != null && isCurrent.get()) {
         all.removeIf(each -> {
           if (!each.kind().equals(SenderState.KIND)) {
             return false;
@@ -119,6 +125,9 @@ final class Subscriber {
         all.add(next.subscription());
       }
     });
+    if (!isCurrent.get()) {
+      throw new IOException("another node has changed the subscription");
+    }
     state = next;
   }
 }

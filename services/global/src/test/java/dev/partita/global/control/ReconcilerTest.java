@@ -23,7 +23,7 @@ class ReconcilerTest {
   void start() throws Exception {
     replica = new MemoryReplica(Member.Status.CREATING);
     ControlHost host = replica.controlHost();
-    LocalReplicas local = new LocalReplicas(host);
+    LocalReplicas local = new LocalReplicas(host, new NoProgress());
     reconciler =
         new Reconciler(
             host, local, new Coordination(host, local), new NoProgress(), replica.node.scheduler);

@@ -16,7 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +72,48 @@ class GrowthTest {
 
   @Test
   void sixNodesDivideTheWorkOfThree(@TempDir Path directory) throws Exception {
+    underLoad(directory, CAP == 0 ? this::grow : this::growAndCompareRates);
+  }
+
+  @Tag("long")
+  @Test
+  void sixNodesShrinkToThree(@TempDir Path directory) throws Exception {
+    underLoad(
+        directory,
+        writers -> {
+          grow(writers);
+          // Two founders go too, so the metadata group must change its voters.
+          List.of(0, 4, 1).forEach(node -> remove(node, writers));
+          awaitRest(writers);
+          print(operator.command(0, "cluster status"));
+          operator
+              .groups()
+              .values()
+              .forEach(group -> assertEquals(Set.of(2, 3, 5), group.replicas(), group.toString()));
+          assertEquals(FOUNDERS, leadersOf(operator.partitions(TABLE)));
+        });
+  }
+
+  /** Follows the manual. */
+  private void remove(int node, Writers writers) {
+    operator.command(0, "cluster drain node" + node);
+    Patience.await(
+        () -> "node" + node + " is drained: " + operator.groups(),
+        () ->
+            operator.groups().values().stream()
+                .noneMatch(group ->
+                    !group.isLed()
+                        || group.leader() == node
+                        || (group.id() != 0 && group.replicas().contains(node))));
+    operator.avoid(Set.of(node));
+    writers.awaitMore(KEYS);
+    assertEquals(0, cluster.nodes().get(node).terminate());
+    operator.command(0, "cluster remove node" + node);
+    operator.awaitHealthy();
+    print("node" + node + " is removed: " + writers);
+  }
+
+  private void underLoad(Path directory, Consumer<Writers> scenario) throws Exception {
     Map<String, String> settings = new HashMap<>(QuickBalancer.SETTINGS);
     settings.put("PARTITA_BALANCE_MIN_SIZE", "0.1M");
     settings.put("PARTITA_BALANCE_MIN_LOAD", "10");
@@ -81,11 +125,7 @@ class GrowthTest {
       operator.createTable(TABLE, "'BillingMode':'PAY_PER_REQUEST'");
       try (Writers writers =
           new Writers(operator, TABLE, CLIENTS, KEYS, WRITES_PER_SECOND, ITEM_BYTES)) {
-        if (CAP == 0) {
-          grow(writers);
-        } else {
-          growAndCompareRates(writers);
-        }
+        scenario.accept(writers);
         writers.verify();
         System.out.println(writers);
       } finally {
@@ -151,7 +191,7 @@ class GrowthTest {
     String state = status.path("Balancer").asText() + " " + status.path("BalancerDetail").asText();
     if (!state.equals(lastState)) {
       lastState = state;
-      System.out.println(Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s: " + state);
+      print(state);
     }
     return status.path("Balancer").asText().equals("BALANCED")
         && status.path("Moves").isEmpty()
@@ -207,6 +247,10 @@ class GrowthTest {
         .map(Group::leader)
         .distinct()
         .count();
+  }
+
+  private void print(String line) {
+    System.out.println(Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s: " + line);
   }
 
   private static void print(String title, List<Share> shares) {

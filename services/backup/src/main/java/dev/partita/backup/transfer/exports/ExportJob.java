@@ -28,6 +28,11 @@ record ExportJob(
     return period.archiveId();
   }
 
+  @Override
+  public String ownerTable() {
+    return state.tableName();
+  }
+
   ExportJob with(JobState newState, Progress newProgress) {
     return new ExportJob(newState, request, period, keys, newProgress);
   }

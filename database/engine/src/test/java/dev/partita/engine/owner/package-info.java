@@ -1,0 +1,2 @@
+/** Tests of the owners of tables. */
+package dev.partita.engine.owner;

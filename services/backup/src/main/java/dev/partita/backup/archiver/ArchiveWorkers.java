@@ -1,0 +1,204 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.archive.ArchiveFiles;
+import dev.partita.backup.archive.Archives;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Recovery;
+import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.job.Workers;
+import dev.partita.backup.owner.LeaderServices;
+import dev.partita.engine.metadata.Subscription;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwnership;
+import dev.partita.engine.task.Ownership;
+import dev.partita.model.api.TableStatus;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the followers and the maintenance of the archives whose tables this node owns. */
+public final class ArchiveWorkers implements AutoCloseable {
+  private record Claim(ArchiveWriter writer, TableOwnership ownership) {}
+
+  /** The latest restorable time of a table, in monotonic time. */
+  private record Restorable(long millis, TableOwnership ownership) {}
+
+  /**
+   * What the workers use.
+   *
+   * @param owners this node's ownership of a table; null if these workers do not serve it
+   * @param isReadHere whether a job that the metadata leader does not run has an archive open
+   */
+  public record Parts(
+      EngineAccess engine,
+      Archives archives,
+      Function<String, @Nullable TableOwnership> owners,
+      LeaderServices leader,
+      Predicate<String> isReadHere,
+      Runnable onGap) {}
+
+  final Parts parts;
+  private final Workers followers;
+  private final Workers maintenance;
+  private final Map<String, Claim> claims = new ConcurrentHashMap<>();
+  private final Map<Integer, Restorable> restorable = new ConcurrentHashMap<>();
+
+  /** Archives for which a caller waits, so their next upload is not batched. */
+  private final Set<String> urgent = ConcurrentHashMap.newKeySet();
+
+  /** Workers that start no step once {@code lifetime} is over. */
+  public ArchiveWorkers(Parts parts, int threads, Ownership lifetime) {
+    this.parts = parts;
+    this.followers = new Workers("archive", threads, lifetime);
+    this.maintenance = new Workers("archive-maintenance", threads, lifetime);
+  }
+
+  /** Follows the subscriptions of a table that are not followed yet. Does not block. */
+  public void follow(TableDescriptor table) {
+    TableOwnership ownership = parts.owners.apply(table.name());
+    if (ownership == null) {
+      return;
+    }
+    for (Subscription subscription : table.derived().subscriptions()) {
+      String id = subscription.id();
+      if (subscription.kind().equals(Recovery.KIND)
+          || subscription.kind().equals(Archiver.BACKUP_KIND)) {
+        followers.ensure(
+            id,
+            ownership,
+            () ->
+                new Follower(
+                    new OwnedArchives(this, ownership),
+                    ownership.feed(table),
+                    table.tableId(),
+                    id));
+        if (table.status() == TableStatus.DELETING) {
+          wake(id);
+        }
+      }
+    }
+  }
+
+  /** Uploads the changes of an archive now, if its table is owned here. Does not block. */
+  public void wake(String tableName, String id) {
+    TableDescriptor table = parts.engine.catalog().find(tableName);
+    if (table != null
+        && table.derived().subscription(id) != null
+        && parts.owners.apply(tableName) != null) {
+      follow(table);
+      wake(id);
+    }
+  }
+
+  void wake(String id) {
+    urgent.add(id);
+    followers.wake(id);
+  }
+
+  boolean takeUrgency(String id) {
+    return urgent.remove(id);
+  }
+
+  /** Starts or wakes the maintenance of an archive, if its table is owned here. Does not block. */
+  public void maintain(String tableName, String id) {
+    TableOwnership ownership = parts.owners.apply(tableName);
+    if (ownership != null) {
+      maintain(ownership, id);
+    }
+  }
+
+  void maintain(TableOwnership ownership, String id) {
+    maintenance.ensure(
+        id, ownership, () -> new Maintenance(new OwnedArchives(this, ownership), id));
+    maintenance.wake(id);
+  }
+
+  /** Deletes all files, then the record. It writes nothing, so it works on full disks. */
+  public void purge(String id) throws IOException {
+    ArchiveWriter writer = release(id);
+    if (writer != null) {
+      writer.depose();
+    }
+    ArchiveFiles files = parts.archives.files(id);
+    files.delete(files.listManifests());
+    files.delete(files.listData());
+    parts.leader.unpublish(id);
+    parts.archives.records().delete(id);
+  }
+
+  /** The follower and the maintenance of an archive share its writer. */
+  synchronized ArchiveWriter claim(TableOwnership ownership, String id) throws IOException {
+    Claim claim = claims.get(id);
+    if (claim == null || claim.writer.isDeposed() || claim.ownership.isOver()) {
+      ownership.confirm();
+      claim = new Claim(new ArchiveWriter(parts.archives, id), ownership);
+      claims.put(id, claim);
+    }
+    return claim.writer;
+  }
+
+  synchronized @Nullable ArchiveWriter release(String id) {
+    urgent.remove(id);
+    Claim claim = claims.remove(id);
+    return claim == null ? null : claim.writer;
+  }
+
+  /** Stops the work for tables that this node no longer owns. Does not block. */
+  public void cancelDeposed() {
+    followers.cancelDeposed();
+    maintenance.cancelDeposed();
+    claims.values().removeIf(claim -> claim.ownership.isOver());
+    restorable.entrySet().removeIf(each -> recovering(each.getKey(), each.getValue()) == null);
+  }
+
+  private @Nullable TableDescriptor recovering(int tableId, Restorable latest) {
+    TableDescriptor table = parts.engine.catalog().find(tableId);
+    return table == null || Recovery.of(table) == null || latest.ownership.isOver() ? null : table;
+  }
+
+  /** The age of the latest restorable time, by table name. Does not block. */
+  public Map<String, Long> recoveryLagMillis() {
+    Map<String, Long> lags = new TreeMap<>();
+    restorable.forEach((tableId, latest) -> {
+      TableDescriptor table = recovering(tableId, latest);
+      if (table != null) {
+        lags.put(table.name(), monotonicMillis() - latest.millis);
+      }
+    });
+    return lags;
+  }
+
+  /** Updates the lag. After a gap it keeps growing until the new archive is restorable. */
+  void observe(TableOwnership ownership, int tableId, Manifest manifest) {
+    if (manifest.kind() == Manifest.Kind.RECOVERY) {
+      long wall = parts.engine.clock().wallMillis();
+      long monotonic = monotonicMillis();
+      long age = wall - manifest.asOfMillis(manifest.time(), wall);
+      // A time that is slightly in the future counts from now.
+      restorable.merge(
+          tableId,
+          new Restorable(Math.min(monotonic, monotonic - age), ownership),
+          (before, now) ->
+              manifest.timeline().isRestorable() || before.ownership.isOver() ? now : before);
+    }
+  }
+
+  int tablesWithRecovery() {
+    return restorable.size();
+  }
+
+  long monotonicMillis() {
+    return parts.engine.clock().monotonicNanos() / 1_000_000;
+  }
+
+  @Override
+  public void close() {
+    followers.close();
+    maintenance.close();
+  }
+}

@@ -1,0 +1,86 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.archive.Archives;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.ProgressFile;
+import dev.partita.backup.archive.TableDetails;
+import dev.partita.backup.disaster.DatabaseRecorder;
+import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.job.Jobs;
+import dev.partita.backup.owner.LeaderServices;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** What all archives share during one leadership of the metadata group. Thread-safe. */
+final class SharedArchiveState implements LeaderServices {
+  /** Backups that a request has subscribed for and not yet recorded. */
+  final Set<String> starting = ConcurrentHashMap.newKeySet();
+
+  private final EngineAccess engine;
+  private final Archives archives;
+  private final Jobs jobs;
+  private final @Nullable DatabaseRecorder recorder;
+  private @Nullable IdleProgress progress;
+
+  SharedArchiveState(
+      EngineAccess engine, Archives archives, Jobs jobs, @Nullable DatabaseRecorder recorder) {
+    this.engine = engine;
+    this.archives = archives;
+    this.jobs = jobs;
+    this.recorder = recorder;
+  }
+
+  @Override
+  public Readers readers(String id) {
+    return new Readers(jobs.reads(id), jobs.readsNow(id));
+  }
+
+  @Override
+  public boolean isStarting(String id) {
+    return starting.contains(id);
+  }
+
+  @Override
+  public @Nullable String identify() throws IOException {
+    if (recorder == null) {
+      return null;
+    }
+    recorder.identify();
+    return recorder.id();
+  }
+
+  @Override
+  public void saveDatabase() throws IOException {
+    if (recorder != null) {
+      var _ = recorder.saveOnce().run();
+    }
+  }
+
+  @Override
+  public long publish(String id, ProgressFile.Entry entry) throws IOException {
+    IdleProgress shared = progress(id, Objects.requireNonNull(identify()));
+    return shared.publish(shared.offer(id, entry));
+  }
+
+  @Override
+  public void unpublish(String id) throws IOException {
+    Manifest manifest = archives.own(id);
+    TableDetails details = manifest == null ? null : manifest.table().details();
+    if (manifest != null && details != null && IdleProgress.covers(manifest, engine.catalog())) {
+      progress(id, details.database()).remove(id);
+    }
+  }
+
+  private synchronized IdleProgress progress(String id, String database) throws IOException {
+    if (progress == null) {
+      progress =
+          new IdleProgress(
+              new ProgressFile(archives.files(id).store(), database),
+              () -> engine.clock().monotonicNanos() / 1_000_000);
+    }
+    return progress;
+  }
+}
