@@ -16,6 +16,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <dependency><groupId>org.mongodb</groupId><artifactId>bson</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>

@@ -46,7 +46,8 @@ public final class CompareCommand extends BenchSubcommand {
       split = ",",
       description =
           "few (8 connections), many (256), paced (1,000 puts per second), ceiling (the bare"
-              + " server), large (data of 10 times the memory). Default: these five. Latency of one"
+              + " server), large (data of 10 times the memory). Default: these five. Also"
+              + " mongodb, start (a new cluster), flood (needs --baseline) and restart. Latency of one"
               + " node: neighbours (or one of neighbour-batch, neighbour-scan, neighbour-backfill,"
               + " neighbour-backup), overload (overload-put, overload-indexed, overload-batch),"
               + " queue, growth, soak, sweep.")
@@ -54,6 +55,15 @@ public final class CompareCommand extends BenchSubcommand {
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")
   private @Nullable Path etcd;
+
+  @Option(names = "--mongod", paramLabel = "FILE", description = "MongoDB, for the row mongodb.")
+  private @Nullable Path mongod;
+
+  @Option(
+      names = "--delay",
+      paramLabel = "MILLIS",
+      description = "Between the nodes of each cluster, in each direction (Linux).")
+  private double delayMillis;
 
   @Option(
       names = "--baseline",
@@ -138,7 +148,7 @@ public final class CompareCommand extends BenchSubcommand {
   @Option(names = "--data", paramLabel = "DIR", description = "Gets a temporary directory.")
   private Path data = Path.of(".");
 
-  @Option(names = "--port", paramLabel = "N", description = "The first of 18 loopback ports.")
+  @Option(names = "--port", paramLabel = "N", description = "The first of 27 loopback ports.")
   private int port = 7400;
 
   /** Creates the command, which starts servers with the launcher that started it. */
@@ -148,7 +158,8 @@ public final class CompareCommand extends BenchSubcommand {
 
   @Override
   Measurement prepare() {
-    Set<Row> systemRows = rows == null ? EnumSet.allOf(Row.class) : EnumSet.noneOf(Row.class);
+    Set<Row> systemRows =
+        rows == null ? EnumSet.range(Row.FEW, Row.LARGE) : EnumSet.noneOf(Row.class);
     Set<LatencyRow> latencyRows = EnumSet.noneOf(LatencyRow.class);
     for (String word : rows == null ? List.<String>of() : rows) {
       List<Row> named =
@@ -163,6 +174,11 @@ public final class CompareCommand extends BenchSubcommand {
       throw new IllegalArgumentException(
           "--by-thread, --etcd and --replication-groups do not apply to these rows");
     }
+    if (systemRows.isEmpty() && (mongod != null || delayMillis != 0)) {
+      throw new IllegalArgumentException("--mongod and --delay do not apply to these rows");
+    }
+    ComparisonSettings.Peers peers =
+        new ComparisonSettings.Peers(executable(mongod), seconds(delayMillis / 1_000));
     ComparisonSettings.Programs programs =
         new ComparisonSettings.Programs(
             surroundings.program(), executable(baseline), executable(etcd), data, port);
@@ -178,7 +194,8 @@ public final class CompareCommand extends BenchSubcommand {
     Optional<ComparisonSettings> systems =
         systemRows.isEmpty() && !latencyRows.isEmpty()
             ? Optional.empty()
-            : Optional.of(new ComparisonSettings(systemRows, programs, timing, sizes, profile));
+            : Optional.of(
+                new ComparisonSettings(systemRows, programs, timing, sizes, profile, peers));
     LatencySettings latency =
         new LatencySettings(
             latencyRows,

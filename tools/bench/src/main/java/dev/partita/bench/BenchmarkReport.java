@@ -71,7 +71,12 @@ public record BenchmarkReport(
    * @param count the number of measured requests
    */
   public record Latency(
-      long count, double mean, long p50, long p90, long p99, long p999, long max) {
+      long count, double mean, long p50, long p90, long p95, long p99, long p999, long max) {
+
+    /** Latencies without a 95th percentile, for which the 99th is the bound. */
+    public Latency(long count, double mean, long p50, long p90, long p99, long p999, long max) {
+      this(count, mean, p50, p90, p99, p99, p999, max);
+    }
 
     static Latency of(Histogram histogram) {
       if (histogram.getTotalCount() == 0) {
@@ -82,6 +87,7 @@ public record BenchmarkReport(
           histogram.getMean(),
           histogram.getValueAtPercentile(50),
           histogram.getValueAtPercentile(90),
+          histogram.getValueAtPercentile(95),
           histogram.getValueAtPercentile(99),
           histogram.getValueAtPercentile(99.9),
           histogram.getMaxValue());

@@ -76,6 +76,25 @@ public final class CallLoad {
     }
   }
 
+  /** Measures the requests of another protocol than HTTP, on one event loop. */
+  public BenchmarkReport measure(FramedProtocol protocol, Duration warmUp, Duration duration)
+      throws IOException, InterruptedException {
+    requireOneLoop();
+    long startedAtMillis = clock.wallMillis();
+    FramedRequests requests = new FramedRequests(protocol);
+    try (LoadRun run = new LoadRun(settings, clock, progress, () -> requests, requests::reader)) {
+      LoadRun.Outcome outcome =
+          run.run("load", _ -> requests, false, warmUp.toNanos(), duration.toNanos());
+      return BenchmarkReport.of(settings, startedAtMillis, outcome, Optional.empty());
+    }
+  }
+
+  private void requireOneLoop() {
+    if (settings.pace().threads() != 1) {
+      throw new IllegalArgumentException("checked calls need exactly one event loop");
+    }
+  }
+
   /** Measures {@code calls} for the duration of the pace, or until they are exhausted. */
   public BenchmarkReport measure(CheckedCalls calls) throws IOException, InterruptedException {
     return run(calls, settings.pace().warmUp().toNanos(), settings.pace().duration().toNanos());
@@ -88,9 +107,7 @@ public final class CallLoad {
 
   private BenchmarkReport run(CheckedCalls calls, long warmUpNanos, long lengthNanos)
       throws IOException, InterruptedException {
-    if (settings.pace().threads() != 1) {
-      throw new IllegalArgumentException("checked calls need exactly one event loop");
-    }
+    requireOneLoop();
     long startedAtMillis = clock.wallMillis();
     try (LoadRun run = newRun(true)) {
       LoadRun.Outcome outcome =
@@ -101,7 +118,11 @@ public final class CallLoad {
 
   private LoadRun newRun(boolean keepsTails) throws IOException {
     return new LoadRun(
-        settings, clock, progress, () -> new CallEncoder(settings.target(), clock), keepsTails);
+        settings,
+        clock,
+        progress,
+        () -> new CallEncoder(settings.target(), clock),
+        () -> new ResponseReader(keepsTails));
   }
 
   private record Checking(CheckedCalls calls) implements RequestSource {

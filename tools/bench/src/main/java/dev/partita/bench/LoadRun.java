@@ -52,10 +52,10 @@ final class LoadRun implements AutoCloseable {
   /** Creates the encoder of each connection; null for the templates of the workload. */
   private final @Nullable Supplier<RequestEncoder> encoders;
 
-  private final boolean keepsTails;
+  private final Supplier<ReplyReader> readers;
 
   LoadRun(BenchmarkSettings settings, Clock clock, Progress progress) throws IOException {
-    this(settings, clock, progress, null, false);
+    this(settings, clock, progress, null, ResponseReader::new);
   }
 
   LoadRun(
@@ -63,9 +63,9 @@ final class LoadRun implements AutoCloseable {
       Clock clock,
       Progress progress,
       @Nullable Supplier<RequestEncoder> encoders,
-      boolean keepsTails)
+      Supplier<ReplyReader> readers)
       throws IOException {
-    this.keepsTails = keepsTails;
+    this.readers = readers;
     this.encoders = encoders;
     this.settings = settings;
     this.clock = clock;
@@ -152,9 +152,7 @@ final class LoadRun implements AutoCloseable {
   private ChannelHandler newConnection(Worker worker) {
     BenchmarkSettings.Target target = settings.target();
     if (encoders != null) {
-      return pipeline(
-          new Connection(
-              worker, encoders.get(), new ResponseReader(keepsTails), target.encrypted()));
+      return pipeline(new Connection(worker, encoders.get(), readers.get(), target.encrypted()));
     }
     if (target.dax().isPresent()) {
       RequestEncoder requests = new DaxRequests(settings, daxAttributeList, clock);

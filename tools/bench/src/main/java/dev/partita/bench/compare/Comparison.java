@@ -76,16 +76,24 @@ public final class Comparison {
         plan.computeIfAbsent(subject, _ -> EnumSet.noneOf(Load.class)).add(ratio.load());
       }
     }
+    Scenarios scenarios = new Scenarios(servers, clock);
     List<Contestant> contestants = new ArrayList<>();
     // All start before the first warm-up, so that a wrong option fails early.
     for (Subject subject : plan.keySet()) {
       progress.println(subject.label + ": starting");
-      contestants.add(new Contestant(subject, servers.start(subject), settings.sizes(), clock));
+      Servers.Running running =
+          subject == Subject.NEW_CLUSTER
+              ? new Servers.Running(List.of(), List.of())
+              : servers.start(subject);
+      contestants.add(new Contestant(subject, running, settings.sizes(), clock));
     }
     for (Contestant contestant : contestants) {
       List<Load> loads = List.copyOf(plan.getOrDefault(contestant.subject, Set.of()));
       contestant.prepare(loads.stream().anyMatch(l -> l.operation == Operation.GET), progress);
-      warmUp(contestant, loads);
+      warmUp(
+          scenarios,
+          contestant,
+          loads.stream().map(l -> l.isScenario() ? Load.PUT_64 : l).distinct().toList());
     }
     Map<Long, String> threadNames = threadNames(contestants);
     for (Load load : ratios.stream().map(Ratio::load).distinct().toList()) {
@@ -93,7 +101,7 @@ public final class Comparison {
           contestants.stream()
               .filter(one -> plan.getOrDefault(one.subject, Set.of()).contains(load))
               .toList();
-      takeTurns(loaded, load, threadNames);
+      takeTurns(scenarios, loaded, load, threadNames);
     }
     for (Contestant contestant : contestants) {
       if (contestant.subject == Subject.LARGE) {
@@ -103,14 +111,18 @@ public final class Comparison {
   }
 
   /** Alternates the loads, because each one makes the JIT compiler discard and compile code. */
-  private void warmUp(Contestant contestant, List<Load> loads)
+  private void warmUp(Scenarios scenarios, Contestant contestant, List<Load> loads)
       throws IOException, InterruptedException {
     long nanos = (long) (settings.timing().warmUp().toNanos() * contestant.subject.warmUpShare);
     long turns = Math.max(loads.size(), nanos / WARM_UP_TURN.toNanos());
     for (int turn = 0; turn < turns && nanos > 0; turn++) {
       Load load = loads.get(turn % loads.size());
       Duration duration = Duration.ofNanos(nanos / turns);
-      print("warm-up", contestant, load, contestant.measure(load, Duration.ZERO, duration));
+      print(
+          "warm-up",
+          contestant,
+          load,
+          contestant.measure(scenarios, load, Duration.ZERO, duration));
     }
   }
 
@@ -126,13 +138,14 @@ public final class Comparison {
     return names;
   }
 
-  private void takeTurns(List<Contestant> contestants, Load load, Map<Long, String> threadNames)
+  private void takeTurns(
+      Scenarios scenarios, List<Contestant> contestants, Load load, Map<Long, String> threadNames)
       throws IOException, InterruptedException {
     List<SeriesRecorder> recorders =
         contestants.stream().map(one -> new SeriesRecorder(one, load, settings.profile())).toList();
     for (int round = 1; round <= settings.timing().rounds(); round++) {
       for (int i = 0; i < recorders.size(); i++) {
-        BenchmarkReport report = recorders.get(i).round(settings.timing().duration());
+        BenchmarkReport report = recorders.get(i).round(scenarios, settings.timing().duration());
         print("round " + round, contestants.get(i), load, report);
       }
     }

@@ -33,8 +33,11 @@ public final class ComparisonReport {
   /** Whether the error ratio of every measurement is within the limit. */
   public boolean withinErrorBound() {
     return measured.stream()
-        .flatMap(series -> series.rounds().stream())
-        .allMatch(BenchmarkReport::withinErrorBound);
+        .allMatch(series ->
+            series.rounds().stream()
+                .allMatch(round ->
+                    round.withinErrorBound()
+                        && (series.load() != Load.RESTART || round.failed() == 0)));
   }
 
   /** The report as text. */
@@ -64,11 +67,11 @@ public final class ComparisonReport {
       List<BenchmarkReport> other = rounds(ratio.reference(), ratio.load());
       double[] sorted =
           IntStream.range(0, own.size())
-              .mapToDouble(i -> ratio.metric().of(own.get(i)) / ratio.metric().of(other.get(i)))
+              .mapToDouble(i -> ratio.of(own.get(i), other.get(i)))
               .sorted()
               .toArray();
       Map<String, Object> row = row(ratio.load(), ratio.subject());
-      row.put("against", ratio.reference().label);
+      row.put("against", ratio.referenceLabel());
       row.put("metric", ratio.metric().name().toLowerCase(Locale.ROOT));
       row.put("ratio", number(ReportTables.median(sorted), 2));
       row.put("lowest", number(sorted[0], 2));
@@ -85,7 +88,9 @@ public final class ComparisonReport {
       row.put("rate", number(median(series, BenchmarkReport::throughput), 0));
       row.put("p50Millis", number(median(series, round -> round.latency().p50() / 1e6), 2));
       row.put("p99Millis", number(median(series, round -> round.latency().p99() / 1e6), 2));
-      row.put("cpuMicros", number(series.perRequest(series.cpuNanos() / 1e3), 0));
+      row.put(
+          "cpuMicros",
+          series.requests() == 0 ? "-" : number(series.perRequest(series.cpuNanos() / 1e3), 0));
       row.put(
           "putsPerEntry", series.logEntries() == 0 ? "-" : number(series.requestsPerEntry(), 1));
       long errors = series.rounds().stream().mapToLong(BenchmarkReport::failed).sum();

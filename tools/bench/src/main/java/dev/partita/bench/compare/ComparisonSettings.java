@@ -17,7 +17,13 @@ import java.util.stream.Stream;
  * @param profile whether to report CPU time by thread
  */
 public record ComparisonSettings(
-    Set<Row> rows, Programs programs, Timing timing, Sizes sizes, boolean profile) {
+    Set<Row> rows, Programs programs, Timing timing, Sizes sizes, boolean profile, Peers peers) {
+
+  /** A comparison without MongoDB and without a delay. */
+  public ComparisonSettings(
+      Set<Row> rows, Programs programs, Timing timing, Sizes sizes, boolean profile) {
+    this(rows, programs, timing, sizes, profile, new Peers(Optional.empty(), Duration.ZERO));
+  }
 
   /** Checks that the rows have their programs. */
   public ComparisonSettings {
@@ -29,6 +35,28 @@ public record ComparisonSettings(
     require(
         programs.baseline.isEmpty() || !rows.equals(Set.of(Row.LARGE)),
         "the row large has no baseline");
+    require(
+        peers.mongod.isPresent() == rows.contains(Row.MONGODB),
+        "the row mongodb and --mongod need each other");
+    require(
+        programs.baseline.isPresent() || !rows.contains(Row.FLOOD),
+        "the row flood needs --baseline");
+    require(
+        peers.delay.isZero() || !Set.of(Row.CEILING, Row.LARGE).containsAll(rows),
+        "--delay needs a row with a cluster");
+  }
+
+  /**
+   * What concerns clusters only.
+   *
+   * @param mongod MongoDB's executable
+   * @param delay of the traffic between the nodes of each cluster, in each direction
+   */
+  public record Peers(Optional<Path> mongod, Duration delay) {
+    /** Checks the range. */
+    public Peers {
+      require(!delay.isNegative() && delay.toMillis() <= 100, "the delay must be 0 to 100 ms");
+    }
   }
 
   /**
@@ -46,11 +74,11 @@ public record ComparisonSettings(
       Optional<Path> etcd,
       Path directory,
       int firstPort) {
-    static final int PORTS = 18;
+    static final int PORTS = 27;
 
     /** Checks the range of the ports. */
     public Programs {
-      require(firstPort >= 1 && firstPort <= 65_536 - PORTS, "the port must be 1 to 65518");
+      require(firstPort >= 1 && firstPort <= 65_536 - PORTS, "the port must be 1 to 65509");
     }
   }
 

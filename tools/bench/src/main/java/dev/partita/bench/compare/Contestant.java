@@ -10,6 +10,8 @@ import dev.partita.bench.CallSource;
 import dev.partita.bench.KeyDistribution;
 import dev.partita.bench.Operation;
 import dev.partita.bench.OperationMix;
+import dev.partita.bench.mongo.MongoLoad;
+import dev.partita.bench.mongo.ReplicaSet;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -28,7 +30,10 @@ final class Contestant {
   private static final String ETCD_VALUE = Base64.getEncoder().encodeToString(new byte[ITEM_BYTES]);
 
   final Subject subject;
-  final Servers.Running running;
+
+  /** Changes when nodes restart. */
+  Servers.Running running;
+
   private final Clock clock;
   private final PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
   private final int itemBytes;
@@ -51,7 +56,7 @@ final class Contestant {
   }
 
   boolean isPartita() {
-    return subject != Subject.ETCD && subject != Subject.BARE;
+    return subject != Subject.ETCD && subject != Subject.MONGODB && subject != Subject.BARE;
   }
 
   /** The size of all items by AWS's rules. */
@@ -61,18 +66,38 @@ final class Contestant {
 
   /** Creates the table, and writes all items if {@code fill} is set. */
   void prepare(boolean fill, PrintStream progress) throws IOException, InterruptedException {
-    if (subject != Subject.ETCD) {
+    if (subject == Subject.MONGODB) {
+      ReplicaSet.fill(ReplicaSet.primary(running.nodes()), fill ? keys : 0, itemBytes);
+    } else if (subject != Subject.ETCD && subject != Subject.NEW_CLUSTER) {
       Load load = fill ? Load.GET_64 : Load.PUT_64;
       new Benchmark(settings(running.nodes().getFirst(), load), clock, progress).prepare();
     }
   }
 
-  BenchmarkReport measure(Load load, Duration settle, Duration duration)
+  void createTable(Load load) throws IOException, InterruptedException {
+    new Benchmark(settings(running.nodes().getFirst(), load), clock, silent).prepare();
+  }
+
+  /** Sends a load to a node of Partita. */
+  BenchmarkReport send(URI node, Load load, Duration settle, Duration duration)
+      throws IOException, InterruptedException {
+    return new Benchmark(settings(node, load), clock, silent).measure(settle, duration);
+  }
+
+  BenchmarkReport measure(Scenarios scenarios, Load load, Duration settle, Duration duration)
       throws IOException, InterruptedException {
     seed++;
-    if (subject != Subject.ETCD) {
-      return new Benchmark(settings(running.nodes().getFirst(), load), clock, silent)
-          .measure(settle, duration);
+    if (subject == Subject.NEW_CLUSTER) {
+      return scenarios.newCluster(this, load, duration);
+    } else if (load == Load.BESIDE_FLOOD) {
+      return scenarios.besideFlood(this, duration);
+    } else if (load == Load.RESTART) {
+      return scenarios.rollingRestart(this);
+    } else if (subject == Subject.MONGODB) {
+      return new CallLoad(settings(ReplicaSet.primary(running.nodes()), load), clock, silent)
+          .measure(new MongoLoad(load.operation, keys, itemBytes, seed), settle, duration);
+    } else if (subject != Subject.ETCD) {
+      return send(running.nodes().getFirst(), load, settle, duration);
     }
     // Its best case: the leader forwards nothing.
     URI leader = Probes.etcdLeader(running.nodes());
@@ -106,7 +131,8 @@ final class Contestant {
             node,
             "us-east-1",
             Optional.empty(),
-            new BenchmarkSettings.Table("bench", 0, Optional.empty())),
+            new BenchmarkSettings.Table(
+                load == Load.FLOOD ? "flooded" : "bench", 0, Optional.empty())),
         new BenchmarkSettings.Workload(
             OperationMix.only(load.operation),
             itemBytes,
@@ -114,7 +140,7 @@ final class Contestant {
             KeyDistribution.UNIFORM,
             1,
             1,
-            false,
+            load.isStrong(),
             seed),
         new BenchmarkSettings.Pace(
             load.rate(), load.connections, 1, Duration.ZERO, TIMEOUT, TIMEOUT),

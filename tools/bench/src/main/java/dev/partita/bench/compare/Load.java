@@ -10,7 +10,13 @@ enum Load {
   PUT_PACED("put, 1000/s", Operation.PUT, 64, 1000),
   GET_PACED("get, 1000/s", Operation.GET, 64, 1000),
   PUT_64("put, 64 connections", Operation.PUT, 64, 0),
-  GET_64("get, 64 connections", Operation.GET, 64, 0);
+  GET_64("get, 64 connections", Operation.GET, 64, 0),
+  STRONG_GET_8("strong get, 8 connections", Operation.GET, 8, 0),
+  STRONG_GET_256("strong get, 256 connections", Operation.GET, 256, 0),
+  BESIDE_FLOOD("put, 100/s, beside a flood", Operation.PUT, 64, 100),
+  /** The other table's load during {@link #BESIDE_FLOOD}. */
+  FLOOD("put, 2000 connections", Operation.PUT, 2000, 0),
+  RESTART("put, 500/s, rolling restart", Operation.PUT, 512, 500);
 
   final String label;
   final Operation operation;
@@ -22,6 +28,15 @@ enum Load {
     this.operation = operation;
     this.connections = connections;
     this.rate = rate;
+  }
+
+  boolean isStrong() {
+    return this == STRONG_GET_8 || this == STRONG_GET_256;
+  }
+
+  /** Whether its measurement does more than send it, so that it is no warm-up. */
+  boolean isScenario() {
+    return this == BESIDE_FLOOD || this == RESTART;
   }
 
   /** Requests per second; empty for a closed loop. */

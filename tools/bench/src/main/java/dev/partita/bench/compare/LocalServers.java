@@ -4,25 +4,44 @@ import dev.partita.base.Clock;
 import dev.partita.bench.ceiling.CeilingProcess;
 import dev.partita.bench.harness.ChildProcesses;
 import dev.partita.bench.harness.ChildProcesses.Child;
+import dev.partita.bench.harness.DelayProxy;
+import dev.partita.bench.mongo.ReplicaSet;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the systems as child processes on loopback, with their data in a temporary directory. */
 final class LocalServers implements Servers {
   private static final int NODES = 3;
+  private static final String LOOPBACK = "127.0.0.1";
+
+  /** Where the delaying proxy listens, at the port of each node. */
+  private static final String DELAYED = "127.0.0.2";
+
+  private static final int STOP_SECONDS_MAX = 60;
 
   private final ComparisonSettings.Programs programs;
   private final ComparisonSettings.Sizes sizes;
   private final ChildProcesses children;
+  private final Optional<Path> mongod;
+  private final @Nullable DelayProxy proxy;
+  private final Map<Subject, String> members = new EnumMap<>(Subject.class);
+  private final Map<Subject, List<Child>> clusters = new EnumMap<>(Subject.class);
   private int nextPort;
 
   LocalServers(ComparisonSettings settings, Clock clock, PrintStream progress) throws IOException {
@@ -30,17 +49,20 @@ final class LocalServers implements Servers {
     this.sizes = settings.sizes();
     this.nextPort = programs.firstPort();
     this.children = new ChildProcesses(programs.directory(), clock, progress);
+    this.mongod = settings.peers().mongod();
+    this.proxy =
+        settings.peers().delay().isZero() ? null : new DelayProxy(settings.peers().delay());
   }
 
   @Override
   public Running start(Subject subject) throws IOException, InterruptedException {
     return switch (subject) {
-      case CLUSTER -> cluster(subject, programs.launcher());
-      case BASELINE_CLUSTER -> cluster(subject, baseline());
+      case CLUSTER, NEW_CLUSTER, BASELINE_CLUSTER -> cluster(subject);
       case SINGLE -> single(subject, programs.launcher(), sizes.memoryMebibytes());
       case BASELINE_SINGLE -> single(subject, baseline(), sizes.memoryMebibytes());
       case LARGE, SMALL -> single(subject, programs.launcher(), sizes.largeMemoryMebibytes());
       case ETCD -> etcd();
+      case MONGODB -> mongoDb();
       case BARE -> bare();
     };
   }
@@ -59,24 +81,67 @@ final class LocalServers implements Servers {
         List.of(children.partita(launcher, home(subject, 0), mebibytes, List.of())));
   }
 
-  private Running cluster(Subject subject, String launcher)
-      throws IOException, InterruptedException {
-    StringJoiner members = new StringJoiner(",");
-    for (int node = 0; node < NODES; node++) {
-      members.add("n" + node + "/zone" + node + "=127.0.0.1:" + takePort());
-      // A node also listens on the next port.
-      takePort();
+  private Running cluster(Subject subject) throws IOException, InterruptedException {
+    if (!members.containsKey(subject)) {
+      StringJoiner all = new StringJoiner(",");
+      for (int node = 0; node < NODES; node++) {
+        String host = proxy == null ? LOOPBACK : "n" + node;
+        all.add("n" + node + "/zone" + node + "=" + host + ":" + takePeerPort());
+        // A node also listens on the next port.
+        takePeerPort();
+      }
+      members.put(subject, all.toString());
     }
     List<Child> nodes = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
-      // These settings have no options.
-      Path file = Path.of(home(subject, node) + ".conf");
-      Files.writeString(file, "cluster: bench\nnode: n" + node + "\nnodes: " + members + "\n");
-      List<String> options = new ArrayList<>(List.of("--config=" + file));
-      sizes.groups().ifPresent(groups -> options.add("--replication-groups=" + groups));
-      nodes.add(children.partita(launcher, home(subject, node), sizes.memoryMebibytes(), options));
+      nodes.add(launch(subject, node));
     }
+    clusters.put(subject, nodes);
     return awaitPartita(nodes);
+  }
+
+  private Child launch(Subject subject, int node) throws IOException {
+    Path home = home(subject, node);
+    // These settings have no options.
+    Path file = Path.of(home + ".conf");
+    Files.writeString(
+        file, "cluster: bench\nnode: n" + node + "\nnodes: " + members.get(subject) + "\n");
+    List<String> options = new ArrayList<>(List.of("--config=" + file));
+    sizes.groups().ifPresent(groups -> options.add("--replication-groups=" + groups));
+    String launcher = subject == Subject.BASELINE_CLUSTER ? baseline() : programs.launcher();
+    String names = proxy == null ? "" : "-Djdk.net.hosts.file=" + hostsFile(home, node);
+    return children.partita(launcher, home, sizes.memoryMebibytes(), options, names);
+  }
+
+  /** A node listens at the address of its own name, and reaches the others through the proxy. */
+  private static Path hostsFile(Path home, int self) throws IOException {
+    List<String> lines = new ArrayList<>(List.of(LOOPBACK + " localhost"));
+    for (int node = 0; node < NODES; node++) {
+      lines.add((node == self ? LOOPBACK : DELAYED) + " n" + node);
+    }
+    return Files.write(Path.of(home + ".hosts"), lines);
+  }
+
+  @Override
+  public Running restart(Subject subject, int node) throws IOException, InterruptedException {
+    List<Child> nodes = Objects.requireNonNull(clusters.get(subject));
+    Process process = nodes.get(node).process();
+    process.destroy();
+    if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
+      throw new IOException("a node did not stop within " + STOP_SECONDS_MAX + " seconds");
+    }
+    nodes.set(node, launch(subject, node));
+    return awaitPartita(nodes);
+  }
+
+  @Override
+  public void discard(Subject subject) throws IOException {
+    List<Child> nodes = Objects.requireNonNull(clusters.remove(subject));
+    nodes.forEach(node -> node.process().destroyForcibly());
+    for (int node = 0; node < NODES; node++) {
+      nodes.get(node).process().onExit().join();
+      ChildProcesses.delete(home(subject, node));
+    }
   }
 
   private Running awaitPartita(List<Child> nodes) throws IOException, InterruptedException {
@@ -90,11 +155,11 @@ final class LocalServers implements Servers {
   private Running etcd() throws IOException, InterruptedException {
     List<URI> clients = new ArrayList<>();
     List<String> peers = new ArrayList<>();
-    StringJoiner members = new StringJoiner(",");
+    StringJoiner all = new StringJoiner(",");
     for (int node = 0; node < NODES; node++) {
       clients.add(URI.create("http://127.0.0.1:" + takePort()));
-      peers.add("http://127.0.0.1:" + takePort());
-      members.add("n" + node + "=" + peers.getLast());
+      peers.add("http://" + peerHost() + ":" + takePeerPort());
+      all.add("n" + node + "=" + peers.getLast());
     }
     List<Child> nodes = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
@@ -106,15 +171,62 @@ final class LocalServers implements Servers {
               "--data-dir=" + home,
               "--listen-client-urls=" + clients.get(node),
               "--advertise-client-urls=" + clients.get(node),
-              "--listen-peer-urls=" + peers.get(node),
+              "--listen-peer-urls=" + peers.get(node).replace(DELAYED, LOOPBACK),
               "--initial-advertise-peer-urls=" + peers.get(node),
-              "--initial-cluster=" + members,
+              "--initial-cluster=" + all,
               // It keeps every revision, and stops writing at 2 GiB by default.
               "--quota-backend-bytes=" + (8L << 30));
       nodes.add(children.launch(home, command));
     }
     children.await(nodes, () -> Probes.etcdLeader(clients));
     return running(clients, nodes);
+  }
+
+  private Running mongoDb() throws IOException, InterruptedException {
+    List<URI> clients = new ArrayList<>();
+    List<String> peers = new ArrayList<>();
+    List<Child> nodes = new ArrayList<>();
+    for (int node = 0; node < NODES; node++) {
+      int port = takePeerPort();
+      clients.add(URI.create("http://" + LOOPBACK + ":" + port));
+      peers.add(peerHost() + ":" + port);
+      Path home = Files.createDirectory(home(Subject.MONGODB, node));
+      List<String> command =
+          List.of(
+              mongod.orElseThrow().toString(),
+              "--replSet=" + ReplicaSet.NAME,
+              "--dbpath=" + home,
+              "--bind_ip=" + LOOPBACK,
+              "--port=" + port,
+              "--nounixsocket",
+              "--wiredTigerCacheSizeGB=" + Math.max(0.25, sizes.memoryMebibytes() / 2048.0),
+              // It would log every request that waits 100 ms.
+              "--slowms=60000");
+      nodes.add(children.launch(home, command));
+    }
+    children.await(
+        nodes,
+        () -> {
+          ReplicaSet.initiate(clients.getFirst(), peers);
+          return true;
+        });
+    children.await(nodes, () -> ReplicaSet.primary(clients));
+    return running(clients, nodes);
+  }
+
+  private String peerHost() {
+    return proxy == null ? LOOPBACK : DELAYED;
+  }
+
+  /** The next port, which other nodes reach at {@link #peerHost}. */
+  private int takePeerPort() throws IOException {
+    int port = takePort();
+    if (proxy != null) {
+      var _ =
+          proxy.forward(
+              new InetSocketAddress(DELAYED, port), new InetSocketAddress(LOOPBACK, port));
+    }
+    return port;
   }
 
   private Running bare() throws IOException {
@@ -143,5 +255,8 @@ final class LocalServers implements Servers {
   @Override
   public void close() {
     children.close();
+    if (proxy != null) {
+      proxy.close();
+    }
   }
 }

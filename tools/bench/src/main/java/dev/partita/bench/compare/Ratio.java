@@ -3,21 +3,38 @@ package dev.partita.bench.compare;
 import dev.partita.bench.BenchmarkReport;
 import java.util.Optional;
 
-/** A figure of {@code subject} divided by the same figure of {@code reference}. */
+/**
+ * A figure of {@code subject} divided by the same figure of {@code reference}, or by the election
+ * timeout if that is the subject itself.
+ */
 record Ratio(Load load, Metric metric, Subject subject, Subject reference) {
+  private static final double ELECTION_MILLIS = 1_000;
 
   /** What is compared. */
   enum Metric {
     RATE,
-    P99;
+    P95,
+    P99,
+    MAX;
 
     /** In requests per second, or in milliseconds. */
     double of(BenchmarkReport report) {
       return switch (this) {
         case RATE -> report.throughput();
+        case P95 -> report.latency().p95() / 1e6;
+        case MAX -> report.latency().max() / 1e6;
         case P99 -> report.latency().p99() / 1e6;
       };
     }
+  }
+
+  /** The ratio in one round. */
+  double of(BenchmarkReport own, BenchmarkReport other) {
+    return metric.of(own) / (reference == subject ? ELECTION_MILLIS : metric.of(other));
+  }
+
+  String referenceLabel() {
+    return reference == subject ? "election timeout" : reference.label;
   }
 
   /** The same figure against the baseline program, if that runs as this ratio's subject too. */
@@ -25,7 +42,8 @@ record Ratio(Load load, Metric metric, Subject subject, Subject reference) {
     return switch (subject) {
       case CLUSTER -> Optional.of(new Ratio(load, metric, subject, Subject.BASELINE_CLUSTER));
       case SINGLE -> Optional.of(new Ratio(load, metric, subject, Subject.BASELINE_SINGLE));
-      case BASELINE_CLUSTER, BASELINE_SINGLE, ETCD, BARE, LARGE, SMALL -> Optional.empty();
+      case BASELINE_CLUSTER, BASELINE_SINGLE, ETCD, MONGODB, NEW_CLUSTER, BARE, LARGE, SMALL ->
+          Optional.empty();
     };
   }
 }

@@ -4,6 +4,7 @@ import static dev.partita.bench.compare.Ratio.Metric.P99;
 import static dev.partita.bench.compare.Ratio.Metric.RATE;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A part of the comparison that can be selected. */
 public enum Row {
@@ -16,7 +17,15 @@ public enum Row {
   /** One node against the bare server. */
   CEILING,
   /** Data of ten times the memory against a tenth of it. */
-  LARGE;
+  LARGE,
+  /** Three nodes against a MongoDB replica set, for puts and strongly consistent reads. */
+  MONGODB,
+  /** Three nodes 15 s after their start, against warm ones. */
+  START,
+  /** A quiet table while 2,000 connections flood another, against the baseline. */
+  FLOOD,
+  /** The slowest request during a rolling restart, against the election timeout. */
+  RESTART;
 
   List<Ratio> ratios() {
     return switch (this) {
@@ -33,6 +42,19 @@ public enum Row {
           List.of(
               new Ratio(Load.PUT_64, RATE, Subject.SINGLE, Subject.BARE),
               new Ratio(Load.GET_64, RATE, Subject.SINGLE, Subject.BARE));
+      case MONGODB ->
+          Stream.of(Load.PUT_8, Load.PUT_256, Load.STRONG_GET_8, Load.STRONG_GET_256)
+              .flatMap(load ->
+                  Stream.of(RATE, P99)
+                      .map(metric -> new Ratio(load, metric, Subject.CLUSTER, Subject.MONGODB)))
+              .toList();
+      case START -> List.of(new Ratio(Load.PUT_64, RATE, Subject.NEW_CLUSTER, Subject.CLUSTER));
+      case FLOOD ->
+          List.of(
+              new Ratio(
+                  Load.BESIDE_FLOOD, Ratio.Metric.P95, Subject.CLUSTER, Subject.BASELINE_CLUSTER));
+      case RESTART ->
+          List.of(new Ratio(Load.RESTART, Ratio.Metric.MAX, Subject.CLUSTER, Subject.CLUSTER));
       case LARGE ->
           List.of(
               new Ratio(Load.GET_PACED, P99, Subject.LARGE, Subject.SMALL),

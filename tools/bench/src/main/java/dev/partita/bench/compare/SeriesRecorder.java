@@ -27,12 +27,18 @@ final class SeriesRecorder {
     this.profiled = profile ? contestant.running.processes() : List.of();
   }
 
-  BenchmarkReport round(Duration duration) throws IOException, InterruptedException {
+  BenchmarkReport round(Scenarios scenarios, Duration duration)
+      throws IOException, InterruptedException {
     Duration settle = Duration.ofNanos(Math.min(SETTLE_MAX.toNanos(), duration.toNanos() / 5));
+    if (load.isScenario() || contestant.subject == Subject.NEW_CLUSTER) {
+      // The counters would include other work, or span several processes.
+      rounds.add(contestant.measure(scenarios, load, settle, duration));
+      return rounds.getLast();
+    }
     long entriesBefore = logEntries();
     ThreadTimes threadsBefore = ThreadTimes.of(profiled);
     long cpuBefore = contestant.cpuNanos();
-    BenchmarkReport report = contestant.measure(load, settle, duration);
+    BenchmarkReport report = contestant.measure(scenarios, load, settle, duration);
     cpuNanos += contestant.cpuNanos() - cpuBefore;
     threads.add(threadsBefore, ThreadTimes.of(profiled));
     logEntries += logEntries() - entriesBefore;

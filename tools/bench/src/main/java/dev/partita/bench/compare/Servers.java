@@ -18,6 +18,16 @@ interface Servers extends AutoCloseable {
   /** Starts a system and waits until it serves requests. */
   Running start(Subject subject) throws IOException, InterruptedException;
 
+  /** Stops a node of Partita's cluster with SIGTERM, starts it, and waits until it is ready. */
+  default Running restart(Subject subject, int node) throws IOException, InterruptedException {
+    throw new IOException("these servers cannot restart");
+  }
+
+  /** Kills Partita's cluster and deletes its data, so that it can be started anew. */
+  default void discard(Subject subject) throws IOException {
+    throw new IOException("these servers cannot restart");
+  }
+
   /** The size of a system's files. */
   long bytesOnDisk(Subject subject);
 

@@ -116,6 +116,15 @@ public final class ChildProcesses implements AutoCloseable {
     return children.getLast();
   }
 
+  /** Deletes a directory with all its files. */
+  public static void delete(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+
   private static boolean isSetting(String variable) {
     return variable.startsWith("ETCD_")
         || (variable.startsWith("PARTITA_") && !variable.startsWith("PARTITA_JAVA_"));
@@ -186,11 +195,7 @@ public final class ChildProcesses implements AutoCloseable {
       if (bare != null) {
         bare.close();
       }
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
+      delete(directory);
     } catch (IOException | UncheckedIOException failed) {
       progress.println("failed to delete " + directory + ": " + failed);
     }

@@ -1,0 +1,2 @@
+/** Tests of the load for MongoDB. */
+package dev.partita.bench.mongo;
