@@ -26,11 +26,16 @@ final class Lane {
   private static final int ATTEMPTS_OF_REFUSED = 5;
 
   private static final int ATTEMPTS_MAX = 16;
+  private static final int SMALL_BYTES_MAX = 64 << 10;
 
   private final Peer peer;
   private final Surroundings here;
   private final Sockets sockets;
-  private final ArrayDeque<PendingRequest> waiting = new ArrayDeque<>();
+  private final ArrayDeque<PendingRequest> small = new ArrayDeque<>();
+  private final ArrayDeque<PendingRequest> large = new ArrayDeque<>();
+
+  /** The room that large requests leave to small ones, so that writes do not wait behind reads. */
+  private final long reservedBytes;
 
   /** Null unless it is open. */
   private @Nullable AskingConnection connection;
@@ -49,9 +54,13 @@ final class Lane {
   /** The most that the requests which were sent can come to take, with their answers. */
   private long askedBytes;
 
+  /** The part of that which is for large requests. */
+  private long largeBytes;
+
   private boolean writingSoon;
 
-  Lane(Peer peer, Surroundings here, Sockets sockets) {
+  Lane(Peer peer, Surroundings here, Sockets sockets, long reservedBytes) {
+    this.reservedBytes = reservedBytes;
     this.peer = peer;
     this.here = here;
     this.sockets = sockets;
@@ -74,17 +83,49 @@ final class Lane {
       peer.finished(request, new Reply.NotReached(Reason.CLOSED));
     } else if (connection == null && !connecting) {
       peer.finished(request, new Reply.NotReached(Reason.NO_CONNECTION));
+    } else if (!here.unqueuedKinds().contains(request.request().kind())) {
+      (isLarge(request) ? large : small).add(request);
+    } else if (connection != null && hasRoom(request)) {
+      send(connection, request);
     } else {
-      waiting.add(request);
+      peer.finished(request, new Reply.NotReached(Reason.BUSY));
     }
+  }
+
+  private static boolean isLarge(PendingRequest request) {
+    return request.askedBytes() > SMALL_BYTES_MAX;
+  }
+
+  private boolean isWaiting() {
+    return !small.isEmpty() || !large.isEmpty();
   }
 
   /** Sends what waits, as far as there is room; {@link #write} has to follow. */
   private void proceed() {
-    while (connection != null && !waiting.isEmpty() && hasRoom(waiting.element())) {
-      askedBytes += waiting.element().askedBytes();
-      connection.ask(waiting.remove());
+    long largeMax = here.configuration().limits().askedBytesMax() - reservedBytes;
+    while (connection != null
+        && !large.isEmpty()
+        && hasRoom(large.element())
+        && largeBytes + large.element().askedBytes() <= largeMax) {
+      send(connection, large.remove());
     }
+    // While large requests wait, small ones keep to the reserve, or they could take all the room.
+    while (connection != null
+        && !small.isEmpty()
+        && hasRoom(small.element())
+        && (large.isEmpty() || askedBytes - largeBytes < reservedBytes)) {
+      send(connection, small.remove());
+    }
+  }
+
+  private void send(AskingConnection open, PendingRequest request) {
+    count(request, request.askedBytes());
+    open.ask(request);
+  }
+
+  private void count(PendingRequest request, long bytes) {
+    askedBytes += bytes;
+    largeBytes += isLarge(request) ? bytes : 0;
   }
 
   private boolean hasRoom(PendingRequest request) {
@@ -93,9 +134,9 @@ final class Lane {
 
   /** A request that was sent has its reply. */
   void answered(PendingRequest request, Reply reply) {
-    askedBytes -= request.askedBytes();
+    count(request, -request.askedBytes());
     peer.finished(request, reply);
-    if (!waiting.isEmpty() && !writingSoon) {
+    if (isWaiting() && !writingSoon) {
       writingSoon = true;
       peer.execute(this::write);
     }
@@ -112,6 +153,16 @@ final class Lane {
 
   /** Gives up the requests whose time is over; returns whether others are left. */
   boolean expire(long nowNanos) {
+    expire(small, nowNanos);
+    expire(large, nowNanos);
+    boolean isAsking = isWaiting();
+    for (AskingConnection each : List.copyOf(standing)) {
+      isAsking |= each.expire(nowNanos);
+    }
+    return isAsking;
+  }
+
+  private void expire(ArrayDeque<PendingRequest> waiting, long nowNanos) {
     for (Iterator<PendingRequest> all = waiting.iterator(); all.hasNext(); ) {
       PendingRequest request = all.next();
       if (request.isOverdue(nowNanos)) {
@@ -119,11 +170,6 @@ final class Lane {
         peer.finished(request, new Reply.NotReached(Reason.TIMEOUT));
       }
     }
-    boolean isAsking = !waiting.isEmpty();
-    for (AskingConnection each : List.copyOf(standing)) {
-      isAsking |= each.expire(nowNanos);
-    }
-    return isAsking;
   }
 
   /** The other node is there after all: makes up for the pause before the next attempt. */
@@ -242,8 +288,8 @@ final class Lane {
   }
 
   private void failWaiting(Reason reason) {
-    while (!waiting.isEmpty()) {
-      peer.finished(waiting.remove(), new Reply.NotReached(reason));
+    while (isWaiting()) {
+      peer.finished((small.isEmpty() ? large : small).remove(), new Reply.NotReached(reason));
     }
   }
 

@@ -67,8 +67,9 @@ final class Peer {
     this.address = address;
     this.here = here;
     this.loop = loop;
-    this.shortExchanges = new Lane(this, here, sockets);
-    this.longExchanges = new Lane(this, here, sockets);
+    this.shortExchanges =
+        new Lane(this, here, sockets, here.configuration().limits().askedBytesMax() / 8);
+    this.longExchanges = new Lane(this, here, sockets, 0);
     this.requests = new HandOver<>(loop, this::take, this::write);
   }
 

@@ -121,6 +121,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
             peers,
             new AtomicReference<>(""),
             new LongAdder(),
+            ConcurrentHashMap.newKeySet(),
             regions);
     CertificateFiles certificates = configuration.certificates();
     this.sockets =
@@ -334,6 +335,11 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   /** Connections that are open or being made. */
   int connections() {
     return here.connections().count();
+  }
+
+  /** Requests of this kind overtake those that wait, and fail at once if there is no room. */
+  public void neverQueue(int kind) {
+    here.unqueuedKinds().add(kind);
   }
 
   @Override

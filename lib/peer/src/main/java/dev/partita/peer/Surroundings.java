@@ -10,6 +10,7 @@ import dev.partita.peer.certificate.MutualTls;
 import dev.partita.peer.certificate.RefusedCertificateException;
 import io.netty.channel.Channel;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ record Surroundings(
     Map<NodeId, Peer> peers,
     AtomicReference<String> identity,
     LongAdder receivedBytes,
+    Set<Integer> unqueuedKinds,
     @Nullable RegionHandshake regions) {
   private static final int IDENTITY_FORMAT = 3;
 

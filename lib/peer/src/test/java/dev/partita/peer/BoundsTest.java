@@ -66,6 +66,50 @@ class BoundsTest {
   }
 
   @Test
+  void aSmallRequestDoesNotWaitBehindReadsOfItems() {
+    bob.receive(
+        KIND,
+        (_, request, responder) -> {
+          if (request.body().length == 1) {
+            responder.answer(new byte[1]);
+          }
+        });
+    nodes.connect(alice, "bob", bob);
+    for (int i = 0; i < 200; i++) {
+      ask(10, 440 << 10);
+    }
+
+    for (int i = 0; i < 1_000; i++) {
+      ask(1, 16 << 10);
+    }
+
+    awaitReplies(1_000);
+    assertTrue(replies.stream().allMatch(Reply.Answer.class::isInstance));
+  }
+
+  @Test
+  void aRequestThatIsNeverQueuedFailsWithoutRoom() {
+    alice.neverQueue(KIND + 1);
+    bob.receive(KIND, (_, _, _) -> {});
+    bob.receive(KIND + 1, (_, _, responder) -> responder.answer(new byte[0]));
+    nodes.connect(alice, "bob", bob);
+    Request urgent = new Request(KIND + 1, new byte[0], 64 << 10, LONG_MILLIS);
+    alice.send(BOB, urgent, replies::add);
+    awaitReplies(1);
+    assertTrue(replies.getFirst() instanceof Reply.Answer);
+    for (int i = 0; i < 1_100; i++) {
+      ask(10, 32 << 10);
+    }
+
+    TestNodes.await(
+        "a refusal",
+        () -> {
+          alice.send(BOB, urgent, replies::add);
+          return replies.contains(new Reply.NotReached(Reason.BUSY));
+        });
+  }
+
+  @Test
   void requestsThatWaitAreBoundedToo() {
     List<Responder> waiting = new CopyOnWriteArrayList<>();
     bob.receive(KIND, (_, _, responder) -> waiting.add(responder));

@@ -3,10 +3,12 @@ package dev.partita.server.cluster;
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.peer.PeerNetwork;
+import dev.partita.replication.ratis.AppendChannel;
 import dev.partita.replication.ratis.Member;
 import dev.partita.replication.ratis.Peers;
 import java.net.InetSocketAddress;
@@ -51,6 +53,12 @@ public final class KnownPeers implements Peers {
     this.disks = new DiskNotices(network, Clock.SYSTEM);
     configuration.others().forEach(other -> configured.put(other.id(), other.address()));
     configured.forEach(this::know);
+  }
+
+  @Override
+  public AppendChannel appendChannel() {
+    network.neverQueue(PeerMessage.APPEND.kind());
+    return new AppendChannel(network, PeerMessage.APPEND.kind());
   }
 
   static InetSocketAddress addressOf(ClusterNode node) {

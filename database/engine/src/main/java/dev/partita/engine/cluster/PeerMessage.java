@@ -32,7 +32,8 @@ public enum PeerMessage {
   DISK_NOTICE(67),
   TABLE_OWNER(70),
   BACKUP_OWNER(71),
-  SENDER_OWNER(72);
+  SENDER_OWNER(72),
+  APPEND(73);
 
   private final int kind;
 

@@ -3,7 +3,9 @@ package dev.partita.replication.ratis;
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.replication.ratis.integrity.ReplicaRecord;
 import java.io.IOException;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
@@ -13,6 +15,8 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -36,6 +40,7 @@ final class FollowerWatch implements RequestGuard.Group {
   private final RaftSeat seat;
   private final RatisLog log;
   private final Freshness freshness;
+  private final Lock appending = new ReentrantLock();
 
   /** Whether a leader has confirmed the log since the node started. */
   private volatile boolean isConfirmed;
@@ -58,6 +63,26 @@ final class FollowerWatch implements RequestGuard.Group {
     this.log = log;
     this.freshness = freshness;
     this.progressAtNanos = node.clock().monotonicNanos();
+  }
+
+  @Override
+  public Lock appending() {
+    return appending;
+  }
+
+  /** Whether a request continues the log for the present leader, and so needs no forced file. */
+  boolean isNext(AppendEntriesRequestProto append) {
+    RaftMember member = log.leadership().member();
+    if (member == null || !isConfirmed || log.isFenced() || append.getEntriesCount() == 0) {
+      return false;
+    }
+    DivisionInfo info = member.division.getInfo();
+    return info.getLifeCycleState().isRunning()
+        && (info.isFollower() || info.isListener())
+        && append.getLeaderTerm() == member.term()
+        && RaftPeerId.valueOf(append.getServerRequest().getRequestorId()).equals(info.getLeaderId())
+        && append.hasPreviousLog()
+        && TermIndex.valueOf(append.getPreviousLog()).equals(member.lastEntry());
   }
 
   @Override

@@ -36,6 +36,10 @@ final class Leadership {
   private final Replica replica;
   private final Lease lease = new Lease();
   private final AtomicLong renewedAtNanos;
+
+  /** About when a read last needed the lease. */
+  private volatile long wantedAtNanos;
+
   private final BooleanSupplier isFenced;
   private volatile @Nullable RaftMember member;
   private volatile @Nullable LeadershipListener listener;
@@ -70,6 +74,7 @@ final class Leadership {
 
   Leadership(NodeParts node, int groupId, Replica replica, BooleanSupplier isFenced) {
     this.isFenced = isFenced;
+    this.wantedAtNanos = node.clock().monotonicNanos() - Lease.KEPT_NANOS;
     this.renewedAtNanos = new AtomicLong(node.clock().monotonicNanos());
     this.node = node;
     this.groupId = groupId;
@@ -284,13 +289,20 @@ final class Leadership {
       return false;
     }
     long now = node.clock().monotonicNanos();
+    if (now - wantedAtNanos > Lease.NANOS) {
+      wantedAtNanos = now;
+    }
+    renewIfDue(term, now);
+    return lease.covers(term, now);
+  }
+
+  private void renewIfDue(long term, long now) {
     long renewed = renewedAtNanos.get();
     if (lease.isDue(term, now)
         && now - renewed >= Lease.RENEWAL_NANOS
         && renewedAtNanos.compareAndSet(renewed, now)) {
       node.scheduler().execute(this::renew);
     }
-    return lease.covers(term, now);
   }
 
   /**
@@ -369,6 +381,8 @@ final class Leadership {
     long term = reportedTerm;
     if (term != 0 && term() != term) {
       changed();
+    } else if (term != 0 && nowNanos - wantedAtNanos < Lease.KEPT_NANOS) {
+      renewIfDue(term, nowNanos);
     }
     RaftMember present = member;
     if (present != null && overTerm != 0 && !isHandingOver.get() && present.leads(overTerm)) {

@@ -24,6 +24,9 @@ final class Lease {
   /** How long a new leader waits. */
   static final long TAKEOVER_NANOS = 300_000_000;
 
+  /** For how long after a read it is renewed, so that sparse reads need no round trip. */
+  static final long KEPT_NANOS = 10_000_000_000L;
+
   private record Span(long term, long startNanos) {}
 
   private volatile @Nullable Span span;

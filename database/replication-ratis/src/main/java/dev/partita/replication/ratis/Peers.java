@@ -2,6 +2,7 @@ package dev.partita.replication.ratis;
 
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What a node currently knows about the other nodes. Raft's configurations may be older. */
 public interface Peers {
@@ -23,6 +24,11 @@ public interface Peers {
 
   /** Called several times a second with the state of this node's disk. Must not block. */
   default void announceDisk(boolean isFull) {}
+
+  /** Asked once at the start; null if all messages use gRPC. */
+  default @Nullable AppendChannel appendChannel() {
+    return null;
+  }
 
   /** The same member at its current address. */
   default Member resolve(Member member) {

@@ -6,6 +6,7 @@ import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.RandomSource;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.replication.FatalErrorHandler;
+import dev.partita.replication.ratis.transport.DirectLink;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Directories;
@@ -112,27 +113,39 @@ public final class RatisNode implements AutoCloseable {
     this.lostLeaders =
         new LostLeaders(
             this::members, settings.electionMillis(), peers, parts.fullDisks()::isFullHere);
+    RequestGuard guard = new RequestGuard(settings.self(), peers, this::receiver);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parts.parameters(),
-        (builder, types) ->
-            builder
-                .intercept(new RequestGuard(settings.self(), peers, this::receiver))
-                .addTransportFilter(lostLeaders));
+        (builder, types) -> builder.intercept(guard).addTransportFilter(lostLeaders));
     Directories.createDurably(settings.logDirectory());
     // A directory that is not there: groups begin when they are opened, each for itself.
     ServerProperties.setDirectory(properties, settings.logDirectory().resolve("none"));
-    this.server =
-        RaftServer.newBuilder()
-            .setServerId(settings.self().raftId())
-            .setStateMachineRegistry(this::stateMachine)
-            .setProperties(properties)
-            .setParameters(parts.parameters())
-            .build();
+    this.server = newServer(guard);
     ServerProperties.setDirectory(properties, settings.logDirectory());
     this.silentConnections = new SilentConnections(server.getServerRpc(), connecting);
     this.addresses =
         new PeerAddresses(
             ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies(), peers, connecting);
+  }
+
+  private RaftServer newServer(RequestGuard guard) throws IOException {
+    AppendChannel channel = parts.peers().appendChannel();
+    DirectAppends direct =
+        channel == null ? null : new DirectAppends(channel, parts.settings().electionMillis());
+    if (direct != null) {
+      parts.parameters().put(DirectLink.PARAMETER, direct, DirectLink.class);
+    }
+    RaftServer built =
+        RaftServer.newBuilder()
+            .setServerId(parts.self().raftId())
+            .setStateMachineRegistry(this::stateMachine)
+            .setProperties(parts.properties())
+            .setParameters(parts.parameters())
+            .build();
+    if (direct != null) {
+      direct.listen(built, guard, this::receiver);
+    }
+    return built;
   }
 
   /**
@@ -231,7 +244,7 @@ public final class RatisNode implements AutoCloseable {
         .allMatch(log -> log.storeDamaged(directory, damage));
   }
 
-  private RequestGuard.@Nullable Group receiver(RaftGroupId id) {
+  private @Nullable FollowerWatch receiver(RaftGroupId id) {
     RatisLog log = groups.get(id);
     return log == null ? null : log.followerWatch();
   }

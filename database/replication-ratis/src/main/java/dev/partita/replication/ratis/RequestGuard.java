@@ -1,6 +1,7 @@
 package dev.partita.replication.ratis;
 
 import java.io.IOException;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -44,6 +45,11 @@ final class RequestGuard implements ServerInterceptor {
       return false;
     }
 
+    /** Held while entries are appended, which Ratis does not allow concurrently; null for none. */
+    default @Nullable Lock appending() {
+      return null;
+    }
+
     /** On a stream, {@code request} is the latest one. */
     default void beforeReply(Object request, Object reply) throws IOException {}
   }
@@ -61,8 +67,18 @@ final class RequestGuard implements ServerInterceptor {
     return new SimpleForwardingServerCallListener<>(next.startCall(guarded, headers)) {
       @Override
       public void onMessage(Q message) {
-        if (guarded.admits(message)) {
-          super.onMessage(message);
+        Lock appending = lockOf(message);
+        if (appending != null) {
+          appending.lock();
+        }
+        try {
+          if (guarded.admits(message)) {
+            super.onMessage(message);
+          }
+        } finally {
+          if (appending != null) {
+            appending.unlock();
+          }
         }
       }
 
@@ -73,6 +89,25 @@ final class RequestGuard implements ServerInterceptor {
         }
       }
     };
+  }
+
+  private @Nullable Lock lockOf(Object message) {
+    Group group =
+        message instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0
+            ? groups.apply(ProtoUtils.toRaftGroupId(append.getServerRequest().getRaftGroupId()))
+            : null;
+    return group == null ? null : group.appending();
+  }
+
+  /** Why no group may see a request with this route; null if one may. */
+  @Nullable String objection(RaftRpcRequestProto route) {
+    RaftPeerId sender = RaftPeerId.valueOf(route.getRequestorId());
+    if (!route.getReplyId().equals(self)) {
+      return "this is another incarnation of the node";
+    }
+    return peers.isRetired(Member.nodeId(sender), Member.incarnation(sender))
+        ? "the caller was removed from the cluster"
+        : null;
   }
 
   private static @Nullable RaftRpcRequestProto routeOf(Object message) {
@@ -108,12 +143,10 @@ final class RequestGuard implements ServerInterceptor {
     }
 
     private boolean admit(RaftRpcRequestProto route, Object request) throws IOException {
-      RaftPeerId sender = RaftPeerId.valueOf(route.getRequestorId());
+      String objection = objection(route);
       Group group = groups.apply(ProtoUtils.toRaftGroupId(route.getRaftGroupId()));
-      if (!route.getReplyId().equals(self)) {
-        reject("this is another incarnation of the node");
-      } else if (peers.isRetired(Member.nodeId(sender), Member.incarnation(sender))) {
-        reject("the caller was removed from the cluster");
+      if (objection != null) {
+        reject(objection);
       } else if (group != null
           && group.isFenced()
           && request instanceof AppendEntriesRequestProto) {

@@ -50,7 +50,6 @@ class LeaseTest {
       TestReplica leader = cluster.leader();
       for (int round = 0; round < 3; round++) {
         TestCluster.await(leader.log::holdsLease);
-        // Until it has run out, which holdsLease would prevent.
         long sent = System.nanoTime();
         TestCluster.await(() -> System.nanoTime() - sent > 2 * Lease.NANOS);
       }
@@ -61,6 +60,19 @@ class LeaseTest {
         TestReplica replica = cluster.replica(index);
         assertTrue(replica == leader || !replica.log.holdsLease());
       }
+    }
+  }
+
+  @Test
+  void aLeaseIsRenewedBetweenSparseReads() {
+    try (TestCluster cluster = new TestCluster(3, directory)) {
+      TestReplica leader = cluster.leader();
+      // Each attempt is a read after a pause in which a lease would have run out.
+      TestCluster.await(() -> {
+        long paused = System.nanoTime();
+        TestCluster.await(() -> System.nanoTime() - paused > 2 * Lease.NANOS);
+        return leader.log.holdsLease();
+      });
     }
   }
 

@@ -99,12 +99,17 @@ final class TestCluster implements AutoCloseable {
     return replica;
   }
 
-  /** Carries the nodes' announcements of full disks. */
+  /** Carries the nodes' announcements of full disks, and their direct appends. */
   private Peers peersOf(Member self) {
     return new Peers() {
       @Override
       public List<Member> all() {
         return List.of();
+      }
+
+      @Override
+      public AppendChannel appendChannel() {
+        return network.appends.channel(self.id());
       }
 
       @Override

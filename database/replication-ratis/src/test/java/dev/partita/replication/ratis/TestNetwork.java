@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * own, so that a node can be cut off. What is cut swallows everything and says nothing.
  */
 final class TestNetwork implements AutoCloseable {
+  final TestAppends appends = new TestAppends();
   private final List<Member> members;
   private final Link[][] links;
 
@@ -48,6 +49,8 @@ final class TestNetwork implements AutoCloseable {
 
   /** Cuts a node off from all others, or ends that. */
   void setCut(int node, boolean isCut) {
+    String id = members.get(node).id();
+    var _ = isCut ? appends.cut.add(id) : appends.cut.remove(id);
     for (int other = 0; other < members.size(); other++) {
       if (other != node) {
         links[node][other].setCut(isCut);
@@ -58,6 +61,7 @@ final class TestNetwork implements AutoCloseable {
 
   /** Everything that goes over the present connections is lost from now on. New ones work. */
   void silenceConnections() {
+    appends.refused = 1_000;
     for (Link[] from : links) {
       for (Link link : from) {
         if (link != null) {

@@ -39,6 +39,9 @@ record Ratio(Load load, Metric metric, Subject subject, Subject reference) {
 
   /** The same figure against the baseline program, if that runs as this ratio's subject too. */
   Optional<Ratio> againstBaseline() {
+    if (reference == subject) {
+      return Optional.empty();
+    }
     return switch (subject) {
       case CLUSTER -> Optional.of(new Ratio(load, metric, subject, Subject.BASELINE_CLUSTER));
       case SINGLE -> Optional.of(new Ratio(load, metric, subject, Subject.BASELINE_SINGLE));

@@ -18,11 +18,14 @@ public final class GrpcTransport implements RpcType {
 
   @Override
   public RpcFactory newFactory(Parameters parameters) {
+    DirectLink link = parameters.get(DirectLink.PARAMETER, DirectLink.class);
     return new GrpcFactory(parameters) {
       @Override
       public LogAppender newLogAppender(
           RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-        return new OnDemandAppender(division, leader, follower);
+        return link == null
+            ? new OnDemandAppender(division, leader, follower)
+            : new DirectAppender(division, leader, follower, link);
       }
     };
   }

@@ -2,6 +2,7 @@ package dev.partita.replication.ratis.transport;
 
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.AwaitForSignal;
@@ -13,7 +14,7 @@ import org.apache.ratis.util.AwaitForSignal;
  * <p>While a follower has not acknowledged an append, new entries wait for that reply or for the
  * next heartbeat. A slower follower thus receives several entries per message and fsync.
  */
-final class OnDemandAppender extends GrpcLogAppender {
+sealed class OnDemandAppender extends GrpcLogAppender permits DirectAppender {
   private final StickySignal signal = new StickySignal();
 
   OnDemandAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
@@ -30,6 +31,7 @@ final class OnDemandAppender extends GrpcLogAppender {
     if (hasWork()) {
       signal.signal();
     }
+    ReplicationProgress.wakeUpdater(getServer());
   }
 
   private boolean hasWork() {

@@ -1,6 +1,7 @@
 /**
  * Adapts the gRPC transport of Ratis to logs with one entry in flight. The Raft server loads it by
- * class name. The wire protocol is unchanged.
+ * class name. gRPC's wire protocol is unchanged, and a {@link
+ * dev.partita.replication.ratis.transport.DirectLink} carries the same messages.
  */
 @NullMarked
 package dev.partita.replication.ratis.transport;

@@ -44,6 +44,17 @@ public final class ReplicationProgress {
         .updateCommitIndex(index, division.getInfo().getCurrentTerm(), false);
   }
 
+  /**
+   * Signals the state machine's thread if it has entries to apply. It misses a signal that comes
+   * just before it waits, and would then sleep for 100 ms.
+   */
+  public static void wakeUpdater(RaftServer.Division division) {
+    ServerState state = server(division).getState();
+    if (state.getLastAppliedIndex() < state.getLog().getLastCommittedIndex()) {
+      state.notifyStateMachineUpdater();
+    }
+  }
+
   /** Asks a voter for its current term. A pre-vote does that without changing its state. */
   public static long termOf(RaftServer.Division division, RaftPeerId voter) throws IOException {
     return server(division)

@@ -1,0 +1,134 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.base.NodeId;
+import dev.partita.base.Transport;
+import dev.partita.replication.ratis.transport.DirectLink;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Both ends of the {@link AppendChannel}. A follower executes a request on the transport's thread,
+ * so it takes only the next entries of its present leader, for which Ratis waits for no disk. It
+ * declines all others with an empty response, and the leader then sends them on gRPC.
+ */
+final class DirectAppends implements DirectLink {
+  private static final Logger LOGGER = LoggerFactory.getLogger(DirectAppends.class);
+  private static final int REPLY_BYTES_MAX = 1 << 10;
+  private static final byte[] DECLINED = {};
+
+  private final AppendChannel channel;
+  private final int timeoutMillis;
+
+  DirectAppends(AppendChannel channel, int electionMillis) {
+    this.channel = channel;
+    this.timeoutMillis = electionMillis;
+  }
+
+  @Override
+  public void send(
+      RaftPeerId follower,
+      AppendEntriesRequestProto request,
+      Consumer<@Nullable AppendEntriesReplyProto> callback) {
+    channel
+        .transport()
+        .send(
+            new NodeId(Member.nodeId(follower)),
+            new Transport.Request(
+                channel.kind(), request.toByteArray(), REPLY_BYTES_MAX, timeoutMillis),
+            reply -> callback.accept(decode(reply)));
+  }
+
+  private static @Nullable AppendEntriesReplyProto decode(Transport.Reply reply) {
+    try {
+      return reply instanceof Transport.Reply.Answer(byte[] body) && body.length > 0
+          ? AppendEntriesReplyProto.parseFrom(body)
+          : null;
+    } catch (InvalidProtocolBufferException malformed) {
+      LOGGER.warn("Malformed response to an append", malformed);
+      return null;
+    }
+  }
+
+  /** Starts to execute the requests of leaders. */
+  void listen(
+      RaftServer server,
+      RequestGuard guard,
+      Function<RaftGroupId, @Nullable FollowerWatch> groups) {
+    channel
+        .transport()
+        .receive(
+            channel.kind(),
+            (from, message, responder) -> {
+              try {
+                AppendEntriesRequestProto request =
+                    AppendEntriesRequestProto.parseFrom(message.body());
+                RaftRpcRequestProto route = request.getServerRequest();
+                FollowerWatch group =
+                    groups.apply(ProtoUtils.toRaftGroupId(route.getRaftGroupId()));
+                if (group == null
+                    || !from.text()
+                        .equals(Member.nodeId(RaftPeerId.valueOf(route.getRequestorId())))
+                    || guard.objection(route) != null
+                    || !append(server, group, request, responder)) {
+                  responder.answer(DECLINED);
+                }
+              } catch (IOException | RuntimeException failed) {
+                LOGGER.debug("Failed to execute an append from node {}", from, failed);
+                responder.answer(DECLINED);
+              }
+            });
+  }
+
+  private static boolean append(
+      RaftServer server,
+      FollowerWatch group,
+      AppendEntriesRequestProto request,
+      Transport.Responder responder)
+      throws IOException {
+    Lock appending = group.appending();
+    if (!appending.tryLock()) {
+      return false;
+    }
+    CompletableFuture<AppendEntriesReplyProto> appended;
+    try {
+      if (!group.isNext(request) || !group.admits(request)) {
+        return false;
+      }
+      appended = server.appendEntriesAsync(request);
+    } finally {
+      appending.unlock();
+    }
+    var _ = appended.whenComplete((reply, _) -> responder.answer(encode(group, request, reply)));
+    return true;
+  }
+
+  private static byte[] encode(
+      FollowerWatch group,
+      AppendEntriesRequestProto request,
+      @Nullable AppendEntriesReplyProto reply) {
+    if (reply == null) {
+      return DECLINED;
+    }
+    try {
+      group.beforeReply(request, reply);
+      return reply.toByteArray();
+    } catch (IOException | RuntimeException failed) {
+      LOGGER.debug("Failed to record an append", failed);
+      return DECLINED;
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.base.NodeId;
+import dev.partita.base.Transport;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The append channel between the nodes of a test. It refuses some requests, so that both transports
+ * are used, and delivers some a second time, after later ones.
+ */
+@SuppressWarnings("FutureReturnValueIgnored")
+final class TestAppends {
+  static final int KIND = 1;
+
+  final AtomicInteger accepted = new AtomicInteger();
+  final Set<String> cut = ConcurrentHashMap.newKeySet();
+
+  /** Of a thousand requests, how many are refused, and how many arrive but lose their response. */
+  volatile int refused = 5;
+
+  volatile int unanswered;
+  volatile Delivery last;
+
+  private final Map<String, Transport.Receiver> receivers = new ConcurrentHashMap<>();
+  private final Random random = new Random(1);
+
+  record Delivery(String from, String to, Transport.Request request) {}
+
+  AppendChannel channel(String node) {
+    return new AppendChannel(
+        new Transport() {
+          @Override
+          public void send(NodeId to, Request request, ReplyCallback callback) {
+            exchange(new Delivery(node, to.text(), request))
+                .thenAcceptAsync(callback::replied, Thread::startVirtualThread);
+          }
+
+          @Override
+          public void receive(int kind, Receiver receiver) {
+            receivers.put(node, receiver);
+          }
+        },
+        KIND);
+  }
+
+  private CompletableFuture<Transport.Reply> exchange(Delivery delivery) {
+    CompletableFuture<Transport.Reply> reply = new CompletableFuture<>();
+    Transport.Reply lost = new Transport.Reply.Lost(Transport.Reason.TIMEOUT);
+    if (!receivers.containsKey(delivery.to) || happens(refused)) {
+      reply.complete(new Transport.Reply.NotReached(Transport.Reason.BUSY));
+    } else if (happens(unanswered)) {
+      deliver(delivery, random.nextInt(10));
+      reply.complete(lost);
+    } else {
+      deliver(delivery, 0).thenAccept(body -> reply.complete(new Transport.Reply.Answer(body)));
+      if (happens(30)) {
+        deliver(delivery, random.nextInt(10));
+      }
+    }
+    return reply.completeOnTimeout(lost, delivery.request.timeoutMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Completes with the response, unless a cut swallows it or the request. */
+  CompletableFuture<byte[]> deliver(Delivery delivery, int delayMillis) {
+    CompletableFuture<byte[]> response = new CompletableFuture<>();
+    Thread.startVirtualThread(() -> {
+      LockSupport.parkNanos(delayMillis * 1_000_000L);
+      if (isOpen(delivery)) {
+        receivers
+            .get(delivery.to)
+            .received(
+                new NodeId(delivery.from),
+                delivery.request,
+                body -> {
+                  if (body.length > 0) {
+                    last = delivery;
+                    accepted.incrementAndGet();
+                  }
+                  if (isOpen(delivery)) {
+                    response.complete(body);
+                  }
+                });
+      }
+    });
+    return response;
+  }
+
+  private boolean isOpen(Delivery delivery) {
+    return !cut.contains(delivery.from) && !cut.contains(delivery.to);
+  }
+
+  private boolean happens(int inThousand) {
+    return random.nextInt(1_000) < inThousand;
+  }
+}
