@@ -48,7 +48,8 @@ public final class Directories {
       candidate = candidate.getParent();
     }
     for (Path path : missing.reversed()) {
-      Files.createDirectory(path);
+      // Another server may be creating the same parent.
+      Files.createDirectories(path);
       forceParent(path);
     }
   }
