@@ -33,6 +33,11 @@ final class NemesisRun {
   /** The memory setting of each node, such as 512M or 4G; empty for that of other tests. */
   private static final String MEMORY = System.getProperty("partita.nemesis.memory", "");
 
+  /** Whether the cluster keeps the default of one group, and the balancer its default patience. */
+  private static final boolean HAS_DEFAULTS = Boolean.getBoolean("partita.nemesis.defaults");
+
+  private static final boolean IS_GLOBAL = Boolean.getBoolean("partita.nemesis.global");
+
   /** The log or the store of a replica reports a full disk, whichever meets it. */
   private static final List<String> DISK_FULL =
       List.of("the disk of the Raft log is full", "the disk is full, entries wait");
@@ -62,23 +67,38 @@ final class NemesisRun {
    */
   void run(Predicate<String> isWanted) throws Exception {
     try (Surroundings surroundings = new Surroundings(NODES, directory, length);
+        OtherRegion other = IS_GLOBAL ? new OtherRegion(NODES, directory) : null;
         ServerCluster cluster =
             ServerCluster.start(
-                surroundings.hosts().stream()
-                    .map(host -> withMemory(host.with(QuickBalancer.SETTINGS)))
-                    .toList(),
+                hosts(surroundings, other),
                 directory,
                 "--replication-groups",
-                NODES > 2 * Surroundings.ZONES ? "3" : "2",
+                HAS_DEFAULTS ? "1" : NODES > 2 * Surroundings.ZONES ? "3" : "2",
                 "--auth=required",
                 "--test-controls")) {
       try {
         cluster.signAsAdministrator();
-        attack(cluster, surroundings, isWanted);
+        if (other == null) {
+          attack(cluster, surroundings, isWanted);
+        } else {
+          other.start(cluster);
+          // The other region holds back writes from the future until their time has come.
+          attack(cluster, surroundings, isWanted.and(fault -> !fault.equals("all clocks ahead")));
+          System.out.println(other.judge());
+        }
       } finally {
         writeLogs(cluster);
       }
     }
+  }
+
+  private static List<Host> hosts(Surroundings surroundings, OtherRegion other) throws IOException {
+    List<Host> hosts = new ArrayList<>();
+    for (Host plain : surroundings.hosts()) {
+      Host host = withMemory(HAS_DEFAULTS ? plain : plain.with(QuickBalancer.SETTINGS));
+      hosts.add(other == null ? host : other.linked(host, hosts.size()));
+    }
+    return hosts;
   }
 
   private void attack(ServerCluster cluster, Surroundings surroundings, Predicate<String> isWanted)
@@ -96,7 +116,7 @@ final class NemesisRun {
         RestoredBackups backups = new RestoredBackups(cluster, history);
         ExpiringItems expiring = new ExpiringItems(cluster, history);
         Truthfulness truthfulness = Truthfulness.of(cluster, liveness, directory);
-        RandomMoves moves = new RandomMoves(cluster, seed)) {
+        RandomMoves moves = HAS_DEFAULTS ? null : new RandomMoves(cluster, seed)) {
       long lastThird = System.nanoTime() + length.toNanos() / 3 * 2;
       BooleanSupplier mayStayAhead = () -> System.nanoTime() > lastThird;
       Map<String, Fault> faults = Faults.of(cluster, surroundings, liveness, filled::add);
@@ -127,7 +147,7 @@ final class NemesisRun {
       workloads.stop();
       assertAll(
           () -> System.out.println(truthfulness.judge()),
-          () -> System.out.println(moves.settle()),
+          () -> System.out.println(moves == null ? "no moves" : moves.settle()),
           () -> System.out.println(large.judge()),
           () -> System.out.println(backups.judge()),
           () -> System.out.println(expiring.judge()),
