@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The scripts that source it use what is set, and set what is used.
 # Sourced by the launchers, after find_java: sets platform, class_path, collector_option, java_options and
-# aot_cache from home and java_build.
+# the two aot_caches from home and java_build.
 
 case $(uname -sm) in
   "Linux x86_64") platform=linux-x86_64 ;;
@@ -25,6 +25,8 @@ java_options="$java_options -Dio.netty.leakDetection.samplingInterval=8192"
 # The cache of loaded classes and their profiles fits only one build of the JDK, whose name is part of
 # the file name. Without a matching cache the program starts too, only more slowly.
 aot_cache=$home/lib/partita$java_build.aot
+# A separate one, because the JVM loads all classes of a cache at its start.
+cluster_aot_cache=$home/lib/cluster$java_build.aot
 
 # Without this, RocksDB starts a process to find out which C library is installed.
 ROCKSDB_MUSL_LIBC=false
