@@ -187,7 +187,9 @@ final class AnsweringConnection extends Connection {
       return;
     }
     try {
-      receiver.received(sender, request.request(), request);
+      Transport.Request received = request.request();
+      here().countReceived(received.kind(), received.body());
+      receiver.received(sender, received, request);
     } catch (RuntimeException | Error failed) {
       LOGGER.error("Failed to handle a request from {}: kind={}", sender, request.kind(), failed);
       fail(request, Reason.FAILED);

@@ -203,7 +203,6 @@ abstract class Connection extends ByteToMessageDecoder {
     if (in.readableBytes() < Frames.LENGTH_BYTES + length) {
       return;
     }
-    here.receivedBytes().add(length);
     ByteBuf frame = in.skipBytes(Frames.LENGTH_BYTES).readSlice(length);
     heardNanos = here.clock().monotonicNanos();
     try {

@@ -170,6 +170,9 @@ final class Peer {
   /** A request has its reply. */
   void finished(PendingRequest request, Reply reply) {
     giveBack(request);
+    if (reply instanceof Reply.Answer(byte[] body)) {
+      here.countReceived(request.request().kind(), body);
+    }
     try {
       request.callback().replied(reply);
     } catch (RuntimeException | Error failed) {

@@ -327,7 +327,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     return here.held().held();
   }
 
-  /** The size of all frames that other nodes have sent to this one. */
+  /** The bodies of requests and answers received, except of kinds that are never queued. */
   public long receivedBytes() {
     return here.receivedBytes().sum();
   }

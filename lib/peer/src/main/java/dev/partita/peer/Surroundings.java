@@ -89,6 +89,12 @@ record Surroundings(
     return null;
   }
 
+  void countReceived(int kind, byte[] body) {
+    if (!unqueuedKinds.contains(kind)) {
+      receivedBytes.add(body.length);
+    }
+  }
+
   /**
    * Why the other side of a connection has not shown that it is {@code node} of this cluster; null
    * if it has, or if the connection is plain.

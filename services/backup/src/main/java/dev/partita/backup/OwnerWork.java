@@ -48,7 +48,9 @@ final class OwnerWork implements OwnerServices, AutoCloseable {
                 owners::asGroupLeader,
                 leader,
                 jobs::readsNow,
-                service.gaps()::increment),
+                service.gaps()::increment,
+                // The key may have been reset on another node.
+                service.encryption()::reload),
             threads,
             Ownership.LOCAL);
   }

@@ -306,7 +306,10 @@ final class MoveJob {
       case Outcome.OfMove(MoveReply.Rejected(String reason)) -> abandon(reason);
       case Outcome.Damaged(RuntimeException damage) ->
           abandon("the partition is damaged: " + damage.getMessage());
-      default -> retry(outcome.toString());
+      default -> {
+        targetFailingSinceNanos = null; // The target is not to blame for this time.
+        retry(outcome.toString());
+      }
     }
   }
 

@@ -112,7 +112,16 @@ final class DirectAppends implements DirectLink {
     } finally {
       appending.unlock();
     }
-    var _ = appended.whenComplete((reply, _) -> responder.answer(encode(group, request, reply)));
+    Thread transport = Thread.currentThread();
+    var _ =
+        appended.whenComplete((reply, _) -> {
+          Runnable respond = () -> responder.answer(encode(group, request, reply));
+          if (Thread.currentThread().equals(transport)) {
+            Thread.startVirtualThread(respond); // Recording the reply writes to a file.
+          } else {
+            respond.run();
+          }
+        });
     return true;
   }
 

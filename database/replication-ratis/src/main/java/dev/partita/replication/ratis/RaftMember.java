@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.transport.DirectLink;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -168,8 +169,10 @@ final class RaftMember {
     if (info.isLeader()) {
       for (LogAppender appender : ReplicationProgress.appenders(division)) {
         RaftPeerId id = appender.getFollowerId();
-        asked.add(id);
-        if (appender.getFollower().getLastRpcResponseTime().elapsedTimeMs() < SILENT_MILLIS_MAX) {
+        if (appender.getFollower().getLastRpcResponseTime().elapsedTimeMs() >= SILENT_MILLIS_MAX) {
+          asked.add(id);
+        } else if (!DirectLink.carriedLastResponse(appender)) {
+          asked.add(id);
           answering.add(id);
         }
       }

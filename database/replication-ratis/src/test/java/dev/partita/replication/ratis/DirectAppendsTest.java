@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.partita.base.Transport;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AutoClose;
@@ -57,6 +60,16 @@ class DirectAppendsTest {
     putUntilAccepted(20);
 
     assertEqualReplicas();
+  }
+
+  @Test
+  void aDirectResponseDoesNotProveThatGrpcWorks() {
+    TestCluster.await(() -> {
+      cluster.put("key", "value");
+      Set<RaftPeerId> answering = new HashSet<>();
+      cluster.leader().log.leadership().member().addOthers(new HashSet<>(), answering);
+      return answering.isEmpty();
+    });
   }
 
   @Test

@@ -33,6 +33,7 @@ public final class ArchiveWorkers implements AutoCloseable {
    *
    * @param owners this node's ownership of a table; null if these workers do not serve it
    * @param isReadHere whether a job that the metadata leader does not run has an archive open
+   * @param onClaim runs before an archive gets a writer
    */
   public record Parts(
       EngineAccess engine,
@@ -40,7 +41,8 @@ public final class ArchiveWorkers implements AutoCloseable {
       Function<String, @Nullable TableOwnership> owners,
       LeaderServices leader,
       Predicate<String> isReadHere,
-      Runnable onGap) {}
+      Runnable onGap,
+      Runnable onClaim) {}
 
   final Parts parts;
   private final Workers followers;
@@ -136,6 +138,7 @@ public final class ArchiveWorkers implements AutoCloseable {
     Claim claim = claims.get(id);
     if (claim == null || claim.writer.isDeposed() || claim.ownership.isOver()) {
       ownership.confirm();
+      parts.onClaim.run();
       claim = new Claim(new ArchiveWriter(parts.archives, id), ownership);
       claims.put(id, claim);
     }

@@ -102,7 +102,8 @@ public final class Archiver implements AutoCloseable {
                 name -> owners.tables.asMetadataLeader(leadership, name),
                 shared,
                 _ -> false,
-                onGap),
+                onGap,
+                () -> {}),
             threads,
             leadership);
   }

@@ -65,8 +65,10 @@ final class Maintenance implements Workers.Step {
       archiver.workers().release(id);
       return Workers.DONE;
     }
+    // Asking the metadata leader also updates the catalog, which has the recovery period.
+    boolean pinned = archiver.isPinned(id);
     if (manifest.state() == Manifest.State.DELETED || archiver.retention().isExpired(manifest)) {
-      if (archiver.isPinned(id)) {
+      if (pinned) {
         return PINNED_MILLIS;
       }
       archiver.workers().purge(id);

@@ -75,6 +75,7 @@ public final class Jobs implements AutoCloseable {
       pool.run(type, job.id(), leadership);
     } else {
       dispatching.ensure(job.id(), () -> () -> dispatch(dispatcher, type, job.id(), tableName));
+      dispatching.wake(job.id());
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * Kinesis destinations. The metadata leader delivers a table's changes at least once: it confirms
- * them to the feed only after Kinesis has accepted them.
+ * Kinesis destinations. A table's owner delivers its changes at least once: it confirms them to the
+ * feed only after Kinesis has accepted them.
  */
 @NullMarked
 package dev.partita.backup.kinesis;

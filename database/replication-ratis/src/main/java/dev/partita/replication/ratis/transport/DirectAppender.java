@@ -39,6 +39,8 @@ final class DirectAppender extends OnDemandAppender {
   private final DirectLink link;
   private final AtomicReference<Mode> mode = new AtomicReference<>(Mode.STREAM);
 
+  private volatile @Nullable Timestamp lastResponse;
+
   // Used by whoever may send; the changes of the mode publish them.
   private int failures;
   private Timestamp pausedUntil = Timestamp.currentTime();
@@ -47,6 +49,10 @@ final class DirectAppender extends OnDemandAppender {
       RaftServer.Division division, LeaderState leader, FollowerInfo follower, DirectLink link) {
     super(division, leader, follower);
     this.link = link;
+  }
+
+  boolean wasLastResponseDirect() {
+    return getFollower().getLastRpcResponseTime().equals(lastResponse);
   }
 
   @Override
@@ -167,6 +173,7 @@ final class DirectAppender extends OnDemandAppender {
     FollowerInfo follower = getFollower();
     follower.updateLastRespondedAppendEntriesSendTime(sent);
     follower.updateLastRpcResponseTime();
+    lastResponse = follower.getLastRpcResponseTime();
     boolean hasAdvanced = follower.updateMatchIndex(reply.getMatchIndex());
     follower.updateNextIndex(reply.getMatchIndex() + 1);
     failures = 0;

@@ -4,12 +4,18 @@ import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
 /** Sends appends to followers without gRPC. Does not block. */
 public interface DirectLink {
   /** Its key among the parameters of the Raft server. */
   String PARAMETER = DirectLink.class.getName();
+
+  /** Whether the last response of an appender's follower says nothing about its gRPC connection. */
+  static boolean carriedLastResponse(LogAppender appender) {
+    return appender instanceof DirectAppender direct && direct.wasLastResponseDirect();
+  }
 
   /**
    * Sends a request, which may arrive late, twice or never.
