@@ -1,6 +1,7 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.base.NodeId;
+import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
 import dev.partita.replication.ratis.transport.DirectLink;
 import java.io.IOException;
@@ -30,12 +31,30 @@ final class DirectAppends implements DirectLink {
   private static final int REPLY_BYTES_MAX = 1 << 10;
   private static final byte[] DECLINED = {};
 
+  /** The most that pacing delays a commit, if the follower that was faster stalls. */
+  private static final long PAUSE_MILLIS = 10;
+
   private final AppendChannel channel;
   private final int timeoutMillis;
+  private final Scheduler scheduler;
+  private final ProcessorPressure pressure;
 
-  DirectAppends(AppendChannel channel, int electionMillis) {
+  DirectAppends(
+      AppendChannel channel, int electionMillis, Scheduler scheduler, ProcessorPressure pressure) {
+    this.scheduler = scheduler;
+    this.pressure = pressure;
     this.channel = channel;
     this.timeoutMillis = electionMillis;
+  }
+
+  @Override
+  public boolean isUnderPressure() {
+    return pressure.isHigh();
+  }
+
+  @Override
+  public void afterPause(Runnable step) {
+    scheduler.schedule(step, PAUSE_MILLIS);
   }
 
   @Override

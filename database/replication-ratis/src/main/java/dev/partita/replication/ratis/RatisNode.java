@@ -74,6 +74,7 @@ public final class RatisNode implements AutoCloseable {
   private final LostLeaders lostLeaders;
   private final ThreadScheduler scrubbing = new ThreadScheduler("replication-scrub", 1);
   private final PeerAddresses addresses;
+  private final ProcessorPressure pressure = new ProcessorPressure();
   private final Map<RaftGroupId, RatisLog> groups = new ConcurrentHashMap<>();
 
   private long ticks;
@@ -131,7 +132,9 @@ public final class RatisNode implements AutoCloseable {
   private RaftServer newServer(RequestGuard guard) throws IOException {
     AppendChannel channel = parts.peers().appendChannel();
     DirectAppends direct =
-        channel == null ? null : new DirectAppends(channel, parts.settings().electionMillis());
+        channel == null
+            ? null
+            : new DirectAppends(channel, parts.settings().electionMillis(), scheduler, pressure);
     if (direct != null) {
       parts.parameters().put(DirectLink.PARAMETER, direct, DirectLink.class);
     }
@@ -316,6 +319,7 @@ public final class RatisNode implements AutoCloseable {
       if (isCareDue) {
         silentConnections.tick(members, now);
         addresses.tick();
+        pressure.sample();
       }
     } catch (RuntimeException defect) {
       LOGGER.error("Failure detection failed", defect);

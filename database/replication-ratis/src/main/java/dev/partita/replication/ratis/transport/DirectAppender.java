@@ -1,12 +1,17 @@
 package dev.partita.replication.ratis.transport;
 
 import dev.partita.base.retry.Backoff;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Sends the entries of a follower that has caught up over a {@link DirectLink}, one request at a
  * time, from the thread that appended them or received the last reply. Everything else stays with
  * the gRPC thread: heartbeats, catching up, large entries, snapshots and every kind of failure.
+ *
+ * <p>While processors are scarce, a follower whose reply was not needed for the quorum pauses, and
+ * then gets several entries with one request and one fsync.
  *
  * <p>The follower's indexes change only after a success, so the gRPC thread can always take over
  * and send the same entries again. Takes no lock, because Ratis calls it under its own.
@@ -33,6 +41,7 @@ final class DirectAppender extends OnDemandAppender {
   private enum Mode {
     STREAM,
     IDLE,
+    /** Also during the pause after a reply. */
     IN_FLIGHT
   }
 
@@ -174,13 +183,34 @@ final class DirectAppender extends OnDemandAppender {
     follower.updateLastRespondedAppendEntriesSendTime(sent);
     follower.updateLastRpcResponseTime();
     lastResponse = follower.getLastRpcResponseTime();
+    // Decided before this follower counts, so that two never pause for each other.
+    boolean pauses = link.isUnderPressure() && hasQuorumWithoutFollower(reply.getMatchIndex());
     boolean hasAdvanced = follower.updateMatchIndex(reply.getMatchIndex());
     follower.updateNextIndex(reply.getMatchIndex() + 1);
     failures = 0;
-    mode.set(Mode.IDLE);
+    if (pauses) {
+      link.afterPause(this::resume);
+    } else {
+      mode.set(Mode.IDLE);
+    }
     if (hasAdvanced) {
       getLeaderState().onFollowerSuccessAppendEntries(follower);
     }
     getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
+  }
+
+  private boolean hasQuorumWithoutFollower(long index) {
+    List<RaftPeerId> ahead = new ArrayList<>();
+    for (LogAppender other : ReplicationProgress.appenders(getServer())) {
+      if (!other.equals(this) && other.getFollower().getMatchIndex() >= index) {
+        ahead.add(other.getFollowerId());
+      }
+    }
+    return ReplicationProgress.isQuorum(getServer(), ahead);
+  }
+
+  private void resume() {
+    mode.set(Mode.IDLE);
+    notifyLogAppender();
   }
 }

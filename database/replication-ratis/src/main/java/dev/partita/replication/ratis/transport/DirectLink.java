@@ -17,6 +17,12 @@ public interface DirectLink {
     return appender instanceof DirectAppender direct && direct.wasLastResponseDirect();
   }
 
+  /** Whether processor time is scarce, so that followers outside the quorum should be paced. */
+  boolean isUnderPressure();
+
+  /** Runs a step that does not block after the pause of a paced follower. */
+  void afterPause(Runnable step);
+
   /**
    * Sends a request, which may arrive late, twice or never.
    *
