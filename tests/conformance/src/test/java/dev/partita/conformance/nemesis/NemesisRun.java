@@ -38,6 +38,9 @@ final class NemesisRun {
 
   private static final boolean IS_GLOBAL = Boolean.getBoolean("partita.nemesis.global");
 
+  /** These can leave groups years ahead, and the other region then holds their writes back. */
+  private static final Set<String> AHEAD = Set.of("all clocks ahead", Outages.OF_CLOCKS);
+
   /** The log or the store of a replica reports a full disk, whichever meets it. */
   private static final List<String> DISK_FULL =
       List.of("the disk of the Raft log is full", "the disk is full, entries wait");
@@ -82,8 +85,7 @@ final class NemesisRun {
           attack(cluster, surroundings, isWanted);
         } else {
           other.start(cluster);
-          // The other region holds back writes from the future until their time has come.
-          attack(cluster, surroundings, isWanted.and(fault -> !fault.equals("all clocks ahead")));
+          attack(cluster, surroundings, isWanted.and(fault -> !AHEAD.contains(fault)));
           System.out.println(other.judge());
         }
       } finally {
