@@ -47,10 +47,10 @@ public final class CompareCommand extends BenchSubcommand {
       description =
           "few (8 connections), many (256), paced (1,000 puts per second), ceiling (the bare"
               + " server), large (data of 10 times the memory). Default: these five. Also"
-              + " mongodb, start (a new cluster), flood (needs --baseline) and restart. Latency of one"
-              + " node: neighbours (or one of neighbour-batch, neighbour-scan, neighbour-backfill,"
-              + " neighbour-backup), overload (overload-put, overload-indexed, overload-batch),"
-              + " queue, growth, soak, sweep.")
+              + " mongodb, start (a new cluster), flood (needs --baseline) and restart. Latency"
+              + " of one node: neighbours (or one of neighbour-batch, neighbour-scan,"
+              + " neighbour-backfill, neighbour-backup), overload (overload-put,"
+              + " overload-indexed, overload-batch), queue, growth, soak, sweep.")
   private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")

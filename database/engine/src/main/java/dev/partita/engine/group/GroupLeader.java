@@ -1,5 +1,9 @@
 package dev.partita.engine.group;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -52,5 +56,26 @@ final class GroupLeader {
     leadership.end();
     writer.turnAway(hint);
     heldAnswers.releaseAll();
+  }
+
+  List<PartitionId> takeChanged() {
+    List<PartitionId> taken = new ArrayList<>();
+    for (PartitionId partition : List.copyOf(changed)) {
+      changed.remove(partition);
+      taken.add(partition);
+    }
+    return taken;
+  }
+
+  Map<PartitionId, Long> takeNewExpiries() {
+    Map<PartitionId, Long> taken = new HashMap<>();
+    Map<PartitionId, Long> newExpiries = state.newExpiries;
+    for (PartitionId partition : List.copyOf(newExpiries.keySet())) {
+      Long second = newExpiries.remove(partition);
+      if (second != null) {
+        taken.put(partition, second);
+      }
+    }
+    return taken;
   }
 }

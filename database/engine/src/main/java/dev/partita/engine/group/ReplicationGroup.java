@@ -15,7 +15,6 @@ import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.format.KeyRange;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -324,13 +323,7 @@ public final class ReplicationGroup implements Group {
    * upkeep of change logs. Later changes are in the next result.
    */
   public List<PartitionId> takeChanged() {
-    List<PartitionId> taken = new ArrayList<>();
-    Set<PartitionId> changed = leader.changed;
-    for (PartitionId partition : List.copyOf(changed)) {
-      changed.remove(partition);
-      taken.add(partition);
-    }
-    return taken;
+    return leader.takeChanged();
   }
 
   /**
@@ -338,15 +331,7 @@ public final class ReplicationGroup implements Group {
    * the earliest second since 1970 of each. Later writes are in the next result.
    */
   public Map<PartitionId, Long> takeNewExpiries() {
-    Map<PartitionId, Long> taken = new HashMap<>();
-    Map<PartitionId, Long> newExpiries = leader.state.newExpiries;
-    for (PartitionId partition : List.copyOf(newExpiries.keySet())) {
-      Long second = newExpiries.remove(partition);
-      if (second != null) {
-        taken.put(partition, second);
-      }
-    }
-    return taken;
+    return leader.takeNewExpiries();
   }
 
   /** The descriptor of a partition; null if it is not here. */

@@ -224,7 +224,8 @@ final class LocalServers implements Servers {
     if (proxy != null) {
       var _ =
           proxy.forward(
-              new InetSocketAddress(DELAYED, port), new InetSocketAddress(LOOPBACK, port));
+              new InetSocketAddress(InetAddress.ofLiteral(DELAYED), port),
+              new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port));
     }
     return port;
   }
