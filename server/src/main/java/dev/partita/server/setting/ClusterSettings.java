@@ -61,9 +61,9 @@ public final class ClusterSettings {
   public static final Setting<Long> BALANCE_BANDWIDTH =
       define("balance-bandwidth", Parser.size("1M"), "32M")
           .reference(
-              "bytes per second for all partition moves together, including manual ones,"
-                  + " also on a single server; at least `1M`. The balancer's replica moves count"
-                  + " against it");
+              "bytes per second that partition moves may send from each node, and to each,"
+                  + " including manual ones, also on a single server; at least `1M`. The balancer's"
+                  + " replica moves count against it");
 
   public static final Setting<Long> BALANCE_MIN_SIZE =
       define("balance-min-size", Parser.size("0.1M"), "1G")
