@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.base.Formats;
 import dev.partita.conformance.CommandRun;
 import dev.partita.conformance.RawClient.Answer;
 import dev.partita.conformance.Seeds;
@@ -362,13 +363,15 @@ class DamageTest {
   @Test
   void aNewerFormatIsRefused() throws IOException {
     Path version = data().resolve("VERSION");
-    String line = "partita-data-directory format=9 version=7.5.1";
+    int newest = Formats.CURRENT.newest();
+    String line = "partita-data-directory format=" + (newest + 1) + " version=7.5.1";
     CRC32C checksum = new CRC32C();
     checksum.update(line.getBytes(StandardCharsets.UTF_8));
     Files.writeString(
         version, "%s\ncrc32c=%08x\n".formatted(line, checksum.getValue()).toLowerCase(Locale.ROOT));
     String refusal = refusal();
-    assertTrue(refusal.contains("has format 9, and this version reads 8"), refusal);
+    String formats = "has format %d, and this version reads %d".formatted(newest + 1, newest);
+    assertTrue(refusal.contains(formats), refusal);
     assertTrue(refusal.contains("use Partita 7.5.1"), refusal);
     Files.writeString(version, line + "\n");
     assertTrue(refusal().contains("damaged file " + version), "without its checksum");
