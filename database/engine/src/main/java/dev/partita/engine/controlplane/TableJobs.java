@@ -418,7 +418,11 @@ final class TableJobs implements Backfill.Listener {
   /** Whether the groups have carried out a split or a deletion that the catalog does not know. */
   private boolean hasLostChanges(TableDescriptor table) {
     return !installer.lostSplits().recover(table, 0).equals(table)
-        || (table.servesItems() && !installer.emptiedHere(table).isEmpty());
+        || ((table.servesItems() || isNew(table)) && !installer.emptiedHere(table).isEmpty());
+  }
+
+  private static boolean isNew(TableDescriptor table) {
+    return table.status() == TableStatus.CREATING && !table.derived().isFilling();
   }
 
   private static boolean isAtRest(TableDescriptor table) {
@@ -454,6 +458,10 @@ final class TableJobs implements Backfill.Listener {
 
   private void repair(Turn turn, TableDescriptor table, boolean isComplete) {
     TableDescriptor recovered = installer.lostSplits().recover(table, turn.writer().wallMillis());
+    if (isNew(recovered)) {
+      // Its groups show that it was in use, so its indexes need a backfill.
+      recovered = recovered.withStatus(TableStatus.UPDATING);
+    }
     DerivedData derived = recovered.derived();
     TableDescriptor repaired =
         recovered.withDerived(

@@ -20,6 +20,7 @@ import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.model.api.StreamViewType;
+import dev.partita.model.api.TableStatus;
 import dev.partita.model.api.TimeToLiveStatus;
 import dev.partita.storage.ColumnFamily;
 import java.util.List;
@@ -170,6 +171,34 @@ class DeletedTableTest {
       node.restart(restartsAsync);
       node.runSideFlows();
       assertInstanceOf(Outcome.Applied.class, node.put(TABLE, "k0", "again", 0));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDeletedTableThatTheCatalogStillCreatesBecomesActive(boolean restartsAsync)
+      throws MetadataUnavailableException {
+    try (TestNode node = node(DeletedTable.FORMAT)) {
+      TableDescriptor table = node.table(TABLE);
+      // The other group has lost the deletion too, and keeps its items.
+      for (PartitionPlacement placement : table.partitionMap().withShards()) {
+        if (placement.group().value() == 1) {
+          node.group(placement)
+              .submit(
+                  new GroupCommand.EmptyPartition(placement.partition(), table.tableId(), _ -> {}));
+        }
+      }
+      node.change(TABLE, _ -> table.withStatus(TableStatus.CREATING));
+      node.restart(restartsAsync);
+      node.runSideFlows(10_000);
+
+      assertEquals(TableStatus.ACTIVE, node.table(TABLE).status());
+      int left = node.items(table.partitionMap()).size();
+      assertNotEquals(0, left);
+      assertEquals(left, node.rows(table.derived().propagatedIndexes().getFirst(), "x").size());
+      for (int item = 0; item < ITEMS; item++) {
+        assertInstanceOf(Outcome.Applied.class, node.put(TABLE, "k" + item, "again", 0));
+      }
     }
   }
 }
