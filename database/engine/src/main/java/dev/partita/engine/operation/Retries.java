@@ -2,7 +2,6 @@ package dev.partita.engine.operation;
 
 import dev.partita.base.Clock;
 import dev.partita.base.Scheduler;
-import dev.partita.base.retry.Backoff;
 import dev.partita.engine.group.Outcome;
 import dev.partita.model.api.ApiError;
 import java.time.Duration;
@@ -22,7 +21,8 @@ public final class Retries {
   public static final Duration PATIENCE = Duration.ofMillis(2_500);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Retries.class);
-  private static final Backoff BACKOFF = new Backoff(5, 250);
+  private static final long PAUSE_MILLIS_MIN = 5;
+  private static final long PAUSE_MILLIS_MAX = 250;
 
   private final Scheduler scheduler;
   private final Clock clock;
@@ -66,7 +66,8 @@ public final class Retries {
     if (attempt.equals(Attempt.FIRST)) {
       return new Attempt(0, now + PATIENCE.toNanos());
     }
-    long pause = BACKOFF.nextMillis(attempt.pauseMillis);
+    // Doubling the pause could double the time that a caller waits for a handover.
+    long pause = Math.clamp(attempt.pauseMillis * 5 / 4, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
     boolean isTooLate = now + Duration.ofMillis(pause).toNanos() - attempt.deadlineNanos > 0;
     return isTooLate ? null : new Attempt(pause, attempt.deadlineNanos);
   }

@@ -150,4 +150,16 @@ class WriteRetriesTest {
     pass(10_000);
     assertEquals(stepsBefore, memory.node.scheduler.stepsRun());
   }
+
+  @Test
+  void retriesAddLittleToAShortPause() {
+    for (int millis = 20; millis < 400; millis += 7) {
+      log.follow("another");
+      Client client = send(put());
+      pass(millis);
+      log.lead();
+      pass(millis / 4 + 10);
+      assertEquals(1, client.answers.size(), "after " + millis + " ms");
+    }
+  }
 }
