@@ -14,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -101,6 +102,9 @@ final class FollowerWatch implements RequestGuard.Group {
     } else if (request instanceof RequestVoteRequestProto vote
         && log.spaceWatch().vetoes(vote, member)) {
       throw new IOException("the candidate's disk is full");
+    } else if (request instanceof StartLeaderElectionRequestProto
+        && !log.leadership().candidacy.accept(member.term())) {
+      throw new IOException("the node is stopping");
     }
     return !log.isFenced();
   }

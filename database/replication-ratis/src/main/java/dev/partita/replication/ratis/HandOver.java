@@ -1,13 +1,17 @@
 package dev.partita.replication.ratis;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +28,11 @@ import org.slf4j.LoggerFactory;
 final class HandOver {
   private static final Logger LOGGER = LoggerFactory.getLogger(HandOver.class);
 
-  /** For the entry in flight, the farewell, and the election each. */
+  /** For each step, such as the entry in flight, the farewell or the election. */
   private static final long STEP_NANOS_MAX = 1_500_000_000;
+
+  /** A voter that was just promoted refuses until its next tick. */
+  private static final long REFUSAL_NANOS_MAX = RatisNode.TICK_MILLIS * 1_500_000;
 
   private static final long POLL_NANOS = 500_000;
 
@@ -43,12 +50,25 @@ final class HandOver {
 
   /** Hands over to a voter that has caught up, if possible with space. Returns whether it leads. */
   boolean run(String reason) {
-    return toVoterWithSpace(reason) || toAny(_ -> true, reason);
+    return toVoterWithSpace(reason) || toAny(this::isFull, reason);
   }
 
   /** The same, but never to a voter whose disk is full. */
   boolean toVoterWithSpace(String reason) {
     return toAny(voter -> !isFull(voter), reason);
+  }
+
+  /**
+   * Refuses further leaderships, and hands over the one that this replica has or is about to get.
+   */
+  void beforeStop() {
+    leadership.candidacy.withdraw();
+    RaftMember member = leadership.member();
+    if (member != null) {
+      var _ = happens(() -> !leadership.candidacy.isPending(member));
+      var _ = happens(() -> leadership.term() != 0 || !member.leads());
+      run("the node is stopping");
+    }
   }
 
   private boolean isFull(Member voter) {
@@ -60,11 +80,17 @@ final class HandOver {
     if (member == null || leadership.term() == 0) {
       return false;
     }
-    List<Member> able =
-        member.members().voters().stream().filter(isEligible).filter(member::hasCaughtUp).toList();
+    List<Member> able = new ArrayList<>(caughtUp(member, isEligible));
     // Those of many groups go to different nodes.
-    return !able.isEmpty()
-        && run(able.get(Math.floorMod(node.random().nextLong(), able.size())), reason);
+    Collections.rotate(able, (int) node.random().nextLong());
+    return able.stream().anyMatch(next -> run(next, reason));
+  }
+
+  private static List<Member> caughtUp(RaftMember member, Predicate<Member> isEligible) {
+    return member.members().voters().stream()
+        .filter(isEligible)
+        .filter(member::hasCaughtUp)
+        .toList();
   }
 
   /**
@@ -80,29 +106,32 @@ final class HandOver {
     }
   }
 
-  /** Returns whether {@code next} leads. Takes up to 5 seconds. */
+  /** Returns whether {@code next} leads. If it fails to take over, another voter may. */
   boolean run(Member next, String reason) {
     long term = leadership.term();
     RaftMember member = leadership.member();
     if (term == 0
         || member == null
-        || member.isChangingMembers()
         || !member.members().hasVoter(next)
         || !member.hasCaughtUp(next)
+        // Writes continue during this check; after the next one, they wait for an election.
+        || !confirms(() -> member.isInTerm(next.raftId(), term))
+        || member.isChangingMembers()
         || !leadership.beginHandOver(term, next, reason)) {
       return false;
     }
     try {
-      boolean isDone =
-          happens(() -> !hasEntryInFlight.getAsBoolean())
-              && hasLoggedFarewell(member, term)
-              && isElected(member, next);
+      Member successor =
+          happens(() -> !hasEntryInFlight.getAsBoolean()) && hasLoggedFarewell(member, term)
+              ? nominate(member, next)
+              : null;
+      boolean isDone = successor != null && happens(() -> member.isLedBy(successor));
       LOGGER.info(
           "group {}: {} the leadership to {}",
           groupId,
           isDone ? "handed over" : "failed to hand over",
-          next.id());
-      return isDone;
+          (successor == null ? next : successor).id());
+      return isDone && next.equals(successor);
     } finally {
       // If the term goes on, it is ended now.
       leadership.endHandOver();
@@ -124,18 +153,40 @@ final class HandOver {
     }
   }
 
-  private boolean isElected(RaftMember member, Member next) {
-    boolean[] stands = {false};
-    return happens(() -> {
-      stands[0] = stands[0] || member.elect(next);
-      return member.isLedBy(next);
-    });
+  /**
+   * Returns the voter that starts an election: {@code preferred}, else one with space, else null.
+   */
+  private @Nullable Member nominate(RaftMember member, Member preferred) {
+    if (stands(member, preferred)) {
+      return preferred;
+    }
+    return caughtUp(member, voter -> !voter.id().equals(preferred.id()) && !isFull(voter)).stream()
+        .filter(voter -> stands(member, voter))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private boolean stands(RaftMember member, Member voter) {
+    return happens(() -> !member.isCatchingUp(voter))
+        && happens(
+            () -> confirms(() -> member.elect(voter)) || member.isLedBy(voter), REFUSAL_NANOS_MAX);
+  }
+
+  /** Limits a remote call to one step; Ratis would wait 3 s for a node that is frozen. */
+  private static boolean confirms(BooleanSupplier call) {
+    return CompletableFuture.supplyAsync(call::getAsBoolean, Thread::startVirtualThread)
+        .completeOnTimeout(false, STEP_NANOS_MAX, TimeUnit.NANOSECONDS)
+        .join();
   }
 
   private boolean happens(BooleanSupplier condition) {
+    return happens(condition, STEP_NANOS_MAX);
+  }
+
+  private boolean happens(BooleanSupplier condition, long nanosMax) {
     long start = node.clock().monotonicNanos();
     while (!condition.getAsBoolean()) {
-      if (node.clock().monotonicNanos() - start > STEP_NANOS_MAX) {
+      if (node.clock().monotonicNanos() - start > nanosMax) {
         return false;
       }
       LockSupport.parkNanos(POLL_NANOS);

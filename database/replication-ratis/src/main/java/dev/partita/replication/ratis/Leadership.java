@@ -31,6 +31,8 @@ final class Leadership {
   private static final long LEASE_POLL_NANOS = 200_000;
   private static final long LEASE_WAIT_NANOS_MAX = 1_500_000_000;
 
+  final Candidacy candidacy = new Candidacy();
+
   private final NodeParts node;
   private final int groupId;
   private final Replica replica;

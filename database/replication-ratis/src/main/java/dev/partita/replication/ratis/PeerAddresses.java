@@ -4,9 +4,12 @@ import dev.partita.base.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.PeerProxyMap;
@@ -65,6 +68,21 @@ final class PeerAddresses {
           closer.execute(() -> redial(current));
         }
       });
+    }
+  }
+
+  /**
+   * Closes all connections at once. Ratis leaves streams open after errors and elections, and would
+   * wait 6 s for them to end, unless its thread is interrupted.
+   */
+  void disconnect() {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Object id : List.copyOf(entries.keySet())) {
+        threads.execute(() -> {
+          Thread.currentThread().interrupt();
+          proxies.resetProxy((RaftPeerId) id);
+        });
+      }
     }
   }
 

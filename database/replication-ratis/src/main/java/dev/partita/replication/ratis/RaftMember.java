@@ -146,7 +146,8 @@ final class RaftMember {
     }
   }
 
-  private boolean isInTerm(RaftPeerId voter, long term) {
+  /** Asks a voter, and waits for its response. */
+  boolean isInTerm(RaftPeerId voter, long term) {
     try {
       return ReplicationProgress.termOf(division, voter) == term;
     } catch (IOException | RuntimeException failed) {
@@ -323,6 +324,12 @@ final class RaftMember {
   boolean isKnownToHaveMembers(Member member) {
     return member.raftId().equals(division.getId())
         || MemberCare.hasConfiguration(division, member.raftId());
+  }
+
+  /** On the leader: whether a member responds, but has not acknowledged all committed entries. */
+  boolean isCatchingUp(Member member) {
+    long behind = MemberCare.entriesBehind(division, member.raftId(), SILENT_MILLIS_MAX);
+    return behind > 0 && behind != Long.MAX_VALUE;
   }
 
   /** Has a voter stand for election that has all of the log. Returns whether it does. */

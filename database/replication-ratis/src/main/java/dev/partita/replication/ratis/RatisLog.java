@@ -446,8 +446,8 @@ public final class RatisLog implements ReplicationLog {
    * Hands the leadership of this node over to another voter that has caught up. Nothing can be
    * written or read meanwhile, mostly for some tens of milliseconds.
    *
-   * @return whether {@code next} leads now; done within 5 seconds. If it is false, this node may
-   *     have led on, or anybody may lead next
+   * @return whether {@code next} leads now; each step waits at most 1.5 s. If it is false, this
+   *     node may have led on, or anybody may lead next
    */
   public CompletableFuture<Boolean> handOver(Member next) {
     return CompletableFuture.supplyAsync(

@@ -332,13 +332,11 @@ public final class RatisNode implements AutoCloseable {
   /**
    * Hands over each leadership of this node to another one, as {@link RatisLog#handOver} does: to
    * be called before a planned stop, while the node still serves. Groups without another voter that
-   * has caught up stay. Waits for up to 5 seconds.
+   * has caught up stay. From now on the node refuses handovers. Each step waits at most 1.5 s.
    */
   public void handOverAll() {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      groups
-          .values()
-          .forEach(group -> threads.execute(() -> group.newHandOver().run("the node is stopping")));
+      groups.values().forEach(group -> threads.execute(group.newHandOver()::beforeStop));
     }
   }
 
@@ -353,6 +351,7 @@ public final class RatisNode implements AutoCloseable {
       groups.values().forEach(group -> threads.execute(group::close));
     }
     closed = true;
+    addresses.disconnect();
     try {
       server.close();
     } catch (IOException e) {

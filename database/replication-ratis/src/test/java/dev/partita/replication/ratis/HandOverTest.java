@@ -3,6 +3,7 @@ package dev.partita.replication.ratis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -173,5 +174,49 @@ class HandOverTest {
     }
     cluster.stop(leader);
     cluster.put("key", "2");
+  }
+
+  @Test
+  void aStoppingNodeRefusesALeadership() {
+    cluster.put("key", "1");
+    cluster.awaitEqualPositions();
+    int leader = cluster.leaderIndex();
+    int stopping = (leader + 1) % 3;
+    cluster.node(stopping).node.handOverAll();
+
+    assertFalse(handOver(leader, stopping));
+    RaftMember old = Objects.requireNonNull(cluster.replica(leader).log.leadership().member());
+    assertTrue(old.isLedBy(cluster.members.get((leader + 2) % 3)), "the other voter takes over");
+    cluster.put("key", "2");
+  }
+
+  @Test
+  void aLeadershipThatArrivesDuringAStopIsPassedOn() {
+    cluster.put("key", "1");
+    cluster.awaitEqualPositions();
+    int leader = cluster.leaderIndex();
+    int stopping = (leader + 1) % 3;
+    RaftMember old = Objects.requireNonNull(cluster.replica(leader).log.leadership().member());
+    long term = old.term();
+    TestCluster.await(() -> old.elect(cluster.members.get(stopping)));
+
+    cluster.node(stopping).node.handOverAll();
+    TestCluster.await(() -> !old.leads(term));
+    cluster.put("key", "2");
+    assertNotEquals(stopping, cluster.leaderIndex());
+  }
+
+  @Test
+  void aHandoverToAVoterThatHasJustFailedDoesNotEndTheTerm() {
+    cluster.put("key", "1");
+    cluster.awaitEqualPositions();
+    int leader = cluster.leaderIndex();
+    long epoch = cluster.replica(leader).epoch();
+    cluster.network.setCut((leader + 1) % 3, true);
+
+    assertFalse(handOver(leader, (leader + 1) % 3));
+    cluster.put("key", "2");
+    assertEquals(epoch, cluster.leader().epoch());
+    cluster.network.setCut((leader + 1) % 3, false);
   }
 }
