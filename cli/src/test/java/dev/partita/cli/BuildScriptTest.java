@@ -1,6 +1,7 @@
 package dev.partita.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -53,7 +54,7 @@ class BuildScriptTest {
       while [ ! -e "$BUILDS.go" ]; do sleep 0.1; done
       mkdir -p cli/target/program/partita-1/bin
       printf '#!/bin/sh\\necho "runs $*"\\n' >cli/target/program/partita-1/bin/partita
-      printf '#!/bin/sh\\n' >cli/target/program/partita-1/bin/partita-train
+      printf '#!/bin/sh\\necho "trains $*"\\n' >cli/target/program/partita-1/bin/partita-train
       chmod +x cli/target/program/partita-1/bin/*
       """;
 
@@ -75,9 +76,9 @@ class BuildScriptTest {
     Files.createDirectories(tools);
     Files.createFile(root.resolve("pom.xml"));
     Files.copy(Path.of("../partita"), root.resolve("partita"), StandardCopyOption.COPY_ATTRIBUTES);
-    Files.copy(
-        library.resolve("find-java.sh"),
-        root.resolve("cli").resolve(library).resolve("find-java.sh"));
+    for (String script : List.of("find-java.sh", "memory.sh", "collector.sh")) {
+      Files.copy(library.resolve(script), root.resolve("cli").resolve(library).resolve(script));
+    }
     for (String tool : TOOLS) {
       makeTool(tool, "#!/bin/sh\nexec " + find(tool) + " \"$@\"\n");
     }
@@ -98,11 +99,17 @@ class BuildScriptTest {
   }
 
   private Process start(boolean withFlock) throws IOException {
+    return start(withFlock, "--port 1");
+  }
+
+  private Process start(boolean withFlock, String arguments) throws IOException {
     if (withFlock && !Files.exists(tools.resolve("flock"))) {
       assumeTrue(Files.exists(Path.of("/usr/bin/flock")), "there is no flock");
       makeTool("flock", "#!/bin/sh\nexec /usr/bin/flock \"$@\"\n");
     }
-    ProcessBuilder builder = new ProcessBuilder(root.resolve("partita").toString(), "--port", "1");
+    ProcessBuilder builder =
+        new ProcessBuilder(root.resolve("partita").toString()).directory(root.toFile());
+    builder.command().addAll(List.of(arguments.split(" ")));
     builder.environment().put("PATH", tools.toString());
     builder.environment().put("BUILDS", builds.toString());
     builder.environment().put("PARTITA_JAVA_HOME", System.getProperty("java.home"));
@@ -207,5 +214,18 @@ class BuildScriptTest {
     String output = end(process);
     assertEquals(1, process.exitValue());
     assertTrue(output.contains("cannot fetch what it needs from Maven Central"), output);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster start", "start --config node.conf"})
+  void theFirstClusterOfEachBuildTrainsItsCache(String command) throws Exception {
+    letBuildsEnd();
+    Files.writeString(root.resolve("node.conf"), "cluster: shop\n");
+    assertFalse(end(start(false)).contains("trains --cluster"));
+    assertTrue(end(start(false, command)).endsWith("trains --cluster\nruns " + command));
+    assertEquals("runs " + command, end(start(false, command)));
+
+    Files.delete(root.resolve("cli/target/program/built"));
+    assertTrue(end(start(false, command)).contains("trains --cluster"));
   }
 }
