@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -58,10 +59,31 @@ public final class DiskSpace {
    * buffers, unless that is more than a quarter of the file system.
    */
   public static DiskSpace watching(Path directory, long writeBufferBytes, Clock clock) {
+    return watching(directory, directory, writeBufferBytes, clock);
+  }
+
+  /**
+   * Also watches {@code logs}, if it exists on another file system. That one has a watermark of its
+   * own. Below four times this watermark its free space counts, scaled to the watermark of {@code
+   * directory}.
+   */
+  public static DiskSpace watching(Path directory, Path logs, long writeBufferBytes, Clock clock) {
     try {
       FileStore store = Files.getFileStore(directory);
+      FileStore logStore =
+          Files.exists(logs, LinkOption.NOFOLLOW_LINKS) ? Files.getFileStore(logs) : store;
       long watermark = defaultWatermark(store.getTotalSpace(), writeBufferBytes);
-      return new DiskSpace(store::getUsableSpace, watermark, clock);
+      if (logStore.equals(store)) {
+        return new DiskSpace(store::getUsableSpace, watermark, clock);
+      }
+      double scale = (double) watermark / defaultWatermark(logStore.getTotalSpace(), 0);
+      FreeSpaceProbe both =
+          () -> {
+            long free = store.getUsableSpace();
+            long ofLogs = (long) (logStore.getUsableSpace() * scale);
+            return ofLogs < 4 * watermark ? Math.min(free, ofLogs) : free;
+          };
+      return new DiskSpace(both, watermark, clock);
     } catch (IOException e) {
       throw new DataDirectoryException("directory " + directory + " cannot be used: " + e, e);
     }
