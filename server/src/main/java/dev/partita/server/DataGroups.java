@@ -12,6 +12,8 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.QueueBudget;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.hedge.ReplicaSelector;
+import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
@@ -113,7 +115,12 @@ final class DataGroups implements AutoCloseable {
     NodeMemory share = configuration.memory();
     this.ownsMemory = home == null;
     this.memory = home == null ? newMemory(share) : home.memory;
-    this.diskSpace = DiskSpace.watching(directory.path(), share.writeBufferBytes(), clock);
+    this.diskSpace =
+        DiskSpace.watching(
+            directory.path(),
+            directory.path().resolve(ReplicatedStores.LOGS),
+            share.writeBufferBytes(),
+            clock);
     ReplicatedStores replicated = link == null ? null : replicatedStores(basics, directory, link);
     this.stores = replicated == null ? localStores(basics, directory) : replicated;
     try {
@@ -170,15 +177,29 @@ final class DataGroups implements AutoCloseable {
 
   private Groups clusterGroups(
       NodeBasics basics, ClusterAccess cluster, List<ReplicationGroup> opened) {
-    return new ClusterGroups(
-        cluster.seat().node(),
-        catalog.membership().lastGroup(catalog.groupCount()),
-        opened,
-        this::placement,
-        new RecentWrites(cluster.transport(), clock),
-        basics.random(),
-        cluster.configuration().stalenessMillisMax(),
-        COMMAND_TIMEOUT_MILLIS);
+    ClusterGroups created =
+        new ClusterGroups(
+            cluster.seat().node(),
+            catalog.membership().lastGroup(catalog.groupCount()),
+            opened,
+            this::placement,
+            new RecentWrites(cluster.transport(), clock),
+            basics.random(),
+            cluster.configuration().stalenessMillisMax(),
+            COMMAND_TIMEOUT_MILLIS);
+    created.readFromAnyReplica(
+        new ReplicaSelector(
+            node -> shareZone(cluster.seat().node(), node),
+            basics.scheduler(),
+            clock,
+            basics.random()));
+    return created;
+  }
+
+  private boolean shareZone(NodeId first, NodeId second) {
+    ClusterNode one = catalog.membership().find(first);
+    ClusterNode other = catalog.membership().find(second);
+    return one != null && other != null && one.zone().equals(other.zone());
   }
 
   /**

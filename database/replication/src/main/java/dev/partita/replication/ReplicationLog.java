@@ -1,5 +1,8 @@
 package dev.partita.replication;
 
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The log of one replication group. It makes entries durable, in order, and applies them to the
  * group's store.
@@ -28,6 +31,17 @@ public interface ReplicationLog extends AutoCloseable {
    */
   default boolean awaitLease() {
     return holdsLease();
+  }
+
+  /**
+   * Lets a reader wait for a lease without a thread, so that {@link #awaitLease} rarely blocks. The
+   * result is false if the wait failed. It proves nothing, and may come on a thread that must not
+   * block.
+   *
+   * @return null if there is nothing to wait for
+   */
+  default @Nullable CompletableFuture<Boolean> leaseRenewal() {
+    return null;
   }
 
   /**

@@ -7,12 +7,14 @@ import dev.partita.engine.group.Group;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.hedge.ReplicaSelector;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The groups of a cluster as one of its nodes sees them: it asks its own replica where that leads,
@@ -25,6 +27,7 @@ public final class ClusterGroups extends Groups {
   private final Map<ReplicationGroupId, RemoteGroup> remote = new ConcurrentHashMap<>();
   private final Function<ReplicationGroupId, RemoteGroup> newRemote;
   private final BooleanSupplier prefersLeader;
+  private volatile @Nullable ReplicaSelector selector;
 
   /**
    * The groups of a node.
@@ -57,6 +60,11 @@ public final class ClusterGroups extends Groups {
     CommandNumbers numbers = new CommandNumbers(random);
     this.newRemote =
         id -> new RemoteGroup(id, () -> others(id), transport, numbers, commandTimeoutMillis);
+  }
+
+  /** From now on, groups without a replica here are also read from their followers. */
+  public void readFromAnyReplica(ReplicaSelector chosen) {
+    selector = chosen;
   }
 
   /** Also of a group that this node's catalog does not have yet: nobody is known to lead that. */
@@ -95,8 +103,15 @@ public final class ClusterGroups extends Groups {
   @Override
   public Group near(ReplicationGroupId id) {
     ReplicationGroup here = here(id);
-    if (here == null || stalenessMillisMax == 0) {
+    if (stalenessMillisMax == 0) {
       return find(id);
+    }
+    if (here == null) {
+      Group found = find(id);
+      ReplicaSelector present = selector;
+      return present != null && found instanceof RemoteGroup leader && !prefersLeader.getAsBoolean()
+          ? new AnyReplica(leader, others(id), present)
+          : found;
     }
     if (here.isLeading()) {
       // A leader that was paused or cut off may already have a successor.

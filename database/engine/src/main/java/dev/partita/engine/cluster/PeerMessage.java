@@ -33,7 +33,8 @@ public enum PeerMessage {
   TABLE_OWNER(70),
   BACKUP_OWNER(71),
   SENDER_OWNER(72),
-  APPEND(73);
+  APPEND(73),
+  HEDGED_READ(74);
 
   private final int kind;
 

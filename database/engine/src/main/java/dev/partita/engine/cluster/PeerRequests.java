@@ -37,9 +37,9 @@ import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.format.DamagedValueException;
 import dev.partita.storage.format.ItemKeyFormat;
 import dev.partita.storage.format.KeyRange;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,6 +99,7 @@ public final class PeerRequests {
   public void start(Transport transport) {
     transport.receive(PeerMessage.COMMAND.kind(), this::command);
     transport.receive(PeerMessage.READ.kind(), this::read);
+    transport.receive(PeerMessage.HEDGED_READ.kind(), this::read);
   }
 
   /** The replica of a group; null if this node has none. */
@@ -204,6 +205,7 @@ public final class PeerRequests {
     }
     if (read instanceof Read.Items(List<PlacedKey> keys, boolean consistent)
         && keys.size() == 1
+        && !answer.isHedged()
         && (consistent || staleTables == null)
         && group.readCached(keys.getFirst().partition(), keys.getFirst().key(), consistent)
             instanceof CachedItem.Known known) {
@@ -211,6 +213,22 @@ public final class PeerRequests {
       answer.send(out -> FoundFormat.items(out, items));
       return;
     }
+    CompletableFuture<Boolean> renewal = read.mayBeBehind() ? null : group.reads().leaseRenewal();
+    if (renewal == null) {
+      enqueue(group, read, answer, deadline);
+      return;
+    }
+    var _ =
+        renewal.thenAccept(isRenewed -> {
+          if (isRenewed) {
+            enqueue(group, read, answer, deadline);
+          } else {
+            answer.fail(new NotLeadingException(), group.leaderHint());
+          }
+        });
+  }
+
+  private void enqueue(ReplicationGroup group, Read read, ReadAnswer answer, long deadline) {
     boolean hasRoom =
         reads.tryExecute(
             flow(read),
@@ -228,7 +246,10 @@ public final class PeerRequests {
     try {
       switch (read) {
         case Read.Items(List<PlacedKey> keys, boolean consistent) -> {
-          List<@Nullable StoredItem> items = items(group, keys, consistent);
+          List<@Nullable StoredItem> items =
+              answer.isHedged() && !consistent
+                  ? group.reads().readUncharged(keys)
+                  : items(group, keys, consistent);
           answer.send(out -> FoundFormat.items(out, items));
         }
         case Read.Observe(List<PlacedKey> keys, boolean withItems) -> {
@@ -316,19 +337,12 @@ public final class PeerRequests {
     return switch (read) {
       case Read.Items(List<PlacedKey> keys, var _) -> items(keys);
       case Read.Observe(List<PlacedKey> keys, var _) -> items(keys);
-      case Read.Page page -> range(page.request().range());
+      case Read.Page page -> ReadFlow.of(page.request().range());
       case Read.Figures _, Read.Expiring _ -> ReadFlow.FIGURES;
       case Read.Changes _ -> ReadFlow.STREAMS;
-      case Read.Keys keys -> range(keys.range());
-      case Read.Versions versions -> range(versions.range());
+      case Read.Keys keys -> ReadFlow.of(keys.range());
+      case Read.Versions versions -> ReadFlow.of(versions.range());
     };
-  }
-
-  private static ReadFlow range(KeyRange range) {
-    byte[] start = range.start().array();
-    return new ReadFlow(
-        ItemKeyFormat.tableId(start),
-        isInOneCollection(start, range.end().array()) ? ReadFlow.Kind.QUERY : ReadFlow.Kind.SCAN);
   }
 
   private static ReadFlow items(List<PlacedKey> keys) {
@@ -337,15 +351,12 @@ public final class PeerRequests {
         : new ReadFlow(ItemKeyFormat.tableId(keys.getFirst().key()), ReadFlow.Kind.ITEMS);
   }
 
-  private static boolean isInOneCollection(byte[] start, byte[] end) {
-    int hashEnd = ItemKeyFormat.partitionKeyLengthOffset();
-    return start.length > hashEnd
-        && end.length > hashEnd
-        && Arrays.equals(start, 0, hashEnd, end, 0, hashEnd);
-  }
-
   /** Sends back what was read. */
   private record ReadAnswer(Request request, Responder responder) {
+    boolean isHedged() {
+      return request.kind() == PeerMessage.HEDGED_READ.kind();
+    }
+
     void send(java.util.function.Consumer<MessageWriter> content) {
       MessageWriter out = new MessageWriter();
       content.accept(out);

@@ -27,6 +27,7 @@ import dev.partita.engine.group.VersionsPart;
 import dev.partita.storage.format.KeyRange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -275,54 +276,81 @@ final class RemoteGroup implements Group {
 
   private <T> CompletableFuture<T> ask(
       Read read, int answerBytesMax, Function<MessageReader, T> found) {
+    NodeId node = next();
+    return node == null
+        ? CompletableFuture.failedFuture(new NotLeadingException())
+        : ask(
+            new Target(node, PeerMessage.READ, /* isLeader= */ true), read, answerBytesMax, found);
+  }
+
+  /** Where a read goes. A failure says something about the leader only if that was asked. */
+  private record Target(NodeId node, PeerMessage message, boolean isLeader) {}
+
+  /** An eventually consistent read of one replica. */
+  CompletableFuture<List<@Nullable StoredItem>> readFrom(
+      NodeId node, PeerMessage message, List<PlacedKey> keys) {
+    return ask(
+        new Target(node, message, /* isLeader= */ false),
+        new Read.Items(keys, /* consistent= */ false),
+        bytesMax(keys),
+        in -> FoundFormat.items(in));
+  }
+
+  CompletableFuture<PagePart> readFrom(NodeId node, PageRequest request) {
+    return ask(
+        new Target(node, PeerMessage.READ, /* isLeader= */ false),
+        new Read.Page(request),
+        PAGE_BYTES_MAX,
+        in -> FoundFormat.page(in));
+  }
+
+  private <T> CompletableFuture<T> ask(
+      Target target, Read read, int answerBytesMax, Function<MessageReader, T> found) {
     CompletableFuture<T> result = new CompletableFuture<>();
     MessageWriter out = new MessageWriter();
     ReadFormat.write(out.number(id.value()), read);
-    ask(out.toMessage(), answerBytesMax, found, result);
+    ask(target, out.toMessage(), answerBytesMax, found, result);
     return result;
   }
 
   private <T> void ask(
+      Target target,
       byte[] body,
       int answerBytesMax,
       Function<MessageReader, T> found,
       CompletableFuture<T> result) {
-    NodeId node = next();
-    if (node == null) {
-      result.completeExceptionally(new NotLeadingException());
-      return;
-    }
     transport.send(
-        node,
-        new Request(PeerMessage.READ.kind(), body, answerBytesMax, timeoutMillis),
+        target.node,
+        new Request(target.message.kind(), body, answerBytesMax, timeoutMillis),
         reply -> {
-          switch (answer(node, reply, found)) {
+          switch (answer(target, reply, found)) {
             case Answer.Found<T>(T value) -> result.complete(value);
             case Answer.Failed<T>(RuntimeException failure) ->
                 result.completeExceptionally(failure);
             case Answer.TooLong<T>(int bytes)
                 when bytes > answerBytesMax
                     && bytes <= Transport.EXCHANGE_BYTES_MAX - body.length ->
-                ask(body, bytes, found, result);
+                ask(target, body, bytes, found, result);
             case Answer.TooLong<T> _ ->
                 result.completeExceptionally(new UnreachableException("its answer is too long"));
           }
         });
   }
 
-  private <T> Answer<T> answer(NodeId node, Reply reply, Function<MessageReader, T> found) {
+  private <T> Answer<T> answer(Target target, Reply reply, Function<MessageReader, T> found) {
+    NodeId node = target.node;
+    Consumer<String> hint = target.isLeader ? name -> hear(node, name) : _ -> {};
     return switch (reply) {
       case Reply.Answer(byte[] body) -> {
         try {
-          yield MessageReader.read(
-              body, in -> FoundFormat.read(in, found, name -> hear(node, name)));
+          yield MessageReader.read(body, in -> FoundFormat.read(in, found, hint));
         } catch (MalformedMessageException wrong) {
           LOGGER.warn("Malformed read response from node {}", node, wrong);
           yield new Answer.Failed<>(new UnreachableException("its answer makes no sense"));
         }
       }
       case Reply.NotReached(Transport.Reason reason) -> {
-        if (reason != Transport.Reason.BUSY) {
+        if (target.isLeader && reason != Transport.Reason.BUSY) {
           askedInVain(node);
         }
         yield failed(node, reason);

@@ -18,6 +18,7 @@ import dev.partita.storage.format.KeyRange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Reads of one replica. Each looks only afterwards whether it read what it should: the partition
  * may have gone to another group meanwhile, and the leadership to another node.
  */
-final class ReplicaReads {
+public final class ReplicaReads {
   private final KeyValueStore store;
   private final ReplicationLog log;
   private final Supplier<GroupLeader> leader;
@@ -140,6 +141,19 @@ final class ReplicaReads {
 
   List<@Nullable StoredItem> read(List<PlacedKey> keys, boolean consistent) {
     return read(keys, items, consistent);
+  }
+
+  /** See {@link ReplicationLog#leaseRenewal}. */
+  public @Nullable CompletableFuture<Boolean> leaseRenewal() {
+    return log.leaseRenewal();
+  }
+
+  /** An eventually consistent read that another replica charges. It is throttled like any other. */
+  public List<@Nullable StoredItem> readUncharged(List<PlacedKey> keys) {
+    var _ = admit(keys);
+    List<@Nullable StoredItem> read = items.read(keys.stream().map(PlacedKey::key).toList());
+    check(keys);
+    return read;
   }
 
   /** Reads items of the present state, or of a past one. */

@@ -486,6 +486,11 @@ public final class ReplicationGroup implements Group {
     return reads.items();
   }
 
+  /** The reads of the present store. */
+  public ReplicaReads reads() {
+    return reads;
+  }
+
   /** A snapshot of the present state; close it soon. */
   public GroupSnapshot snapshot() {
     return new GroupSnapshot(stored.read(KeyValueStore::snapshot));

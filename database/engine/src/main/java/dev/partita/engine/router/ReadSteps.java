@@ -1,8 +1,12 @@
 package dev.partita.engine.router;
 
+import dev.partita.engine.group.Group;
+import dev.partita.engine.group.NotLeadingException;
+import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,28 @@ public final class ReadSteps {
     CompletableFuture<Void> done = new CompletableFuture<>();
     take(next, done);
     return done;
+  }
+
+  /**
+   * Starts a strongly consistent read of {@code group}. If its leader is here but has no lease, the
+   * read waits without a thread, and then runs on the pool.
+   */
+  public <T> CompletableFuture<T> leased(Group group, Function<Group, CompletableFuture<T>> read) {
+    CompletableFuture<Boolean> renewal =
+        group instanceof ReplicationGroup here ? here.reads().leaseRenewal() : null;
+    if (renewal == null) {
+      return read.apply(group);
+    }
+    return renewal.thenCompose(isRenewed -> {
+      CompletableFuture<Boolean> turn = new CompletableFuture<>();
+      CompletableFuture<T> result = turn.thenCompose(_ -> read.apply(group));
+      if (!isRenewed) {
+        turn.completeExceptionally(new NotLeadingException());
+      } else if (!pool.tryExecute(flow, () -> turn.complete(true))) {
+        turn.completeExceptionally(new ApiException(ApiError.overloaded()));
+      }
+      return result;
+    });
   }
 
   private void take(Supplier<@Nullable CompletableFuture<?>> next, CompletableFuture<Void> done) {

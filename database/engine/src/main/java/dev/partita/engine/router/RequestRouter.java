@@ -214,7 +214,11 @@ public final class RequestRouter {
         return CompletableFuture.completedFuture(here.read(keys, past.items()));
       }
     }
-    return group(group, table, consistent).read(keys, consistent);
+    Group found = group(group, table, consistent);
+    return consistent
+        ? new ReadSteps(readPool, ReadFlow.items(table))
+            .leased(found, leader -> leader.read(keys, true))
+        : found.read(keys, false);
   }
 
   /**
@@ -228,7 +232,11 @@ public final class RequestRouter {
         return CompletableFuture.completedFuture(here.read(request, past.items()));
       }
     }
-    return group(group, table, request.consistent()).read(request);
+    Group found = group(group, table, request.consistent());
+    return request.consistent()
+        ? new ReadSteps(readPool, ReadFlow.of(request.range()))
+            .leased(found, leader -> leader.read(request))
+        : found.read(request);
   }
 
   /**

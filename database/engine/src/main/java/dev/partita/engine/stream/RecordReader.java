@@ -65,7 +65,7 @@ final class RecordReader {
             new StreamRecords(region, found, partition),
             limit == null ? LIMIT_DEFAULT : limit);
     return steps
-        .each(reading::next)
+        .each(() -> reading.next(steps))
         .handle((_, failure) ->
             switch (failure) {
               case null -> reading.page;
@@ -92,7 +92,7 @@ final class RecordReader {
       this.page = new Page(List.of(), from.sequence(), false);
     }
 
-    @Nullable CompletableFuture<?> next() {
+    @Nullable CompletableFuture<?> next(ReadSteps steps) {
       if (asked != null) {
         long before = page.nextSequence;
         ShardIterator place = from.advance(before, from.created());
@@ -106,9 +106,11 @@ final class RecordReader {
       }
       reads++;
       asked =
-          directory
-              .group(group)
-              .readChanges(from.partition(), page.nextSequence, recordsMax, PAGE_BYTES_MAX);
+          steps.leased(
+              directory.group(group),
+              found ->
+                  found.readChanges(
+                      from.partition(), page.nextSequence, recordsMax, PAGE_BYTES_MAX));
       return asked;
     }
   }

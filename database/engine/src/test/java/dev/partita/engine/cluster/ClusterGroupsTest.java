@@ -5,14 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
+import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.fake.FaultyNetwork;
 import dev.partita.engine.fake.ManualScheduler;
+import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.Group;
 import dev.partita.engine.group.GroupCommand;
+import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.MemoryLog;
+import dev.partita.engine.group.MemoryStore;
 import dev.partita.engine.group.NotLeadingException;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PartitionId;
@@ -21,6 +28,7 @@ import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.SideFlow;
 import dev.partita.engine.group.StoredItem;
+import dev.partita.engine.hedge.ReplicaSelector;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
@@ -33,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Node a has no replicas at first, b leads all groups, and c has one that does not lead. */
@@ -98,9 +107,7 @@ class ClusterGroupsTest {
 
   /** What a node without a replica reads, which need not be the present state. */
   private String read(ClusterGroups groups, TableDescriptor table) {
-    PartitionId partition = table.partitions().getFirst().partition();
-    var key = new PlacedKey(partition, ItemKeys.ofItem(table, item("")));
-    var read = groups.near(FIRST).read(List.of(key), /* consistent= */ false);
+    var read = groups.near(FIRST).read(keys(table), /* consistent= */ false);
     scheduler.advance(Duration.ofSeconds(2));
     if (read.isCompletedExceptionally()) {
       assertInstanceOf(NotLeadingException.class, read.exceptionNow());
@@ -126,6 +133,89 @@ class ClusterGroupsTest {
     // It names the leader, which is asked when the request is tried again.
     assertEquals("nothing", read(groups, table));
     assertEquals("new", read(groups, table));
+  }
+
+  @Test
+  void aNodeWithoutAReplicaPrefersItsZoneToTheLeader() {
+    TableDescriptor table = b.create("t", 1, DerivedData.NONE);
+    c.install(table);
+    b.putItem(table, item("new"));
+    c.putItem(table, item("old"));
+    c.logs.getFirst().follow("b");
+    placement = List.of(B, C);
+    ClusterGroups groups = seenFromA();
+    groups.readFromAnyReplica(
+        new ReplicaSelector(C::equals, scheduler, b.clock, RandomSource.SYSTEM));
+    assertEquals("old", read(groups, table));
+
+    c.logs.getFirst().fallBehind(STALENESS_MILLIS_MAX + 1);
+    var refused = groups.near(FIRST).read(keys(table), false);
+    scheduler.advance(Duration.ofMillis(10));
+    assertInstanceOf(NotLeadingException.class, refused.exceptionNow());
+    assertEquals("new", read(groups, table));
+  }
+
+  @Test
+  void aHedgedReadIsNotCharged() {
+    TableDescriptor table = b.create("t", 1, DerivedData.NONE);
+    b.putItem(table, item("new"));
+    Capacities capacities = new Capacities(b.clock, Capacities.Settings.OBSERVED);
+    MemoryStore store = b.stores.getFirst();
+    ReplicationGroup replica =
+        new ReplicationGroup(
+            FIRST,
+            store,
+            new MemoryLog(store),
+            b.clock,
+            RandomSource.SYSTEM,
+            Runnable::run,
+            (message, cause) -> fail(message, cause),
+            new GroupLimits(1 << 20, 100, 1 << 20, 1 << 20),
+            ChangeListener.NONE,
+            capacities);
+    serve(B, new Groups(List.of(replica)));
+    var meter = capacities.partition(table.tableId(), keys(table).getFirst().partition().value());
+    RemoteGroup group = (RemoteGroup) seenFromA().find(FIRST);
+    for (PeerMessage message : List.of(PeerMessage.HEDGED_READ, PeerMessage.READ)) {
+      var read = group.readFrom(B, message, keys(table));
+      scheduler.advance(Duration.ofMillis(10));
+      assertEquals(item("new"), read.resultNow().getFirst().item());
+      assertEquals(message == PeerMessage.READ ? 0.5 : 0, meter.used(Access.READ));
+    }
+  }
+
+  @Test
+  void strongReadsWaitForALeaseWithoutAThread() {
+    TableDescriptor table = b.create("t", 1, DerivedData.NONE);
+    b.putItem(table, item("new"));
+    placement = List.of(B);
+    var log = b.logs.getFirst();
+    for (boolean isRenewed : List.of(false, true)) {
+      log.loseLease();
+      log.renewal = new CompletableFuture<>();
+      var reads =
+          List.of(
+              b.router().read(table, List.of(keys(table).getFirst().key()), true),
+              seenFromA().find(FIRST).read(keys(table), true));
+      scheduler.advance(Duration.ofMillis(100));
+      assertTrue(reads.stream().noneMatch(CompletableFuture::isDone));
+
+      log.lead();
+      log.renewal.complete(isRenewed);
+      scheduler.advance(Duration.ofMillis(100));
+      for (var read : reads) {
+        if (isRenewed) {
+          assertEquals(item("new"), read.resultNow().getFirst().item());
+        } else {
+          assertInstanceOf(NotLeadingException.class, read.exceptionNow());
+        }
+      }
+    }
+  }
+
+  private static List<PlacedKey> keys(TableDescriptor table) {
+    PartitionId partition = table.partitions().getFirst().partition();
+    return List.of(new PlacedKey(partition, ItemKeys.ofItem(table, item(""))));
   }
 
   /** The outcome of a command that changes nothing. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ public final class MemoryLog implements ReplicationLog {
   private long gatheringNanos;
   private int entries;
   private int lastEntryBytes;
+
+  /** What readers wait for; null for nothing. */
+  public @Nullable CompletableFuture<Boolean> renewal;
 
   /** A log over {@code store}. */
   public MemoryLog(MemoryStore store) {
@@ -246,4 +250,9 @@ public final class MemoryLog implements ReplicationLog {
 
   @Override
   public void close() {}
+
+  @Override
+  public @Nullable CompletableFuture<Boolean> leaseRenewal() {
+    return renewal;
+  }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -38,6 +39,8 @@ final class Leadership {
   private final Replica replica;
   private final Lease lease = new Lease();
   private final AtomicLong renewedAtNanos;
+  private final AtomicReference<@Nullable CompletableFuture<Boolean>> renewal =
+      new AtomicReference<>();
 
   /** About when a read last needed the lease. */
   private volatile long wantedAtNanos;
@@ -325,6 +328,32 @@ final class Leadership {
       LockSupport.parkNanos(LEASE_POLL_NANOS + waited / 16);
     }
     return false;
+  }
+
+  /** All readers share one wait; null if this node has a lease or does not lead. */
+  @Nullable CompletableFuture<Boolean> leaseRenewal() {
+    long term = term();
+    if (term == 0 || holdsLease()) {
+      return null;
+    }
+    CompletableFuture<Boolean> next = new CompletableFuture<>();
+    CompletableFuture<Boolean> running = renewal.compareAndExchange(null, next);
+    if (running != null) {
+      return running;
+    }
+    pollLease(term, node.clock().monotonicNanos(), next);
+    return next;
+  }
+
+  private void pollLease(long term, long beginNanos, CompletableFuture<Boolean> result) {
+    boolean isRenewed = holdsLease() || lease.covers(term, beginNanos);
+    long waited = node.clock().monotonicNanos() - beginNanos;
+    if (isRenewed || term() != term || waited > LEASE_WAIT_NANOS_MAX) {
+      renewal.set(null);
+      result.complete(isRenewed);
+    } else {
+      node.scheduler().schedule(() -> pollLease(term, beginNanos, result), 1 + waited / 16_000_000);
+    }
   }
 
   /** An entry was committed that this node sent at {@code sentAtNanos} as leader. */

@@ -139,6 +139,11 @@ public final class RatisLog implements ReplicationLog {
   }
 
   @Override
+  public @Nullable CompletableFuture<Boolean> leaseRenewal() {
+    return leadership.leaseRenewal();
+  }
+
+  @Override
   public LogPosition position() {
     return replica.position();
   }

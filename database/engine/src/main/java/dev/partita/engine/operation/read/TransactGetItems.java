@@ -15,6 +15,7 @@ import dev.partita.engine.operation.RequestExpressions;
 import dev.partita.engine.operation.ServingTables;
 import dev.partita.engine.operation.TransactionErrors;
 import dev.partita.engine.router.ReadFlow;
+import dev.partita.engine.router.ReadSteps;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.model.CapacityUnits;
 import dev.partita.model.Item;
@@ -100,7 +101,7 @@ public final class TransactGetItems {
         steps -> {
           Looks looks = new Looks(placed);
           return steps
-              .each(looks::next)
+              .each(() -> looks.next(steps))
               .thenApply(_ -> answer.apply(answer(placed, looks.found(), asked)));
         });
   }
@@ -149,13 +150,13 @@ public final class TransactGetItems {
       }
     }
 
-    @Nullable CompletableFuture<?> next() {
+    @Nullable CompletableFuture<?> next(ReadSteps steps) {
       if (count == LOOKS_MAX || (count > 1 && reasons.isEmpty())) {
         return null;
       }
       count++;
       ObservedItem[] earlier = now;
-      return look(count > 1)
+      return look(steps, count > 1)
           .thenAccept(looked -> {
             reasons = earlier.length == 0 ? List.of() : conflicts(earlier, looked);
             now = looked;
@@ -163,14 +164,15 @@ public final class TransactGetItems {
     }
 
     /** The first look is for comparison only. */
-    private CompletableFuture<ObservedItem[]> look(boolean withItems) {
+    private CompletableFuture<ObservedItem[]> look(ReadSteps steps, boolean withItems) {
       ObservedItem[] observed = new ObservedItem[keys.size()];
       List<CompletableFuture<Void>> looks = new ArrayList<>(byGroup.size());
       byGroup.forEach((group, places) ->
           looks.add(
-              router
-                  .group(group)
-                  .observe(places.stream().map(keys::get).toList(), withItems)
+              steps
+                  .leased(
+                      router.group(group),
+                      found -> found.observe(places.stream().map(keys::get).toList(), withItems))
                   .thenAccept(ofGroup -> {
                     for (int index = 0; index < places.size(); index++) {
                       observed[places.get(index)] = ofGroup.get(index);
