@@ -44,6 +44,9 @@ final class ReplayedStores implements AutoCloseable {
    */
   Path add(int group, Path store, Path logs, List<String> remarks) throws IOException {
     if (!Files.isDirectory(logs)) {
+      if (Files.isSymbolicLink(logs)) {
+        remarks.add(remark(group, "all", "the target of the link " + logs + " is missing"));
+      }
       return store;
     }
     Path copy = copies.resolve(Integer.toString(count++));

@@ -4,9 +4,9 @@ import dev.partita.base.Clock;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,18 +69,31 @@ public final class DiskSpace {
    */
   public static DiskSpace watching(Path directory, Path logs, long writeBufferBytes, Clock clock) {
     try {
+      if (Files.isSymbolicLink(logs) && !Files.exists(logs)) {
+        throw new DataDirectoryException(
+            "%s links to %s, which is missing: mount the log device"
+                .formatted(logs, Files.readSymbolicLink(logs)),
+            null);
+      }
       FileStore store = Files.getFileStore(directory);
-      FileStore logStore =
-          Files.exists(logs, LinkOption.NOFOLLOW_LINKS) ? Files.getFileStore(logs) : store;
+      FileStore logStore = Files.exists(logs) ? Files.getFileStore(logs) : store;
       long watermark = defaultWatermark(store.getTotalSpace(), writeBufferBytes);
       if (logStore.equals(store)) {
         return new DiskSpace(store::getUsableSpace, watermark, clock);
       }
-      double scale = (double) watermark / defaultWatermark(logStore.getTotalSpace(), 0);
+      long logWatermark = defaultWatermark(logStore.getTotalSpace(), 0);
+      double scale = (double) watermark / logWatermark;
+      AtomicBoolean wasLow = new AtomicBoolean();
       FreeSpaceProbe both =
           () -> {
             long free = store.getUsableSpace();
             long ofLogs = (long) (logStore.getUsableSpace() * scale);
+            if (!wasLow.getAndSet(ofLogs < 2 * watermark) && wasLow.get()) {
+              LOGGER.warn(
+                  "the log device of {} is nearly full; its reserve is {} bytes",
+                  logs,
+                  logWatermark);
+            }
             return ofLogs < 4 * watermark ? Math.min(free, ofLogs) : free;
           };
       return new DiskSpace(both, watermark, clock);
