@@ -329,14 +329,19 @@ public final class ClusterCommand {
 
   private AdminClient anyNode() throws IOException {
     LocalCluster cluster = LocalCluster.open(directory());
+    String state = " runs";
     for (LocalNode node : cluster.nodes()) {
       if (node.isServing()) {
         LocalCertificates files = cluster.certificates();
-        return access.client(
-            node.address(), cluster.administratorKeys(), files.exist() ? files.authority() : null);
+        Path authority = files.exist() ? files.authority() : null;
+        AdminClient client = access.client(node.address(), cluster.administratorKeys(), authority);
+        if (!client.isFrozen()) {
+          return client;
+        }
+        state = " responds";
       }
     }
-    throw new IOException("no node of the cluster in " + cluster.directory() + " runs");
+    throw new IOException("no node of the cluster in " + cluster.directory() + state);
   }
 
   @Command(

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ import java.util.Optional;
  */
 public final class AdminClient {
   private static final int CONNECT_MILLIS_MAX = 10_000;
+  private static final int PROBE_MILLIS_MAX = 5_000;
   private static final int OK = 200;
 
   /** The name of the admin API in a signature's scope. */
@@ -99,6 +101,20 @@ public final class AdminClient {
   /** Reads from a path. */
   public String get(String path) throws IOException {
     return answer(signed(connection(path), new byte[0]));
+  }
+
+  /** Whether the server stays silent for 5 s. Other failures are left to the next request. */
+  public boolean isFrozen() throws IOException {
+    HttpURLConnection connection = connection("health/live");
+    connection.setReadTimeout(PROBE_MILLIS_MAX);
+    try {
+      var _ = connection.getResponseCode();
+      return false;
+    } catch (IOException failed) {
+      return failed instanceof SocketTimeoutException;
+    } finally {
+      connection.disconnect();
+    }
   }
 
   /** Sends a command to the server. Waits without a timeout, because some commands take long. */

@@ -94,7 +94,19 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
     return new ClusterVerdict(
         isAvailable ? "degraded" : "unavailable",
         problems,
-        nextStep(down, isAvailable, hasQuorums));
+        down.size() == 1
+                && problems.size() == 1
+                && isDrained(membership, new NodeId(down.getFirst()))
+            ? "run 'partita cluster remove %s', or start it again".formatted(down.getFirst())
+            : nextStep(down, isAvailable, hasQuorums));
+  }
+
+  private static boolean isDrained(Membership membership, NodeId id) {
+    ClusterNode node = membership.find(id);
+    return node != null
+        && node.state() == ClusterNode.State.DRAINING
+        && membership.placements().values().stream()
+            .noneMatch(placed -> placed.nodes().contains(id));
   }
 
   /** The verdict if every replica is where it is placed: the placements may still lack some. */

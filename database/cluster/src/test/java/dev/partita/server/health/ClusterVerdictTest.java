@@ -80,4 +80,18 @@ class ClusterVerdictTest {
             .with(3, GroupStatus.NEW.in(State.READY));
     assertEquals("healthy", verdict(gap, 0, 1, 3));
   }
+
+  @Test
+  void aDrainedNodeThatHasStoppedCanBeRemoved() {
+    ClusterNode drained =
+        new ClusterNode(new NodeId("d"), 1, 1, "d", "h", 1, ClusterNode.State.DRAINING);
+    Map<NodeId, Map<Integer, Replica>> reports = new HashMap<>();
+    for (NodeId node : NODES) {
+      Replica replica = new Replica(node.equals(NODES.getFirst()), true, 3, 0, null);
+      reports.put(node, Map.of(0, replica, 1, replica, 2, replica));
+    }
+    assertEquals(
+        "run 'partita cluster remove d', or start it again",
+        ClusterVerdict.of(withSecondGroup(State.READY).with(drained), reports).nextStep());
+  }
 }
