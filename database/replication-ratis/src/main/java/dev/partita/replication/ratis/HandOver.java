@@ -67,7 +67,11 @@ final class HandOver {
     if (member != null) {
       var _ = happens(() -> !leadership.candidacy.isPending(member));
       var _ = happens(() -> leadership.term() != 0 || !member.leads());
-      run("the node is stopping");
+      // An attempt fails while the members change, or while no follower has caught up.
+      var _ =
+          happens(() ->
+              run("the node is stopping")
+                  || member.members().voters().stream().noneMatch(member::isAnswering));
     }
   }
 

@@ -42,6 +42,9 @@ final class Leadership {
   private final AtomicReference<@Nullable CompletableFuture<Boolean>> renewal =
       new AtomicReference<>();
 
+  /** Whether the last lease had expired on arrival; each read then needs its own confirmation. */
+  private volatile boolean isQuorumSlow;
+
   /** About when a read last needed the lease. */
   private volatile long wantedAtNanos;
 
@@ -330,10 +333,12 @@ final class Leadership {
     return false;
   }
 
-  /** All readers share one wait; null if this node has a lease or does not lead. */
+  /**
+   * All readers share one wait; null if this node has a lease, cannot keep one, or does not lead.
+   */
   @Nullable CompletableFuture<Boolean> leaseRenewal() {
     long term = term();
-    if (term == 0 || holdsLease()) {
+    if (term == 0 || holdsLease() || isQuorumSlow) {
       return null;
     }
     CompletableFuture<Boolean> next = new CompletableFuture<>();
@@ -350,7 +355,7 @@ final class Leadership {
     long waited = node.clock().monotonicNanos() - beginNanos;
     if (isRenewed || term() != term || waited > LEASE_WAIT_NANOS_MAX) {
       renewal.set(null);
-      result.complete(isRenewed);
+      Thread.startVirtualThread(() -> result.complete(isRenewed)); // Many readers may wait.
     } else {
       node.scheduler().schedule(() -> pollLease(term, beginNanos, result), 1 + waited / 16_000_000);
     }
@@ -367,7 +372,12 @@ final class Leadership {
     RaftMember present = member;
     if (term != 0 && present != null) {
       long sentAtNanos = node.clock().monotonicNanos();
-      present.confirmTerm(term, () -> lease.extend(term, sentAtNanos));
+      present.confirmTerm(
+          term,
+          () -> {
+            lease.extend(term, sentAtNanos);
+            isQuorumSlow = !lease.covers(term, node.clock().monotonicNanos());
+          });
     }
   }
 

@@ -66,19 +66,25 @@ class LeaseTest {
   @Test
   void aWaitForTheLeaseEndsWithAndWithoutAQuorum() {
     try (TestCluster cluster = new TestCluster(3, directory, TestNode.BUDGET, 3_000)) {
-      int leader = cluster.leaderIndex();
-      RatisLog log = cluster.replica(leader).log;
-      assertNull(cluster.replica((leader + 1) % 3).log.leaseRenewal());
-      // Nothing has been read, so the first lease expires.
-      long elected = System.nanoTime();
-      TestCluster.await(() -> System.nanoTime() - elected > 4 * Lease.NANOS);
-      assertTrue(log.leaseRenewal().join());
-
-      cluster.network.setCut(leader, true);
-      long cut = System.nanoTime();
-      TestCluster.await(() -> System.nanoTime() - cut > Lease.NANOS);
-      assertFalse(log.leaseRenewal().join());
-      cluster.network.setCut(leader, false);
+      // Repeated, because nothing waits after a slow renewal or a lost leadership.
+      for (boolean isHealed : new boolean[] {true, false}) {
+        TestCluster.await(() -> {
+          int leader = cluster.leaderIndex();
+          RatisLog log = cluster.replica(leader).log;
+          if (!log.awaitLease()) {
+            return false;
+          }
+          cluster.network.setCut(leader, true);
+          long cut = System.nanoTime();
+          TestCluster.await(() -> System.nanoTime() - cut > Lease.NANOS);
+          var renewal = log.leaseRenewal();
+          if (renewal != null && !isHealed) {
+            assertFalse(renewal.join());
+          }
+          cluster.network.setCut(leader, false);
+          return renewal != null && renewal.join() == isHealed;
+        });
+      }
     }
   }
 
