@@ -35,6 +35,11 @@ public interface Transport {
    */
   void receive(int kind, Receiver receiver);
 
+  /** Whether a node's response to a heartbeat is overdue. Only a hint for routing; cheap. */
+  default boolean isSilent(NodeId node) {
+    return false;
+  }
+
   /**
    * What a node asks of another one.
    *

@@ -213,6 +213,7 @@ final class AskingConnection extends Connection {
   }
 
   private void ping() {
+    lane.peer().pinged();
     output().add(new OutgoingMessage(Frames.ping(here().clock().monotonicNanos())));
     output().write();
   }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to another node that is made again when it breaks, and the requests that wait for
- * it. While it is being made they wait; between attempts they fail at once, so that their senders
- * can look elsewhere. Belongs to the event loop of its peer.
+ * it. They wait only for a first attempt, or after the node was heard; otherwise they fail at once,
+ * so that their senders can look elsewhere. Belongs to the event loop of its peer.
  */
 final class Lane {
   private static final long FIRST_PAUSE_MILLIS = 100;
@@ -81,7 +81,7 @@ final class Lane {
   void ask(PendingRequest request) {
     if (closed) {
       peer.finished(request, new Reply.NotReached(Reason.CLOSED));
-    } else if (connection == null && !connecting) {
+    } else if (connection == null && (!connecting || attempts > 0)) {
       peer.finished(request, new Reply.NotReached(Reason.NO_CONNECTION));
     } else if (!here.unqueuedKinds().contains(request.request().kind())) {
       (isLarge(request) ? large : small).add(request);

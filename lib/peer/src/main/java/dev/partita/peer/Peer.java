@@ -48,6 +48,10 @@ final class Peer {
   private volatile @Nullable Pong lastPong;
   private volatile boolean connected;
   private volatile String lastFailure = "connecting";
+
+  /** When the first ping since the node's last response was sent; 0 if there is none. */
+  private volatile long pingedAtNanos;
+
   private boolean expiring;
   private boolean clockIsOff;
 
@@ -171,6 +175,7 @@ final class Peer {
   void finished(PendingRequest request, Reply reply) {
     giveBack(request);
     if (reply instanceof Reply.Answer(byte[] body)) {
+      responded();
       here.countReceived(request.request().kind(), body);
     }
     try {
@@ -232,8 +237,29 @@ final class Peer {
     return now - absentSinceNanos >= here.configuration().limits().reconnectPauseMax().toNanos();
   }
 
+  void pinged() {
+    if (pingedAtNanos == 0) {
+      pingedAtNanos = here.clock().monotonicNanos();
+    }
+  }
+
+  private void responded() {
+    if (pingedAtNanos != 0) {
+      pingedAtNanos = 0;
+    }
+  }
+
+  /** Whether nothing has arrived within half an interval after a ping. Any thread. */
+  boolean isSilent() {
+    long pinged = pingedAtNanos;
+    return pinged != 0
+        && here.clock().monotonicNanos() - pinged
+            > here.configuration().limits().pingInterval().toNanos() / 2;
+  }
+
   /** The other node has answered a ping. */
   void clockSeen(long sentNanos, long wallMillis) {
+    responded();
     long nowNanos = here.clock().monotonicNanos();
     lastPong = new Pong(sentNanos, nowNanos, wallMillis);
     skew.add(sentNanos, nowNanos, wallMillis, here.clock().machineMillis());

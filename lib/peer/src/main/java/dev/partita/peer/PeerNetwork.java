@@ -281,6 +281,12 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     return peer == null ? null : state(peer);
   }
 
+  @Override
+  public boolean isSilent(NodeId node) {
+    Peer peer = peers.get(node);
+    return peer != null && peer.isSilent();
+  }
+
   private static PeerState state(Peer peer) {
     ClockSkew.Estimate skew = peer.skew().best();
     return new PeerState(

@@ -156,4 +156,22 @@ class VanishingNodesTest {
     alice.forget(BOB);
     assertNull(alice.state(BOB));
   }
+
+  @Test
+  void requestsDoNotWaitForAFrozenNodeToReconnect() throws IOException {
+    try (ServerSocket server = WireNode.listen()) {
+      List<WireNode> wires = playBob(server);
+      TestNodes.await("an overdue ping", () -> alice.isSilent(BOB));
+      for (WireNode wire : wires) {
+        wire.close();
+      }
+      try (WireNode first = WireNode.accept(server);
+          WireNode second = WireNode.accept(server)) {
+        first.read(FrameType.HELLO);
+        second.read(FrameType.HELLO);
+        alice.send(BOB, new Request(KIND, new byte[1], 1, 1_000), replies::add);
+        assertReply(new Reply.NotReached(Reason.NO_CONNECTION));
+      }
+    }
+  }
 }

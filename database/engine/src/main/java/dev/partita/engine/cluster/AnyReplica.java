@@ -1,6 +1,5 @@
 package dev.partita.engine.cluster;
 
-import dev.partita.base.NodeId;
 import dev.partita.engine.group.CachedItem;
 import dev.partita.engine.group.ChangesPart;
 import dev.partita.engine.group.ExpiryCursor;
@@ -23,8 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A group on other nodes whose eventually consistent items and pages may come from any replica. */
-record AnyReplica(RemoteGroup leader, List<NodeId> replicas, ReplicaSelector selector)
-    implements Group {
+record AnyReplica(RemoteGroup leader, ReplicaSelector selector) implements Group {
   @Override
   public ReplicationGroupId id() {
     return leader.id();
@@ -48,7 +46,7 @@ record AnyReplica(RemoteGroup leader, List<NodeId> replicas, ReplicaSelector sel
             ? null
             : selector.read(
                 id(),
-                replicas,
+                leader.responsiveReplicas(),
                 node -> leader.readFrom(node, PeerMessage.READ, keys),
                 node -> leader.readFrom(node, PeerMessage.HEDGED_READ, keys));
     return read == null ? leader.read(keys, consistent) : read;
@@ -64,7 +62,8 @@ record AnyReplica(RemoteGroup leader, List<NodeId> replicas, ReplicaSelector sel
     CompletableFuture<PagePart> read =
         request.consistent()
             ? null
-            : selector.read(id(), replicas, node -> leader.readFrom(node, request), null);
+            : selector.read(
+                id(), leader.responsiveReplicas(), node -> leader.readFrom(node, request), null);
     return read == null ? leader.read(request) : read;
   }
 

@@ -110,7 +110,7 @@ public final class ClusterGroups extends Groups {
       Group found = find(id);
       ReplicaSelector present = selector;
       return present != null && found instanceof RemoteGroup leader && !prefersLeader.getAsBoolean()
-          ? new AnyReplica(leader, others(id), present)
+          ? new AnyReplica(leader, present)
           : found;
     }
     if (here.isLeading()) {

@@ -213,7 +213,8 @@ public final class PeerRequests {
       answer.send(out -> FoundFormat.items(out, items));
       return;
     }
-    CompletableFuture<Boolean> renewal = read.mayBeBehind() ? null : group.reads().leaseRenewal();
+    CompletableFuture<Boolean> renewal =
+        read.mayBeBehind() || read instanceof Read.Expiring ? null : group.reads().leaseRenewal();
     if (renewal == null) {
       enqueue(group, read, answer, deadline);
       return;

@@ -65,4 +65,9 @@ public final class RecentWrites implements Transport {
           callback.replied(reply);
         });
   }
+
+  @Override
+  public boolean isSilent(NodeId node) {
+    return transport.isSilent(node);
+  }
 }

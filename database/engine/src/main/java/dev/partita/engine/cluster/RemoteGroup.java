@@ -104,13 +104,21 @@ final class RemoteGroup implements Group {
   /** The node to ask next; null if there is none. */
   private @Nullable NodeId next() {
     NodeId known = leader;
-    if (known != null) {
+    if (known != null && !transport.isSilent(known)) {
       return known;
     }
-    List<NodeId> nodes = replicas.get();
+    // A request to a frozen leader would time out; its followers will name the next one.
+    List<NodeId> nodes = responsiveReplicas();
+    if (nodes.isEmpty()) {
+      nodes = known == null ? replicas.get() : List.of(known);
+    }
     NodeId last = askedInVain;
     int place = last == null ? 0 : nodes.indexOf(last) + 1;
     return nodes.isEmpty() ? null : nodes.get(place % nodes.size());
+  }
+
+  List<NodeId> responsiveReplicas() {
+    return replicas.get().stream().filter(node -> !transport.isSilent(node)).toList();
   }
 
   private void askedInVain(NodeId node) {

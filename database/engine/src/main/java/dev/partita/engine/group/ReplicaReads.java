@@ -148,9 +148,9 @@ public final class ReplicaReads {
     return log.leaseRenewal();
   }
 
-  /** An eventually consistent read that another replica charges. It is throttled like any other. */
+  /** An eventually consistent read that another replica charges, and throttles if necessary. */
   public List<@Nullable StoredItem> readUncharged(List<PlacedKey> keys) {
-    var _ = admit(keys);
+    check(keys);
     List<@Nullable StoredItem> read = items.read(keys.stream().map(PlacedKey::key).toList());
     check(keys);
     return read;

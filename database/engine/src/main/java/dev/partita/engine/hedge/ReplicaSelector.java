@@ -8,6 +8,7 @@ import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.ThrottledException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +23,7 @@ public final class ReplicaSelector {
   private static final long SWEEP_MILLIS = 2;
   private static final long AVOIDED_MILLIS = 1_000;
 
-  /** Without a response for this long, a replica gets no further reads. */
+  /** A node that owes a response and has sent none for this long gets no further reads. */
   private static final long STALL_NANOS = 250_000_000;
 
   private final Predicate<NodeId> isInZone;
@@ -36,6 +37,7 @@ public final class ReplicaSelector {
 
   private final AtomicBoolean isSweeping = new AtomicBoolean();
   private final Set<Replica> failed = ConcurrentHashMap.newKeySet();
+  private final Map<NodeId, Long> respondedAtNanos = new ConcurrentHashMap<>();
   private volatile Set<NodeId> stalled = Set.of();
 
   private record Replica(ReplicationGroupId group, NodeId node) {}
@@ -87,11 +89,12 @@ public final class ReplicaSelector {
               if (other == null || !policy.tryHedge()) {
                 return false;
               }
-              var _ = hedge.apply(other).thenAccept(result::complete);
+              var _ =
+                  track(new Replica(group, other), hedge.apply(other)).thenAccept(result::complete);
               return true;
             };
     Pending read = new Pending(node, clock.monotonicNanos(), again);
-    CompletableFuture<T> sent = send.apply(node);
+    CompletableFuture<T> sent = track(new Replica(group, node), send.apply(node));
     pending.add(read);
     sweepLater();
     var _ =
@@ -103,9 +106,6 @@ public final class ReplicaSelector {
             }
             result.complete(value);
           } else {
-            if (!(failure instanceof ThrottledException)) {
-              avoid(new Replica(group, node));
-            }
             result.completeExceptionally(failure);
           }
         });
@@ -130,6 +130,24 @@ public final class ReplicaSelector {
     return remote;
   }
 
+  /** Records the outcome of a read before its caller learns it. */
+  private <T> CompletableFuture<T> track(Replica replica, CompletableFuture<T> read) {
+    CompletableFuture<T> tracked = new CompletableFuture<>();
+    var _ =
+        read.whenComplete((value, failure) -> {
+          if (failure == null) {
+            respondedAtNanos.put(replica.node, clock.monotonicNanos());
+            tracked.complete(value);
+            return;
+          }
+          if (!(failure instanceof ThrottledException)) {
+            avoid(replica);
+          }
+          tracked.completeExceptionally(failure);
+        });
+    return tracked;
+  }
+
   private void avoid(Replica replica) {
     if (failed.add(replica)) {
       scheduler.schedule(() -> failed.remove(replica), AVOIDED_MILLIS);
@@ -150,7 +168,8 @@ public final class ReplicaSelector {
       for (Pending read : pending) {
         long age = now - read.startNanos;
         BooleanSupplier hedge = read.hedge;
-        if (age > STALL_NANOS) {
+        if (age > STALL_NANOS
+            && now - respondedAtNanos.getOrDefault(read.node, read.startNanos) > STALL_NANOS) {
           silent.add(read.node);
         }
         if (hedge != null && age > delayNanos && hedge.getAsBoolean()) {

@@ -6,6 +6,7 @@ import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,8 @@ public final class ReadSteps {
       Supplier<@Nullable CompletableFuture<?>> next,
       CompletableFuture<Void> done) {
     if (failure != null) {
-      done.completeExceptionally(failure);
+      Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
+      done.completeExceptionally(cause == null ? failure : cause);
     } else if (!pool.tryExecute(flow, () -> take(next, done))) {
       done.completeExceptionally(new ApiException(ApiError.overloaded()));
     }

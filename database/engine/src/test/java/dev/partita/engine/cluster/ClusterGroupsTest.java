@@ -317,4 +317,15 @@ class ClusterGroupsTest {
     c.logs.getFirst().lead();
     assertInstanceOf(Outcome.WrongPartition.class, sweep(groups.find(FIRST)));
   }
+
+  @Test
+  void aFrozenLeaderGetsNoCommands() {
+    c.logs.getFirst().follow("b");
+    ClusterGroups groups = seenFromA();
+    assertEquals(new Outcome.NotLeader("b"), sweep(groups.find(FIRST)));
+    network.frozen.add(B);
+    assertEquals(new Outcome.NotLeader("b"), sweep(groups.find(FIRST)));
+    c.logs.getFirst().lead();
+    assertInstanceOf(Outcome.WrongPartition.class, sweep(groups.find(FIRST)));
+  }
 }

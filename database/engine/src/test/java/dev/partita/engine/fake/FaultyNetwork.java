@@ -8,8 +8,10 @@ import dev.partita.base.Transport.Reply;
 import dev.partita.base.Transport.ReplyCallback;
 import dev.partita.base.Transport.Request;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,9 @@ public final class FaultyNetwork {
 
   /** In a thousand, requests that are lost, and as many answers. */
   public int lost;
+
+  /** Nodes that get no requests, and whose heartbeats are overdue. */
+  public final Set<NodeId> frozen = new HashSet<>();
 
   /** How many messages were sent. */
   public int sent;
@@ -59,7 +64,9 @@ public final class FaultyNetwork {
         }
         scheduler.schedule(
             () -> exchange.reply(new Reply.Lost(Reason.TIMEOUT)), request.timeoutMillis());
-        for (int copies = happens(repeated) ? 2 : 1; copies > 0 && !happens(lost); copies--) {
+        for (int copies = happens(repeated) ? 2 : 1;
+            copies > 0 && !frozen.contains(to) && !happens(lost);
+            copies--) {
           Request copy =
               new Request(
                   request.kind(),
@@ -68,6 +75,11 @@ public final class FaultyNetwork {
                   request.timeoutMillis());
           later(() -> receiver.received(node, copy, body -> answer(exchange, copy, body)));
         }
+      }
+
+      @Override
+      public boolean isSilent(NodeId other) {
+        return frozen.contains(other);
       }
 
       @Override

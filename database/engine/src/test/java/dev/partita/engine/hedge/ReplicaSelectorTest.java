@@ -124,4 +124,10 @@ class ReplicaSelectorTest {
     }
     assertEquals(1_000, slower, 100);
   }
+
+  @Test
+  void aSlowPageDoesNotExcludeANodeThatServesItems() {
+    var _ = selector.read(new ReplicationGroupId(1), NODES, _ -> new CompletableFuture<>(), null);
+    read(100).forEach(read -> assertEquals(NEAR, read.resultNow()));
+  }
 }
