@@ -49,6 +49,8 @@ class PlantedDefectsTest {
         String message = String.valueOf(found.getMessage());
         for (String word : words) {
           if (message.contains(word)) {
+            // The symptom must come from the planted defect, not from a real one.
+            Simulation.run(seed, new Parts());
             return;
           }
         }
@@ -147,6 +149,7 @@ class PlantedDefectsTest {
         },
         "stream of",
         "not linearizable",
+        "the bank",
         "lists:");
   }
 
