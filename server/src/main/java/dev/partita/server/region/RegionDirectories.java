@@ -1,6 +1,7 @@
 package dev.partita.server.region;
 
 import dev.partita.base.Formats;
+import dev.partita.server.cluster.IdentityFiles;
 import dev.partita.storage.ChecksummedFile;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
@@ -64,6 +65,9 @@ public final class RegionDirectories {
     try {
       if (!Files.exists(file)) {
         ChecksummedFile.write(file, PREFIX + region);
+        if (directory.owner() != null) {
+          IdentityFiles.copy(directory);
+        }
       }
     } catch (IOException failed) {
       throw new DataDirectoryException("failed to write " + file + ": " + failed, failed);

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 /** Keeps a second copy of the files that identify a node, which no other node could restore. */
 public final class IdentityFiles {
   private static final Logger LOGGER = LoggerFactory.getLogger(IdentityFiles.class);
-  private static final List<String> NAMES = List.of("VERSION", "OWNER", ClusterIdentity.FILE);
+  private static final List<String> NAMES =
+      List.of("VERSION", "OWNER", ClusterIdentity.FILE, "REGION");
 
   private IdentityFiles() {}
 
@@ -31,7 +32,7 @@ public final class IdentityFiles {
   }
 
   /** Brings the copies up to date. */
-  public static void copy(DataDirectory directory) {
+  public static synchronized void copy(DataDirectory directory) {
     try {
       for (String name : NAMES) {
         String line = read(directory.path().resolve(name));
