@@ -150,9 +150,15 @@
                 <!-- For `java -jar partita.jar`: a manifest and the main class. RocksDB finds its
                      library as a resource of one of the native directories. -->
                 <pathconvert property="jars" pathsep=" ">
-                  <fileset dir="${distribution}/lib" includes="*.jar"/>
+                  <sort><fileset dir="${distribution}/lib" includes="*.jar"/></sort>
                   <map from="${distribution}/" to=""/>
                 </pathconvert>
+                <!-- For the launchers: the checksum and the names of this build's jars. -->
+                <checksum algorithm="SHA-256" totalproperty="jars-checksum" forceoverwrite="true"
+                          todir="${project.build.directory}/checksums">
+                  <fileset dir="${distribution}/lib" includes="*.jar"/>
+                </checksum>
+                <echo file="${distribution}/lib/jars">${jars-checksum} ${jars}&#10;</echo>
                 <jar destfile="${distribution}/partita.jar" basedir="${jar-main}">
                   <manifest>
                     <attribute name="Main-Class" value="dev.partita.cli.JarMain"/>

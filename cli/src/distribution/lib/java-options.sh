@@ -9,10 +9,19 @@ case $(uname -sm) in
   *) platform=none ;;
 esac
 
+# An archive that is unpacked over another version leaves old jars, so each build lists its own.
 class_path=
-for jar in "$home"/lib/*.jar; do
-  class_path=$class_path${class_path:+:}$jar
-done
+program_build=
+if [ -e "$home/lib/jars" ]; then
+  read -r program_build jars <"$home/lib/jars" || :
+  for jar in $jars; do
+    class_path=$class_path${class_path:+:}$home/$jar
+  done
+else
+  for jar in "$home"/lib/*.jar; do
+    class_path=$class_path${class_path:+:}$jar
+  done
+fi
 
 collector_option=-XX:+UseSerialGC
 java_options="-XX:+UseCompactObjectHeaders -Xms32m -XX:+ExitOnOutOfMemoryError
@@ -22,11 +31,13 @@ java_options="$java_options -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:
 # Netty records stack traces for one buffer in 128 to find leaks, which costs GetItem almost 2 % of its time.
 java_options="$java_options -Dio.netty.leakDetection.samplingInterval=8192"
 
-# The cache of loaded classes and their profiles fits only one build of the JDK, whose name is part of
-# the file name. Without a matching cache the program starts too, only more slowly.
-aot_cache=$home/lib/partita$java_build.aot
+# The cache of loaded classes and their profiles fits only one build of the JDK and of the jars. Both are
+# part of the file name, because Java 25.0.3 runs the cached classes even if the jars have changed.
+# Without a matching cache the program starts too, only more slowly.
+cache_build=$java_build${program_build:+-}$program_build
+aot_cache=$home/lib/partita$cache_build.aot
 # A separate one, because the JVM loads all classes of a cache at its start.
-cluster_aot_cache=$home/lib/cluster$java_build.aot
+cluster_aot_cache=$home/lib/cluster$cache_build.aot
 
 # Without this, RocksDB starts a process to find out which C library is installed.
 ROCKSDB_MUSL_LIBC=false
