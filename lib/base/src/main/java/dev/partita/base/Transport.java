@@ -35,7 +35,7 @@ public interface Transport {
    */
   void receive(int kind, Receiver receiver);
 
-  /** Whether a node's response to a heartbeat is overdue. Only a hint for routing; cheap. */
+  /** Whether a node is disconnected or a heartbeat is overdue. Only a hint for routing; cheap. */
   default boolean isSilent(NodeId node) {
     return false;
   }

@@ -249,8 +249,11 @@ final class Peer {
     }
   }
 
-  /** Whether nothing has arrived within half an interval after a ping. Any thread. */
+  /** Whether it is disconnected, or sent nothing for half an interval after a ping. Any thread. */
   boolean isSilent() {
+    if (!connected) {
+      return true;
+    }
     long pinged = pingedAtNanos;
     return pinged != 0
         && here.clock().monotonicNanos() - pinged

@@ -2,6 +2,7 @@ package dev.partita.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
@@ -173,5 +174,16 @@ class VanishingNodesTest {
         assertReply(new Reply.NotReached(Reason.NO_CONNECTION));
       }
     }
+  }
+
+  @Test
+  void aNodeThatDisconnectsIsSilent() throws IOException {
+    try (ServerSocket server = WireNode.listen()) {
+      for (WireNode wire : playBob(server)) {
+        wire.close();
+      }
+    }
+    TestNodes.await("the disconnection", () -> !TestNodes.isConnected(alice, BOB));
+    assertTrue(alice.isSilent(BOB));
   }
 }

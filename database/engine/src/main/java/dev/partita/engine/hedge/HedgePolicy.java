@@ -24,8 +24,12 @@ final class HedgePolicy {
     return delayNanos;
   }
 
+  synchronized boolean hasCredit() {
+    return credit >= READS_PER_HEDGE;
+  }
+
   synchronized boolean tryHedge() {
-    if (credit < READS_PER_HEDGE) {
+    if (!hasCredit()) {
       return false;
     }
     credit -= READS_PER_HEDGE;

@@ -89,8 +89,8 @@ public final class ReplicaSelector {
               if (other == null || !policy.tryHedge()) {
                 return false;
               }
-              var _ =
-                  track(new Replica(group, other), hedge.apply(other)).thenAccept(result::complete);
+              // A failure is not held against the replica: older versions reject all hedges.
+              var _ = hedge.apply(other).thenAccept(result::complete);
               return true;
             };
     Pending read = new Pending(node, clock.monotonicNanos(), again);
@@ -163,6 +163,7 @@ public final class ReplicaSelector {
   private void sweep() {
     long now = clock.monotonicNanos();
     long delayNanos = policy.delayNanos();
+    boolean hasCredit = policy.hasCredit();
     Set<NodeId> silent = new HashSet<>();
     try {
       for (Pending read : pending) {
@@ -172,8 +173,9 @@ public final class ReplicaSelector {
             && now - respondedAtNanos.getOrDefault(read.node, read.startNanos) > STALL_NANOS) {
           silent.add(read.node);
         }
-        if (hedge != null && age > delayNanos && hedge.getAsBoolean()) {
+        if (hasCredit && hedge != null && age > delayNanos && hedge.getAsBoolean()) {
           read.hedge = null;
+          hasCredit = policy.hasCredit();
         }
       }
     } finally {

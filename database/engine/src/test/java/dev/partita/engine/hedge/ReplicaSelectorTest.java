@@ -1,6 +1,7 @@
 package dev.partita.engine.hedge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -101,6 +102,19 @@ class ReplicaSelectorTest {
     scheduler.advance(Duration.ofMillis(100));
     assertEquals(1, hedges);
     assertEquals(NEAR, read.resultNow());
+  }
+
+  @Test
+  void aReplicaThatRejectsHedgesStillServesReads() {
+    read(100);
+    failing.addAll(List.of(NODES.getFirst(), NODES.getLast()));
+    millis = node -> node.equals(NEAR) ? 100 : 1;
+    read(2);
+    scheduler.advance(Duration.ofMillis(100));
+    assertEquals(2, hedges);
+    for (NodeId node : failing) {
+      assertNotNull(selector.read(new ReplicationGroupId(1), List.of(node), this::send, null));
+    }
   }
 
   @Test
