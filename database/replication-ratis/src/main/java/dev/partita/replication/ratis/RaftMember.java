@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
@@ -126,19 +127,21 @@ final class RaftMember {
     return ReplicationProgress.isQuorum(division, responded) ? age : -1;
   }
 
-  /** Runs {@code confirmed} once a quorum has reported that it is still in {@code term}. */
+  /** Runs {@code confirmed} once, when a quorum has reported that it is still in {@code term}. */
   void confirmTerm(long term, Runnable confirmed) {
     Set<RaftPeerId> agreed = ConcurrentHashMap.newKeySet();
     if (ReplicationProgress.isQuorum(division, agreed)) {
       confirmed.run();
       return;
     }
+    AtomicBoolean isConfirmed = new AtomicBoolean();
     for (RaftPeer voter : division.getRaftConf().getAllPeers()) {
       if (!voter.getId().equals(division.getId())) {
         Thread.startVirtualThread(() -> {
           if (isInTerm(voter.getId(), term)
               && agreed.add(voter.getId())
-              && ReplicationProgress.isQuorum(division, agreed)) {
+              && ReplicationProgress.isQuorum(division, agreed)
+              && !isConfirmed.getAndSet(true)) {
             confirmed.run();
           }
         });

@@ -12,6 +12,8 @@ import dev.partita.replication.LogPosition;
 import dev.partita.storage.ColumnFamily;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -85,6 +87,22 @@ class LeaseTest {
           return renewal != null && renewal.join() == isHealed;
         });
       }
+    }
+  }
+
+  /** A second call, for the slowest follower, would make a fast quorum count as slow. */
+  @Test
+  void aTermIsConfirmedOncePerRound() {
+    try (TestCluster cluster = new TestCluster(3, directory, TestNode.BUDGET, 3_000)) {
+      List<AtomicLong> rounds = new ArrayList<>();
+      TestCluster.await(() -> {
+        Leadership leadership = cluster.leader().log.leadership();
+        AtomicLong calls = new AtomicLong();
+        rounds.add(calls);
+        leadership.member().confirmTerm(leadership.term(), calls::incrementAndGet);
+        return rounds.stream().filter(round -> round.get() > 0).count() >= 20;
+      });
+      assertEquals(1, rounds.stream().mapToLong(AtomicLong::get).max().orElseThrow());
     }
   }
 
