@@ -112,7 +112,8 @@ public final class PartitionMoves implements AutoCloseable {
     } else if (parts.hindrance() != null) {
       return rejected(parts.hindrance());
     }
-    List<MoveLane> lanes = lanes(new Request(tableName, mapId, partition, target));
+    Request request = new Request(tableName, mapId, partition, target);
+    List<MoveLane> lanes = lanes(request);
     if (!reserve(lanes)) {
       return rejected(
           "at most %d partitions can move at once from or to a node".formatted(RUNNING_MAX));
@@ -122,7 +123,7 @@ public final class PartitionMoves implements AutoCloseable {
         .plans()
         .edit(
             tableName,
-            edit -> plan(edit, new Request(tableName, mapId, partition, target), started),
+            edit -> plan(edit, request, started),
             () ->
                 started.completeExceptionally(
                     new MoveRejectedException("failed to plan the move")));
