@@ -65,7 +65,9 @@ if [[ $(uname -s) == Linux && $(id -u) == 0 ]]; then
     "$work/python/bin/pip" install -q awscli==1.45.11 -r examples/pytest/requirements.txt || fail "no AWS CLI or boto3"
     PATH=$work/python/bin:$PATH
   fi
-  python3 -c 'import pytest' 2>/dev/null || install_packages python3-pytest || fail "no pytest"
+  /usr/bin/python3 -c 'import ensurepip, xdist' 2>/dev/null ||
+    install_packages python3-venv python3-pytest-xdist || fail "no pytest-xdist"
+  command -v ps >/dev/null || install_packages procps || fail "no ps"
 fi
 export AWS_EC2_METADATA_DISABLED=true
 mvn -version

@@ -56,8 +56,35 @@ jobs:
           if-no-files-found: error
           compression-level: 0
 
+  packages:
+    needs: version
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: packages/build
+      - run: packages/check archive npm
+      # Two files have no platform; one copy of them is enough.
+      - if: matrix.runner != 'ubuntu-24.04'
+        run: rm packages/target/partita-[0-9]*.tgz
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: packages-${{ matrix.runner }}
+          path: packages/target/partita-*
+          if-no-files-found: error
+          compression-level: 0
+
   publish:
-    needs: [test, build]
+    needs: [test, build, packages]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

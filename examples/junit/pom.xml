@@ -38,4 +38,18 @@
       <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- On a machine without Java 25: mvn test -Dpartita.platform=linux-x64 -->
+    <profile>
+      <id>packaged-java</id>
+      <activation><property><name>partita.platform</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.partita</groupId><artifactId>partita-runtime</artifactId><version>${partita.version}</version>
+          <classifier>${partita.platform}</classifier><scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

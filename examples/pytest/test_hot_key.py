@@ -6,6 +6,10 @@ import boto3
 import pytest
 from botocore.config import Config
 from botocore.exceptions import ClientError
+from partita import Partita
+
+# A partition accepts 10 write units a second instead of 1,000.
+pytestmark = pytest.mark.partita(options=["--capacity", "enforced", "--partition-limit", "10"])
 
 DAY = "2026-12-06"
 SHARDS = 4
@@ -14,11 +18,10 @@ REPORT = "x" * 350 * 1024
 
 
 @pytest.fixture
-def table(endpoint: str, request: pytest.FixtureRequest) -> Any:
-    session = boto3.Session("partita", "partita", region_name="us-east-1")
+def table(partita: Partita) -> Any:
     no_retries = Config(retries={"total_max_attempts": 1})
-    created = session.resource("dynamodb", endpoint_url=endpoint, config=no_retries).create_table(
-        TableName=request.node.name,
+    created = boto3.resource("dynamodb", config=no_retries, **partita.client_options).create_table(
+        TableName="Reports",
         BillingMode="PAY_PER_REQUEST",
         AttributeDefinitions=[{"AttributeName": n, "AttributeType": "S"} for n in ("pk", "sk")],
         KeySchema=[

@@ -19,12 +19,17 @@ is_java_25() {
   [ "${version:-0}" -ge 25 ]
 }
 
-# Uses only the user's setting if there is one; otherwise searches where Java is usually installed.
+# Uses only the user's setting if there is one; otherwise the Java of the distribution in `home`, or one
+# in the usual places.
 find_java() {
   if [ -n "${PARTITA_JAVA_HOME:-}" ]; then
     java_home=$PARTITA_JAVA_HOME
     is_java_25 "$java_home"
     return
+  fi
+  java_home=${home:-}/java
+  if [ -n "${home:-}" ] && is_java_25 "$java_home"; then
+    return 0
   fi
   java_home=${JAVA_HOME:-}
   if [ -n "$java_home" ] && is_java_25 "$java_home"; then

@@ -9,6 +9,11 @@ case $(uname -sm) in
   *) platform=none ;;
 esac
 
+if [ "$java_home" = "$home/java" ]; then
+  # shellcheck source=cli/src/distribution/lib/bundled-java.sh
+  . "$home/lib/bundled-java.sh"
+fi
+
 # An archive that is unpacked over another version leaves old jars, so each build lists its own.
 class_path=
 program_build=

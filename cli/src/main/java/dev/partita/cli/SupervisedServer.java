@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The child process of the JUnit extension. Each line of standard input holds URL-encoded arguments
+ * The child process of the test packages. Each line of standard input holds URL-encoded arguments
  * of {@code partita start}, and replaces the running server; the parent sends the next line only
  * after {@code ready}. The process exits when a start fails or the input ends, which also happens
  * when the parent is killed.

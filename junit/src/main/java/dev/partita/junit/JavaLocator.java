@@ -42,9 +42,7 @@ final class JavaLocator {
 
   /** Returns the {@code java} executable. A Java that the user named is never replaced. */
   Path find() throws IOException {
-    String named =
-        properties.getProperty(
-            "partita.java.home", environment.getOrDefault("PARTITA_JAVA_HOME", ""));
+    String named = named();
     for (Path home : named.isEmpty() ? candidates() : List.of(Path.of(named))) {
       Path java = home.resolve(File.separatorChar == '\\' ? "bin/java.exe" : "bin/java");
       if (Files.isExecutable(java) && version(home) >= VERSION_MIN) {
@@ -54,7 +52,14 @@ final class JavaLocator {
     throw new IOException(
         (named.isEmpty() ? "Found no Java 25 or newer" : named + " is not Java 25 or newer")
             + ". Partita's server needs one: install it (https://adoptium.net) and set"
-            + " PARTITA_JAVA_HOME or -Dpartita.java.home to its directory");
+            + " PARTITA_JAVA_HOME or -Dpartita.java.home to its directory, or add this platform's"
+            + " partita-runtime to the test class path");
+  }
+
+  /** The Java home that the user has set; empty if there is none. */
+  String named() {
+    return properties.getProperty(
+        "partita.java.home", environment.getOrDefault("PARTITA_JAVA_HOME", ""));
   }
 
   private List<Path> candidates() {

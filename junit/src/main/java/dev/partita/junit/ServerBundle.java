@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Unpacks the server that this jar contains, once per version. */
+/** Unpacks the server in this jar, and the Java in partita-runtime, once per version. */
 final class ServerBundle {
   private static final String PREFIX = "server-";
   private static final Duration UNUSED_MAX = Duration.ofDays(7);
@@ -32,16 +33,38 @@ final class ServerBundle {
 
   /** Returns the directory of the server, and deletes versions that were not used for a week. */
   static Path unpack(Path cache) throws IOException {
+    return unpack(cache, "server.zip", "");
+  }
+
+  /** Whether partita-runtime for this platform is on the class path. */
+  static boolean hasJava() {
+    try {
+      return ServerBundle.class.getResource(javaZip()) != null;
+    } catch (IOException unknownPlatform) {
+      return false;
+    }
+  }
+
+  /** Returns the {@code java} executable of partita-runtime. */
+  static Path unpackJava(Path cache) throws IOException {
+    return unpack(cache, javaZip(), "-java").resolve("bin/java");
+  }
+
+  private static String javaZip() throws IOException {
+    return "java-" + platform() + ".zip";
+  }
+
+  private static Path unpack(Path cache, String zip, String suffix) throws IOException {
     String version;
-    try (InputStream checksum = resource("server.zip.sha256")) {
+    try (InputStream checksum = resource(zip + ".sha256")) {
       version = new String(checksum.readNBytes(16), UTF_8);
     }
-    Path directory = cache.resolve(PREFIX + version + "-" + platform());
+    Path directory = cache.resolve(PREFIX + version + "-" + platform() + suffix);
     if (!Files.isDirectory(directory)) {
       Path partial =
           Files.createTempDirectory(Files.createDirectories(cache), directory.getFileName() + "-");
       try {
-        extract(partial);
+        extract(zip, partial);
         Files.move(partial, directory, StandardCopyOption.ATOMIC_MOVE);
       } catch (IOException e) {
         delete(partial);
@@ -74,15 +97,18 @@ final class ServerBundle {
     throw new IOException("Partita has no native libraries for " + system + " on " + processor);
   }
 
-  private static void extract(Path directory) throws IOException {
+  private static void extract(String archive, Path directory) throws IOException {
     String natives = "lib/native/" + platform() + "/";
-    try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(resource("server.zip")))) {
+    try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(resource(archive)))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         String name = entry.getName();
         if (!entry.isDirectory() && (!name.startsWith("lib/native/") || name.startsWith(natives))) {
           Path file = directory.resolve(name);
           Files.createDirectories(file.getParent());
           Files.copy(zip, file);
+          if (name.startsWith("bin/") || name.equals("lib/jspawnhelper")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+          }
         }
       }
     }

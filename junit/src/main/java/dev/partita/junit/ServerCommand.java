@@ -12,7 +12,13 @@ final class ServerCommand {
 
   static List<String> create() throws IOException {
     Path home = Path.of(System.getProperty("user.home"));
-    Path java = new JavaLocator(System.getenv(), System.getProperties()).find();
+    Path cache =
+        Path.of(System.getProperty("partita.cache", home.resolve(".cache/partita").toString()));
+    JavaLocator locator = new JavaLocator(System.getenv(), System.getProperties());
+    Path java =
+        locator.named().isEmpty() && ServerBundle.hasJava()
+            ? ServerBundle.unpackJava(cache)
+            : locator.find();
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -24,10 +30,7 @@ final class ServerCommand {
                 "--sun-misc-unsafe-memory-access=allow"));
     String classPath = System.getProperty("partita.server.classpath");
     if (classPath == null) {
-      String cache = System.getProperty("partita.cache");
-      Path lib =
-          ServerBundle.unpack(cache == null ? home.resolve(".cache/partita") : Path.of(cache))
-              .resolve("lib");
+      Path lib = ServerBundle.unpack(cache).resolve("lib");
       Path natives = lib.resolve("native").resolve(ServerBundle.platform());
       command.add("-Djava.library.path=" + natives);
       classPath = lib + File.separator + "*";

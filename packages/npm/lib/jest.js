@@ -1,0 +1,14 @@
+"use strict";
+
+const { afterAll, afterEach, beforeEach } = require("@jest/globals");
+const { register } = require("./hooks.js");
+
+/**
+ * Gives each test of this file or `describe` block a new database.
+ * @param {import("./index.js").Settings} [settings]
+ */
+function usePartita(settings) {
+  return register({ afterAll, afterEach, beforeEach }, settings);
+}
+
+module.exports = { usePartita };

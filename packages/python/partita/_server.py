@@ -1,0 +1,95 @@
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from typing import TypedDict
+from urllib.parse import urlsplit
+
+from ._child import Child, StartError
+from ._controls import Controls
+
+
+class ClientOptions(TypedDict):
+    endpoint_url: str
+    region_name: str
+    aws_access_key_id: str
+    aws_secret_access_key: str
+
+
+class Partita:
+    """An in-memory server with test controls, in a child process. Not thread-safe."""
+
+    def __init__(self) -> None:
+        self.controls = Controls(lambda: self.endpoint)
+        self._child: Child | None = None
+        self._endpoint: str | None = None
+        self._port = 0
+        self._words: list[str] = []
+
+    @property
+    def endpoint(self) -> str:
+        """The server's URL. A restart keeps it, unless another program has taken the port."""
+        if self._endpoint is None:
+            raise RuntimeError("Partita is not running")
+        return self._endpoint
+
+    @property
+    def client_options(self) -> ClientOptions:
+        """For `boto3.client("dynamodb", **client_options)`."""
+        return {
+            "endpoint_url": self.endpoint,
+            "region_name": "us-east-1",
+            "aws_access_key_id": "partita",
+            "aws_secret_access_key": "partita",
+        }
+
+    def configure(
+        self, *, init: str | os.PathLike[str] | None = None, options: Sequence[str] = ()
+    ) -> None:
+        """Sets the arguments of `start` for the following restarts."""
+        if isinstance(options, str):
+            raise TypeError("options must be a list of strings")
+        self._words = [] if init is None else ["--init", os.path.abspath(init)]
+        self._words += map(str, options)
+
+    def restart(self) -> None:
+        """Replaces the database with a new one, which has only the tables of `init`."""
+        while True:
+            is_reused = self._child is not None
+            self._child = self._child or Child()
+            try:
+                words = ["--in-memory", "--test-controls", "--port", str(self._port), *self._words]
+                self._endpoint = self._child.serve(words)
+                self._port = urlsplit(self._endpoint).port or 0
+                return
+            except BaseException as error:
+                self.stop()
+                if self._port and f":{self._port} is in use" in str(error):
+                    self._port = 0
+                # A process that was used before may have died, so only a new one is conclusive.
+                elif not (is_reused and isinstance(error, StartError)):
+                    raise
+
+    def stop(self) -> None:
+        """Ends the process and discards the data."""
+        if self._child:
+            self._child.stop()
+        self._child = self._endpoint = None
+
+    def __enter__(self) -> Partita:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.stop()
+
+
+def start(*, init: str | os.PathLike[str] | None = None, options: Sequence[str] = ()) -> Partita:
+    """Starts an in-memory server on a free port. It ends with `stop()` or with this process.
+
+    `init` is a directory with schemas and items, as for `--init`. `options` are more options of
+    `partita start`, such as `["--capacity", "enforced"]`.
+    """
+    partita = Partita()
+    partita.configure(init=init, options=options)
+    partita.restart()
+    return partita

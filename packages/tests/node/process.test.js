@@ -1,0 +1,88 @@
+const assert = require("node:assert/strict");
+const { execFileSync, spawn, spawnSync } = require("node:child_process");
+const { once } = require("node:events");
+const fs = require("node:fs");
+const os = require("node:os");
+const path = require("node:path");
+const { createInterface } = require("node:readline");
+const { beforeEach, test } = require("node:test");
+const { start } = require("partita");
+const { init, keys, until } = require("./orders.js");
+
+const command = path.join(require.resolve("partita/package.json"), "..", "bin", "partita.js");
+const START = [command, "start", "--in-memory", "--port", "0"];
+
+// The temporary directory of each test's servers also marks their processes.
+let temporary;
+beforeEach(() => {
+  temporary = fs.mkdtempSync(path.join(os.homedir(), "server-"));
+  process.env.PARTITA_JAVA_OPTIONS = `-Djava.io.tmpdir=${temporary}`;
+});
+
+function processes() {
+  const lines = execFileSync("ps", ["-Aww", "-o", "pid=,args="], { encoding: "utf8" }).split("\n");
+  return lines.filter((line) => line.includes(temporary)).map((line) => parseInt(line));
+}
+
+async function nothingIsLeft() {
+  await until(() => processes().length === 0);
+  assert.deepEqual(fs.readdirSync(temporary), []);
+}
+
+async function ready(words) {
+  const parent = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "inherit"] });
+  for await (const line of createInterface(parent.stdout)) {
+    if (line.startsWith("ready")) return parent;
+  }
+  throw new Error("it exited");
+}
+
+for (const [name, words] of [
+  ["start()", ["-e", "require('partita').start().then(() => console.log('ready'))"]],
+  ["the command", START],
+]) {
+  test(`${name} leaves nothing after kill -9`, async () => {
+    const parent = await ready(words);
+    assert.equal(processes().length, 1);
+    parent.kill("SIGKILL");
+    await nothingIsLeft();
+  });
+}
+
+for (const signal of ["SIGTERM", "SIGINT"]) {
+  test(`the command stops cleanly on ${signal}`, async () => {
+    const parent = await ready(START);
+    parent.kill(signal);
+    assert.deepEqual(await once(parent, "exit"), [0, null]);
+    await nothingIsLeft();
+  });
+}
+
+test("the command has the program's exit status", () => {
+  const result = spawnSync(process.execPath, [command, "start", "--port", "x"], { encoding: "utf8" });
+  assert.equal(result.status, 2);
+  assert.match(result.stderr, /port/);
+});
+
+test("an unsupported platform gets one line", () => {
+  const program = `Object.defineProperty(process, "platform", { value: "win32" }); require(process.argv[1])`;
+  const result = spawnSync(process.execPath, ["-e", program, command], { encoding: "utf8" });
+  assert.equal(result.status, 1);
+  assert.match(result.stderr, /^partita: .*win32.*container image\n$/);
+});
+
+test("a restart replaces a killed server", async (t) => {
+  const partita = await start({ init });
+  t.after(() => partita.stop());
+  process.kill(processes()[0], "SIGKILL");
+  await partita.restart();
+  assert.deepEqual(await keys(partita), ["seed"]);
+  await partita.stop();
+  await nothingIsLeft();
+});
+
+test("wrong settings are named", async () => {
+  await assert.rejects(start({ options: ["--capacity", "no such ü+%"] }), /no such ü\+%/);
+  await assert.rejects(start({ port: 8000 }), /unknown setting port/);
+  await nothingIsLeft();
+});

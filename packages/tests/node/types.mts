@@ -1,0 +1,10 @@
+import { start, type Partita } from "partita";
+import { usePartita as withJest } from "partita/jest";
+import { usePartita as withVitest } from "partita/vitest";
+
+export const servers: Partita[] = [await start({ init: "tables" }), withJest(), withVitest({ options: [] })];
+export const expired: number = await servers[0].controls.expireNow("Orders");
+// @ts-expect-error: not a kind of failure
+await servers[0].controls.fail("Orders", "slow");
+// @ts-expect-error: not a time
+await servers[0].controls.shiftClock("soon");
