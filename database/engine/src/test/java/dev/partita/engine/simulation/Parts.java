@@ -55,4 +55,9 @@ class Parts {
   UpkeepSettings upkeep(UpkeepSettings settings) {
     return settings;
   }
+
+  /** The steps in which the clients must finish while faults continue. */
+  int stepsMax() {
+    return 100_000;
+  }
 }

@@ -39,6 +39,12 @@ class PlantedDefectsTest {
       // One duplicate in a million keeps the run from counting as free of faults.
       return chosen.with(new LogFaults(10_000, 0, 0, 0, 0, 0, 1), 12_000);
     }
+
+    /** Some seeds need 300,000 steps without a defect; running out of steps is not a find. */
+    @Override
+    int stepsMax() {
+      return 1_000_000;
+    }
   }
 
   private static void mustBeFound(Parts defect, String... words) {

@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * faults stop, everything comes to rest and {@link FinalChecks} judges it.
  */
 final class Simulation {
-  private static final int STEPS_MAX = 100_000;
   private static final int REST_STEPS_MAX = 40_000;
   private static final int INDEX_CHANGE_STEPS = 900;
   private static final int SHIFTS_PER_MILLION_STEPS = 300;
@@ -42,6 +41,7 @@ final class Simulation {
   private final long seed;
   private final Dice dice;
   private final Profile profile;
+  private final int stepsMax;
   private final Trace trace = new Trace();
   private final FaultCounts counts = new FaultCounts();
   private final Timeline timeline;
@@ -83,6 +83,7 @@ final class Simulation {
     this.seed = seed;
     this.dice = new Dice(seed);
     this.profile = parts.profile(Profile.of(dice.split()));
+    this.stepsMax = parts.stepsMax();
     this.timeline = new Timeline(dice.split(), trace, profile.disorderPercent());
     this.serviceClock = new ShiftableClock(timeline);
     List<SimulatedDisk> disks = new ArrayList<>();
@@ -212,7 +213,7 @@ final class Simulation {
     long first = steps;
     while (!clients.areDone()) {
       step();
-      if (steps - first > STEPS_MAX) {
+      if (steps - first > stepsMax) {
         throw new SimulationFailure("clients are not done: " + clients.waiting());
       }
       disturb();
