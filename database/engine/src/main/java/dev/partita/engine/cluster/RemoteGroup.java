@@ -27,6 +27,7 @@ import dev.partita.engine.group.VersionsPart;
 import dev.partita.storage.format.KeyRange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -285,10 +286,33 @@ final class RemoteGroup implements Group {
   private <T> CompletableFuture<T> ask(
       Read read, int answerBytesMax, Function<MessageReader, T> found) {
     NodeId node = next();
-    return node == null
-        ? CompletableFuture.failedFuture(new NotLeadingException())
-        : ask(
-            new Target(node, PeerMessage.READ, /* isLeader= */ true), read, answerBytesMax, found);
+    if (node == null) {
+      return CompletableFuture.failedFuture(new NotLeadingException());
+    }
+    CompletableFuture<T> result = new CompletableFuture<>();
+    BiConsumer<T, @Nullable Throwable> finish =
+        (value, failure) -> {
+          var _ = failure == null ? result.complete(value) : result.completeExceptionally(failure);
+        };
+    var _ =
+        askLeader(node, read, answerBytesMax, found)
+            .whenComplete((value, failure) -> {
+              // A retry restarts the whole request, and a page may need many groups' leaders.
+              NodeId named =
+                  failure instanceof NotLeadingException && !read.mayBeBehind() ? leader : null;
+              if (named == null || named.equals(node) || !responsiveReplicas().contains(named)) {
+                finish.accept(value, failure);
+              } else {
+                var _ = askLeader(named, read, answerBytesMax, found).whenComplete(finish);
+              }
+            });
+    return result;
+  }
+
+  private <T> CompletableFuture<T> askLeader(
+      NodeId node, Read read, int answerBytesMax, Function<MessageReader, T> found) {
+    return ask(
+        new Target(node, PeerMessage.READ, /* isLeader= */ true), read, answerBytesMax, found);
   }
 
   /** Where a read goes. A failure says something about the leader only if that was asked. */

@@ -156,6 +156,17 @@ class ClusterGroupsTest {
   }
 
   @Test
+  void aStrongReadFollowsAFollowerToTheLeader() {
+    TableDescriptor table = b.create("t", 1, DerivedData.NONE);
+    c.install(table);
+    b.putItem(table, item("new"));
+    c.logs.getFirst().follow("b");
+    var read = seenFromA().find(FIRST).read(keys(table), true);
+    scheduler.advance(Duration.ofMillis(100));
+    assertEquals(item("new"), read.resultNow().getFirst().item());
+  }
+
+  @Test
   void aHedgedReadIsNotCharged() {
     TableDescriptor table = b.create("t", 1, DerivedData.NONE);
     b.putItem(table, item("new"));
