@@ -141,12 +141,21 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
               "upgrade all nodes, one at a time, and run 'partita cluster finalize' to survive the"
                   + " loss of a zone");
     }
-    return new ClusterVerdict(
-        "healthy",
-        problems,
-        membership.members().size() < 3
-            ? "add nodes: it takes three to tolerate the loss of one"
-            : "none; one node at a time may be stopped");
+    return new ClusterVerdict("healthy", problems, nextStepIfHealthy(membership, active));
+  }
+
+  private static String nextStepIfHealthy(Membership membership, long active) {
+    for (ClusterNode node : membership.members()) {
+      if (active < 3
+          && node.state() == ClusterNode.State.DRAINING
+          && !isDrained(membership, node.id())) {
+        return "add a node, or run 'partita cluster keep %s': no node can take its replicas"
+            .formatted(node.id());
+      }
+    }
+    return membership.members().size() < 3
+        ? "add nodes: it takes three to tolerate the loss of one"
+        : "none; one node at a time may be stopped";
   }
 
   private static List<String> zoneProblems(

@@ -94,4 +94,19 @@ class ClusterVerdictTest {
         "run 'partita cluster remove d', or start it again",
         ClusterVerdict.of(withSecondGroup(State.READY).with(drained), reports).nextStep());
   }
+
+  @Test
+  void aDrainThatCannotFinishIsNamed() {
+    Membership three = withSecondGroup(State.READY);
+    Map<NodeId, Map<Integer, Replica>> reports = new HashMap<>();
+    for (NodeId node : NODES) {
+      Replica replica = new Replica(node.equals(NODES.getFirst()), true, 3, 0, null);
+      reports.put(node, Map.of(0, replica, 1, replica, 2, replica));
+    }
+    ClusterNode draining =
+        new ClusterNode(new NodeId("c"), 1, 1, "c", "h", 1, ClusterNode.State.DRAINING);
+    assertEquals(
+        "add a node, or run 'partita cluster keep c': no node can take its replicas",
+        ClusterVerdict.of(three.with(draining), reports).nextStep());
+  }
 }
