@@ -183,6 +183,8 @@ final class ClusterLink {
 
   /** The metadata replica is open. It may need the other nodes' addresses to catch up. */
   void metadataOpened(TableCatalog catalog, Map<Integer, RatisLog> openLogs) {
+    // The other nodes cannot report a removal while they are starting themselves.
+    access.seat().checkNotRemoved(catalog.membership());
     logs = openLogs;
     recovery.opened(access.seat().incarnation(), catalog, logs);
     peers.follow(catalog);
@@ -193,6 +195,7 @@ final class ClusterLink {
   void serve(DataGroups groups, Balancer started, Executor background)
       throws MetadataUnavailableException {
     TableCatalog catalog = groups.catalog();
+    access.seat().checkNotRemoved(catalog.membership());
     ClusterIdentity completed =
         identity.completed(cluster.cluster(), catalog.secret(basics.random()));
     if (!completed.equals(identity)) {

@@ -6,6 +6,7 @@ import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
 import dev.partita.dax.DaxConfiguration;
+import dev.partita.server.cluster.ClusterSeat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -239,6 +240,10 @@ public final class ClusterCommand {
     }
     for (LocalNode node : nodes) {
       String failure = node.awaitReady();
+      if (failure != null && failure.contains(ClusterSeat.REMOVED)) {
+        out().println("node " + node.number() + "  was removed, and does not run");
+        continue;
+      }
       if (failure != null) {
         stop(nodes);
         return fail("node " + node.number() + " does not start: " + failure);
@@ -247,19 +252,8 @@ public final class ClusterCommand {
       String dax = daxPort == 0 ? "" : scheme + "://127.0.0.1:" + (daxPort + node.number() - 1);
       out().println("node " + node.number() + "  " + node.address() + dax);
     }
-    String program = surroundings.program();
     String option = data.equals(Path.of("partita-cluster")) ? "" : " --data " + data;
-    out().println("data    " + cluster.directory());
-    if (cluster.certificates().exist()) {
-      out().println("trust   --ca-cert " + cluster.certificates().authority());
-    }
-    if (cluster.administratorKeys() != null) {
-      out().println("sign    --credentials " + cluster.administratorKeys());
-    }
-    out().println("try     " + program + " cluster status" + option);
-    out().println("        " + program + " cluster kill 1" + option);
-    out().println("ready   every node takes every request; Ctrl-C ends them all");
-    out().flush();
+    ClusterBanner.print(out(), cluster, surroundings.program(), option);
     stopped.await();
     return 0;
   }

@@ -204,12 +204,7 @@ public final class ClusterEntry {
       Map<NodeId, EntryAnswer> answers = askAll(seat.incarnation());
       for (EntryAnswer answer : answers.values()) {
         if (answer.state() == REMOVED) {
-          throw new DataDirectoryException(
-              ("node %s was removed from cluster %s, or replaced. To add it again, move its"
-                      + " data directory aside, and keep that until"
-                      + " 'partita cluster status' reports healthy")
-                  .formatted(seat.node(), seat.cluster()),
-              null);
+          throw seat.removed();
         }
       }
       if (answers.size() == configuration.others().size()) {

@@ -2,6 +2,8 @@ package dev.partita.server.cluster;
 
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.Membership;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
 import java.util.Arrays;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param founding whether it is founding the cluster, and may have to make groups yet
  */
 public record ClusterSeat(ClusterId cluster, NodeId node, int incarnation, Founding founding) {
+  /** Part of the message with which a removed node refuses to start. */
+  public static final String REMOVED = "was removed from cluster";
+
   private static final Pattern FORM =
       Pattern.compile("cluster=(\\S+) node=(\\S+) incarnation=(\\d{1,9}) founding=([a-z]+)");
 
@@ -91,5 +96,21 @@ public record ClusterSeat(ClusterId cluster, NodeId node, int incarnation, Found
         .filter(each -> each.name().toLowerCase(Locale.ROOT).equals(word))
         .findFirst()
         .orElse(Founding.NO);
+  }
+
+  /** Throws {@link DataDirectoryException} if {@code membership} has this node's removal. */
+  public void checkNotRemoved(Membership membership) {
+    ClusterNode self = membership.find(node);
+    if (self != null && self.retires(incarnation)) {
+      throw removed();
+    }
+  }
+
+  DataDirectoryException removed() {
+    return new DataDirectoryException(
+        ("node %s %s %s, or replaced. To add it again, move its data directory aside, and keep"
+                + " that until 'partita cluster status' reports healthy")
+            .formatted(node, REMOVED, cluster),
+        null);
   }
 }
