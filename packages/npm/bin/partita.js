@@ -22,8 +22,7 @@ function run() {
   watchdog.on("error", () => {}); // A signal to the process group may have ended it.
   child.on("error", fail);
   process.on("SIGTERM", () => child.kill("SIGTERM"));
-  // A terminal also sends Ctrl-C to the child, and a second signal would halt it uncleanly.
-  process.on("SIGINT", () => process.stdin.isTTY || child.kill("SIGINT"));
+  process.on("SIGINT", () => child.kill("SIGINT"));
   child.on("exit", (status, signal) => {
     watchdog.end("exited\n", () => {
       process.removeAllListeners();

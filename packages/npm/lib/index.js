@@ -85,7 +85,8 @@ class Partita {
 }
 
 /**
- * Starts an in-memory server on a free port. It ends with `stop()` or with this process.
+ * Starts an in-memory server on a free port. It keeps Node.js running until `stop()`, and cannot
+ * outlive this process.
  * @param {Settings} [settings]
  */
 async function start(settings) {

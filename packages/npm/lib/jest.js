@@ -1,6 +1,6 @@
 "use strict";
 
-const { afterAll, afterEach, beforeEach } = require("@jest/globals");
+const { afterAll, beforeEach } = require("@jest/globals");
 const { register } = require("./hooks.js");
 
 /**
@@ -8,7 +8,7 @@ const { register } = require("./hooks.js");
  * @param {import("./index.js").Settings} [settings]
  */
 function usePartita(settings) {
-  return register({ afterAll, afterEach, beforeEach }, settings);
+  return register({ afterAll, beforeEach }, settings);
 }
 
 module.exports = { usePartita };

@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeEach } from "vitest";
+import { afterAll, beforeEach } from "vitest";
 import { register } from "./hooks.js";
 
 /**
@@ -6,5 +6,10 @@ import { register } from "./hooks.js";
  * @param {import("./index.js").Settings} [settings]
  */
 export function usePartita(settings) {
-  return register({ afterAll, afterEach, beforeEach }, settings);
+  beforeEach(({ task }) => {
+    if (task.concurrent) {
+      throw new Error("tests that share usePartita() cannot run concurrently; call start() in each");
+    }
+  });
+  return register({ afterAll, beforeEach }, settings);
 }

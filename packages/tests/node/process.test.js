@@ -58,6 +58,15 @@ for (const signal of ["SIGTERM", "SIGINT"]) {
   });
 }
 
+test("the command stops cleanly if a signal reaches both processes", async () => {
+  const parent = await ready(START);
+  const [server] = processes();
+  parent.kill("SIGINT");
+  process.kill(server, "SIGTERM");
+  assert.deepEqual(await once(parent, "exit"), [0, null]);
+  await nothingIsLeft();
+});
+
 test("the command has the program's exit status", () => {
   const result = spawnSync(process.execPath, [command, "start", "--port", "x"], { encoding: "utf8" });
   assert.equal(result.status, 2);

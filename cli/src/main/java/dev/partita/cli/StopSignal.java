@@ -1,6 +1,8 @@
 package dev.partita.cli;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import sun.misc.Signal;
 import sun.misc.SignalHandler;
 
@@ -11,20 +13,24 @@ interface StopSignal {
   void onStop(Runnable action);
 
   /**
-   * SIGTERM and Ctrl-C. A second signal ends the process at once. This is not a shutdown hook for
-   * two reasons: hooks of other parts would run while the node is closing, and the JVM would exit
-   * with 143 or 130, which service managers treat as a failure. A normal stop should have exit code
-   * 0.
+   * SIGTERM and Ctrl-C. A second signal ends the process at once, except within a second of the
+   * first: wrappers such as npm forward signals that this process has also received. This is not a
+   * shutdown hook for two reasons: hooks of other parts would run while the node is closing, and
+   * the JVM would exit with 143 or 130, which service managers treat as a failure. A normal stop
+   * should have exit code 0.
    */
   StopSignal OF_PROCESS =
       action -> {
-        AtomicBoolean stopping = new AtomicBoolean();
+        AtomicReference<@Nullable Long> firstNanos = new AtomicReference<>();
         SignalHandler handler =
             signal -> {
-              if (stopping.getAndSet(true)) {
+              long now = System.nanoTime();
+              Long first = firstNanos.compareAndExchange(null, now);
+              if (first == null) {
+                stop(action);
+              } else if (now - first > TimeUnit.SECONDS.toNanos(1)) {
                 Runtime.getRuntime().halt(128 + signal.getNumber());
               }
-              stop(action);
             };
         handle("TERM", handler);
         handle("INT", handler);

@@ -10,10 +10,9 @@ import java.io.PrintWriter;
 import java.net.URLDecoder;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The child process of the test packages. Each line of standard input holds URL-encoded arguments
@@ -22,8 +21,12 @@ import org.jspecify.annotations.Nullable;
  * when the parent is killed.
  */
 public final class SupervisedServer {
-  private final AtomicReference<@Nullable Runnable> stop = new AtomicReference<>();
+  private static final int START_SECONDS_MAX = 60;
+
   private final PrintWriter out = new PrintWriter(System.out, true, UTF_8);
+
+  /** Stops the latest server; incomplete while that starts. */
+  private CompletableFuture<Runnable> stop = CompletableFuture.completedFuture(() -> {});
 
   private SupervisedServer() {}
 
@@ -46,12 +49,9 @@ public final class SupervisedServer {
 
   private void start(List<String> words) {
     // Tests must not depend on the PARTITA_ variables of the developer's shell.
-    AtomicBoolean hasStarted = new AtomicBoolean();
-    StopSignal signal =
-        action -> {
-          hasStarted.set(true);
-          stop.set(action);
-        };
+    CompletableFuture<Runnable> started = new CompletableFuture<>();
+    stop = started;
+    StopSignal signal = started::complete;
     StartCommand command = new StartCommand(RunningServer.STARTER, Map.of(), signal, out, out);
     Thread.ofPlatform()
         .name("start")
@@ -59,17 +59,15 @@ public final class SupervisedServer {
         .start(() -> {
           int exitCode = command.run(words);
           // --help succeeds without a server, and the parent would wait for it.
-          if (exitCode != 0 || !hasStarted.get()) {
+          if (exitCode != 0 || !started.isDone()) {
             System.exit(exitCode);
           }
         });
   }
 
+  /** Waits for a start in progress: an exit during it could leave the temporary directory. */
   private void stop() {
-    Runnable action = stop.getAndSet(null);
-    if (action != null) {
-      action.run();
-    }
+    stop.orTimeout(START_SECONDS_MAX, TimeUnit.SECONDS).join().run();
   }
 
   private void fail(Throwable failure) {

@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A group whose leader is on another node. Asks the node that leads as far as is known, and learns
  * from the answer if it does not. While no leader is known, it asks the nodes that have a replica,
- * a different one each time. Nothing is sent twice but reads whose answer was too long.
+ * a different one each time. Commands are sent once. A read is sent again if its response was too
+ * long, or if it needs the leader and a follower names that.
  */
 final class RemoteGroup implements Group {
   private static final Logger LOGGER = LoggerFactory.getLogger(RemoteGroup.class);
