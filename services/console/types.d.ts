@@ -258,7 +258,8 @@ interface RegionStatus {
 
 /** The responses of the admin API by command. */
 interface AdminResponses {
-  'served-regions': { Region: string; Regions: string[] };
+  'served-regions': { Region: string; Regions: string[]; Account?: string };
+  accounts: { Accounts: string[] };
   status: NodeStatus;
   cluster: ClusterStatus;
   heat: TableHeat;

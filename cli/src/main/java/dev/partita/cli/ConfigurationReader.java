@@ -14,6 +14,7 @@ import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.ObjectStoreWiring;
 import dev.partita.server.access.AccessSettings;
+import dev.partita.server.account.AccountConflicts;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.dax.DaxSettings;
@@ -80,7 +81,7 @@ final class ConfigurationReader {
       if (!setting.isCombined()) {
         copy(setting, builder);
       } else if (setting.equals(Settings.DATA)) {
-        data = data(); // Here, so that its errors follow those of host and port.
+        data = data(hasAccounts()); // Here, so that its errors follow those of host and port.
       }
     }
     combine(builder, data);
@@ -94,6 +95,7 @@ final class ConfigurationReader {
       throw new ConfigurationException(configuration.errors());
     }
     errors.addAll(ObjectStoreWiring.encryptionErrors(configuration));
+    errors.addAll(AccountConflicts.of(configuration));
     if (!errors.isEmpty()) {
       throw new ConfigurationException(errors);
     }
@@ -190,8 +192,17 @@ final class ConfigurationReader {
     return get(setting).orElse(null);
   }
 
+  /** An invalid value is reported when the setting is copied. */
+  private boolean hasAccounts() {
+    try {
+      return Settings.ACCOUNTS.parser().parse(value(Settings.ACCOUNTS).text());
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
   /** Of data directory and in-memory, the one with the higher precedence counts. */
-  private @Nullable Path data() {
+  private @Nullable Path data(boolean hasAccounts) {
     Value data = value(Settings.DATA);
     Value inMemory = value(Settings.IN_MEMORY);
     boolean memory = get(Settings.IN_MEMORY);
@@ -200,6 +211,9 @@ final class ConfigurationReader {
       errors.add(data.name() + " and " + inMemory.name() + " exclude each other");
     }
     if (memory && data.source().compareTo(inMemory.source()) <= 0) {
+      return null;
+    }
+    if (data.source() == Source.DEFAULT && hasAccounts) {
       return null;
     }
     if (data.text().isEmpty()) {

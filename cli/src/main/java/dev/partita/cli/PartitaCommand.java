@@ -1,7 +1,9 @@
 package dev.partita.cli;
 
 import dev.partita.base.Clock;
+import dev.partita.cli.account.AccountsCommand;
 import dev.partita.cli.backup.BackupCommand;
+import dev.partita.cli.bench.AccountRatesCommand;
 import dev.partita.cli.bench.CompareCommand;
 import dev.partita.cli.bench.EncryptionRatesCommand;
 import dev.partita.cli.bench.RestoreRatesCommand;
@@ -129,6 +131,7 @@ public final class PartitaCommand {
         () ->
             new CommandLine(new BenchCommand(environment))
                 .addSubcommand(new CompareCommand(surroundings))
+                .addSubcommand(new AccountRatesCommand(surroundings))
                 .addSubcommand(new RestoreRatesCommand())
                 .addSubcommand(new EncryptionRatesCommand())
                 .addSubcommand(new YcsbCommand(environment)));
@@ -141,6 +144,7 @@ public final class PartitaCommand {
                 .addSubcommand(new AdoptCommand(environment)));
     commands.put("iam", () -> new IamCommand(environment));
     commands.put("regions", () -> RegionsCommand.create(environment));
+    commands.put("accounts", () -> new AccountsCommand(environment));
     commands.put("cert", () -> new CertCommand(Clock.SYSTEM));
     commands.put("train", () -> new TrainingCommand(starter));
     return commands;

@@ -9,6 +9,7 @@ import dev.partita.server.NodeConfiguration;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.dax.DaxStartException;
 import dev.partita.server.region.LinkStartException;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
@@ -247,6 +248,9 @@ final class StartCommand {
           node.authMode() == AuthMode.REQUIRED
               ? "test  controls are on: users whose policies allow them can make requests fail"
               : "test  controls are on: everyone who can reach the port can make requests fail");
+    }
+    if (configuration.get(Settings.ACCOUNTS)) {
+      out.println("keys  of twelve digits select isolated accounts; see docs/use/accounts.md");
     }
     RegionOptions.greet(out, configuration);
     if (node.daxUrl() != null) {

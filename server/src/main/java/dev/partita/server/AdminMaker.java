@@ -121,7 +121,8 @@ record AdminMaker(
             region.name(),
             shared.served(),
             others == null ? List.of() : others.linked(),
-            links == null ? OptionalLong::empty : links::certificateDaysLeft));
+            links == null ? OptionalLong::empty : links::certificateDaysLeft),
+        region.basics().account() == null ? null : region.basics().identity().accountId());
     commands.addOverloadMetrics(parts.groups(), region.reads()::refusals, shared.refusedRequests());
     commands.add(new SecurityMetrics(shared.tls(), shared.audit()));
     if (global != null) {

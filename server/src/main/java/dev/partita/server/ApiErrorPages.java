@@ -14,12 +14,7 @@ final class ApiErrorPages implements ErrorPages {
   private static final Logger LOGGER = LoggerFactory.getLogger(ApiErrorPages.class);
   private static final int FORBIDDEN = 403;
 
-  private final JsonProtocol protocol;
   private final AtomicBoolean mentioned = new AtomicBoolean();
-
-  ApiErrorPages(JsonProtocol protocol) {
-    this.protocol = protocol;
-  }
 
   @Override
   public HttpResponse badRequest(String why) {
@@ -95,7 +90,7 @@ final class ApiErrorPages implements ErrorPages {
     return page(new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error"));
   }
 
-  private HttpResponse page(ApiError error) {
-    return ApiHandler.http(protocol.error(error));
+  static HttpResponse page(ApiError error) {
+    return ApiHandler.http(JsonProtocol.response(error));
   }
 }

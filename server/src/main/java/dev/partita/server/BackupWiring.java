@@ -49,7 +49,7 @@ record BackupWiring(
     BackupHost host =
         new BackupHost(
             access,
-            () -> ObjectStoreWiring.open(configuration, shared.home()),
+            () -> ObjectStoreWiring.open(basics, shared.home()),
             ObjectStoreWiring.encryption(configuration),
             basics.scheduler(),
             new Features(

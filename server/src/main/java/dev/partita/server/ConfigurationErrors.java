@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.server.account.AccountConflicts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,7 @@ final class ConfigurationErrors {
               .errors(
                   node.region(), node.cluster() != null, node.dax() != null, node.memoryBytes()));
     }
+    errors.addAll(AccountConflicts.of(node));
     return errors;
   }
 

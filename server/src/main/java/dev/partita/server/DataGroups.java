@@ -35,6 +35,7 @@ import dev.partita.storage.DiskSpace;
 import dev.partita.storage.Durability;
 import dev.partita.storage.rocksdb.RocksDbStore;
 import dev.partita.storage.rocksdb.SharedMemory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,10 @@ final class DataGroups implements AutoCloseable {
 
   private final Clock clock;
   private final FatalErrorHandler fatalErrorHandler;
-  private final SharedMemory memory;
+
+  /** Null for an account, which is on the heap. */
+  private final @Nullable SharedMemory memory;
+
   private final boolean ownsMemory;
   private final DiskSpace diskSpace;
   private final GroupStores stores;
@@ -114,13 +118,9 @@ final class DataGroups implements AutoCloseable {
     this.fatalErrorHandler = basics.fatalErrorHandler();
     NodeMemory share = configuration.memory();
     this.ownsMemory = home == null;
-    this.memory = home == null ? newMemory(share) : home.memory;
-    this.diskSpace =
-        DiskSpace.watching(
-            directory.path(),
-            directory.path().resolve(ReplicatedStores.LOGS),
-            share.writeBufferBytes(),
-            clock);
+    AccountStorage account = basics.account();
+    this.memory = home != null ? home.memory : account == null ? newMemory(share) : null;
+    this.diskSpace = account == null ? watchDisk(directory, share, clock) : account.space();
     ReplicatedStores replicated = link == null ? null : replicatedStores(basics, directory, link);
     this.stores = replicated == null ? localStores(basics, directory) : replicated;
     try {
@@ -131,7 +131,7 @@ final class DataGroups implements AutoCloseable {
       if (link != null && replicated != null) {
         link.metadataOpened(catalog, replicated.logs());
       } else {
-        MissingStores.checkCatalog(directory, catalog);
+        localGroups(basics, directory);
         directory.raiseFormat(configuration.formats().newest());
         catalog.useFormat(configuration.formats().newest());
       }
@@ -143,7 +143,7 @@ final class DataGroups implements AutoCloseable {
       }
       List<Integer> here =
           cluster == null || replicated == null
-              ? MissingStores.checkCatalog(directory, catalog)
+              ? localGroups(basics, directory)
               : groupsHere(configuration, directory, cluster, replicated);
       stores.expect(here.size());
       GroupMaker opener = new GroupMaker(stores, limits(basics), basics, changeListener);
@@ -160,6 +160,18 @@ final class DataGroups implements AutoCloseable {
       close();
       throw failed;
     }
+  }
+
+  /** The groups of a single server. Throws if the store of one is missing. */
+  private List<Integer> localGroups(NodeBasics basics, DataDirectory directory) {
+    return basics.account() == null
+        ? MissingStores.checkCatalog(directory, catalog)
+        : MissingStores.founded(catalog);
+  }
+
+  private static DiskSpace watchDisk(DataDirectory directory, NodeMemory share, Clock clock) {
+    Path logs = directory.path().resolve(ReplicatedStores.LOGS);
+    return DiskSpace.watching(directory.path(), logs, share.writeBufferBytes(), clock);
   }
 
   private static SharedMemory newMemory(NodeMemory share) {
@@ -293,6 +305,10 @@ final class DataGroups implements AutoCloseable {
   }
 
   private GroupStores localStores(NodeBasics basics, DataDirectory directory) {
+    AccountStorage account = basics.account();
+    if (account != null) {
+      return new HeapStores(account.volume(), diskSpace, fatalErrorHandler);
+    }
     NodeConfiguration configuration = basics.configuration();
     Durability durability =
         directory.isInMemoryMode() ? Durability.NONE : configuration.durability();
@@ -301,7 +317,7 @@ final class DataGroups implements AutoCloseable {
         configuration.dataFilesMax() / basics.regionCount(),
         durability,
         this::fileFormat,
-        memory,
+        Objects.requireNonNull(memory),
         diskSpace,
         clock,
         this::reportDamage,
@@ -311,12 +327,13 @@ final class DataGroups implements AutoCloseable {
   private ReplicatedStores replicatedStores(
       NodeBasics basics, DataDirectory directory, ClusterLink link) {
     NodeConfiguration configuration = basics.configuration();
+    SharedMemory shared = Objects.requireNonNull(memory);
     return new ReplicatedStores(
         link,
         directory,
         (path, filesMax, listener) ->
             RocksDbStore.open(
-                path, Durability.LOGGED, memory, clock, filesMax, listener, fileFormat()),
+                path, Durability.LOGGED, shared, clock, filesMax, listener, fileFormat()),
         this::reportDamage,
         new ReplicatedStores.Limits(
             ReplicaLimit.of(configuration, basics.regionCount()),
@@ -413,7 +430,7 @@ final class DataGroups implements AutoCloseable {
       maker.close();
     }
     stores.close();
-    if (ownsMemory) {
+    if (ownsMemory && memory != null) {
       memory.close();
     }
   }

@@ -82,11 +82,13 @@ final class GroupMaker {
     if (paced != null) {
       paced.follow(group.counts()::commands);
     }
-    group
-        .prefetcher()
-        .start(
-            read -> prefetches.tryExecute(id, read),
-            () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+    if (basics.account() == null) { // An account never reads the disk.
+      group
+          .prefetcher()
+          .start(
+              read -> prefetches.tryExecute(id, read),
+              () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+    }
     made.add(new Made(group, writer));
     return group;
   }

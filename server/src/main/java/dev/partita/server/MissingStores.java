@@ -37,10 +37,7 @@ final class MissingStores {
    */
   static List<Integer> checkCatalog(DataDirectory directory, TableCatalog catalog) {
     Membership membership = catalog.membership();
-    List<Integer> groups =
-        membership.groups(catalog.groupCount()).stream()
-            .filter(group -> membership.state(group) != GroupStatus.State.FOUNDING)
-            .toList();
+    List<Integer> groups = founded(catalog);
     int last = last(directory);
     for (int group : groups) {
       if (group < last) {
@@ -52,6 +49,14 @@ final class MissingStores {
       }
     }
     return groups;
+  }
+
+  /** The data groups whose stores have been created. */
+  static List<Integer> founded(TableCatalog catalog) {
+    Membership membership = catalog.membership();
+    return membership.groups(catalog.groupCount()).stream()
+        .filter(group -> membership.state(group) != GroupStatus.State.FOUNDING)
+        .toList();
   }
 
   private static int last(DataDirectory directory) {

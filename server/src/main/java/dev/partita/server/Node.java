@@ -7,7 +7,6 @@ import dev.partita.base.RandomSource;
 import dev.partita.base.time.ConfirmedClock;
 import dev.partita.engine.balance.Balancer;
 import dev.partita.engine.metadata.MetadataUnavailableException;
-import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.http.HttpServer;
 import dev.partita.http.HttpServerConfiguration;
 import dev.partita.http.RequestHandler;
@@ -17,6 +16,7 @@ import dev.partita.model.api.Operation;
 import dev.partita.protocol.WireHandler;
 import dev.partita.server.access.AccessControl;
 import dev.partita.server.access.AccessHost;
+import dev.partita.server.account.Accounts;
 import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.clock.ClockWatch;
 import dev.partita.server.cluster.ClusterConfiguration;
@@ -62,6 +62,7 @@ public final class Node implements AutoCloseable {
   private volatile LongSupplier refusedRequests = () -> 0;
   private volatile Contents contents = new Contents(0, 0);
   private volatile @Nullable AccessControl access;
+  private volatile @Nullable Accounts accounts;
   private volatile boolean closing;
 
   /** The number of tables, and of their items. */
@@ -78,6 +79,10 @@ public final class Node implements AutoCloseable {
     ServerTls tls = tlsFiles == null ? null : parts.open(ServerTls.start(tlsFiles, clock));
     AuditSettings auditing = configuration.audit();
     FileAuditLog audit = auditing == null ? null : parts.open(FileAuditLog.open(auditing, clock));
+    if (configuration.get(Settings.ACCOUNTS)) {
+      runAccounts(tls);
+      return;
+    }
     RegionSettings others = configuration.regions();
     List<String> served =
         others == null ? List.of(configuration.region()) : others.served(configuration.region());
@@ -87,19 +92,7 @@ public final class Node implements AutoCloseable {
     AccessControl gatekeeper = parts.open(startAccess(home, served, audit));
     access = gatekeeper;
     NodeLinks links = others == null ? null : parts.open(newLinks(others));
-    NodeShared shared =
-        new NodeShared(
-            served,
-            home.directory(),
-            this::address,
-            () -> refusedRequests.getAsLong(),
-            new Health(readiness(home, gatekeeper)),
-            isInitialized,
-            links,
-            gatekeeper,
-            tls,
-            audit,
-            new ConcurrentHashMap<>());
+    NodeShared shared = share(served, home, links, gatekeeper, tls, audit);
     SequencedMap<String, RequestHandler> routes = new LinkedHashMap<>();
     for (Region region : regions) {
       services.add(new RegionServices(parts, region, shared));
@@ -116,6 +109,50 @@ public final class Node implements AutoCloseable {
     }
     startHttp(new TableFlows(gatekeeper.gate(new RegionSelector(routes))), tls);
     services.forEach(this::listening);
+  }
+
+  private NodeShared share(
+      List<String> served,
+      Region home,
+      @Nullable NodeLinks links,
+      AccessControl gatekeeper,
+      @Nullable ServerTls tls,
+      @Nullable FileAuditLog audit) {
+    return new NodeShared(
+        served,
+        home.directory(),
+        this::address,
+        () -> refusedRequests.getAsLong(),
+        new Health(readiness(home, gatekeeper)),
+        isInitialized,
+        links,
+        gatekeeper,
+        tls,
+        audit,
+        new ConcurrentHashMap<>());
+  }
+
+  /** There is no gate: the settings of access control and its commands are refused. */
+  private void runAccounts(@Nullable ServerTls tls) throws IOException {
+    DataDirectory directory = parts.open(DataDirectory.openInMemoryMode());
+    parts.open(new ClockWatch(clock, /* directory= */ null)).start();
+    List<String> served = List.of(configuration.region());
+    AccountWiring.Sharing sharing =
+        (accountParts, region) -> {
+          AccessControl open = accountParts.open(startAccess(region, served, /* audit= */ null));
+          if (access == null) {
+            access = open;
+          }
+          return share(served, region, /* links= */ null, open, tls, /* audit= */ null);
+        };
+    AccountWiring wiring =
+        parts.open(new AccountWiring(configuration, directory, clock, this::address, sharing));
+    AccountFront front =
+        parts.open(new AccountFront(configuration, wiring, isInitialized, this::address));
+    accounts = front.accounts;
+    startHttp(new TableFlows(front.handler()), tls);
+    AutoCloseable release = front.accounts::releaseRequests;
+    parts.open(release);
   }
 
   private List<Region> openRegions(List<String> names)
@@ -163,7 +200,7 @@ public final class Node implements AutoCloseable {
             configuration.host(),
             home.directory().path(),
             home.catalog(),
-            configuration.accountId(),
+            home.basics().identity().accountId(),
             served,
             clock,
             home.basics().scheduler(),
@@ -217,7 +254,7 @@ public final class Node implements AutoCloseable {
                     .build(),
                 tls,
                 handler,
-                new ApiErrorPages(services.getFirst().protocol()),
+                new ApiErrorPages(),
                 clock,
                 new SplittableRandom(random.nextLong())));
     refusedRequests = http::refusedRequests;
@@ -231,11 +268,7 @@ public final class Node implements AutoCloseable {
       served.admin().prepare();
     }
     // The HTTP server waits for responses: closing the controls ends those that they delay.
-    TestControls controls = region.basics().controls();
-    if (controls != null) {
-      parts.open(controls);
-    }
-    parts.open(served.admin());
+    served.registerWaiting(parts);
     ClusterReplicas replicas = region.groups().replicas();
     if (replicas != null) {
       // Runs while requests are still served, so that clients hardly notice that this node stops.
@@ -303,13 +336,14 @@ public final class Node implements AutoCloseable {
 
   /** The URL of the DAX endpoint; null if there is none. */
   public @Nullable String daxUrl() {
-    DaxNode dax = services.getFirst().dax();
+    DaxNode dax = accounts == null ? services.getFirst().dax() : null;
     return dax == null ? null : dax.url();
   }
 
   /** The entry for DynamoDB requests to the home region, without authentication. */
   public WireHandler entry() {
-    return services.getFirst().entry();
+    Accounts several = accounts;
+    return several == null ? services.getFirst().entry() : several.defaultEntry();
   }
 
   /** The authentication and identities of all regions. */

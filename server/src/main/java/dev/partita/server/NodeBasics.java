@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param splits the latest splits of partitions
  * @param regionCount the number of regions that share the budgets of this process
  * @param controls null unless tests may make the node behave badly, or as AWS
+ * @param account null unless the node has several accounts
  */
 record NodeBasics(
     NodeConfiguration configuration,
@@ -36,7 +37,8 @@ record NodeBasics(
     Capacities capacities,
     SplitHistory splits,
     int regionCount,
-    @Nullable TestControls controls) {
+    @Nullable TestControls controls,
+    @Nullable AccountStorage account) {
   private static final int SIDE_FLOW_THREADS = 2;
 
   static NodeBasics of(NodeConfiguration configuration, Clock clock, RandomSource random) {
@@ -50,12 +52,33 @@ record NodeBasics(
       int regionCount,
       ConfirmedClock clock,
       RandomSource random) {
+    ServerIdentity identity = new ServerIdentity(region, configuration.accountId());
+    return of(configuration, identity, regionCount, /* account= */ null, clock, random);
+  }
+
+  static NodeBasics ofAccount(
+      NodeConfiguration configuration,
+      String accountId,
+      AccountStorage account,
+      ConfirmedClock clock,
+      RandomSource random) {
+    ServerIdentity identity = new ServerIdentity(configuration.region(), accountId);
+    return of(configuration, identity, /* regionCount= */ 1, account, clock, random);
+  }
+
+  private static NodeBasics of(
+      NodeConfiguration configuration,
+      ServerIdentity identity,
+      int regionCount,
+      @Nullable AccountStorage account,
+      ConfirmedClock clock,
+      RandomSource random) {
     ShiftableClock serviceClock = new ShiftableClock(clock);
     serviceClock.onShift(clock::confirm); // A test that moves the clock expects things to expire.
     ThreadScheduler scheduler = new ThreadScheduler("side-flow", SIDE_FLOW_THREADS);
     return new NodeBasics(
         configuration,
-        new ServerIdentity(region, configuration.accountId()),
+        identity,
         clock,
         serviceClock,
         random,
@@ -66,7 +89,8 @@ record NodeBasics(
         regionCount,
         configuration.testControls() || configuration.likeAws() != null
             ? new TestControls(clock, scheduler, configuration.likeAws())
-            : null);
+            : null,
+        account);
   }
 
   /** The clock of a node on a machine with the clock {@code machine}. */

@@ -8,6 +8,7 @@ import dev.partita.backup.store.S3Stores;
 import dev.partita.backup.store.UnconfiguredStores;
 import dev.partita.base.Clock;
 import dev.partita.base.secret.SecretFiles;
+import dev.partita.server.account.PrivateArchive;
 import dev.partita.server.setting.Settings;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
@@ -24,23 +25,45 @@ public final class ObjectStoreWiring {
 
   /** Performs no I/O, so a store that is down never delays the start. */
   public static ObjectStores open(NodeConfiguration configuration, DataDirectory directory) {
+    return open(configuration, directory, configuration.accountId());
+  }
+
+  static ObjectStores open(NodeBasics basics, DataDirectory directory) {
+    NodeConfiguration configuration = basics.configuration();
+    String accountId = basics.identity().accountId();
+    ObjectStores stores = open(configuration, directory, accountId);
+    AccountStorage account = basics.account();
+    return account == null
+        ? stores
+        : new PrivateArchive(
+            folder(configuration, account.archive(), /* createRoot= */ true, accountId), stores);
+  }
+
+  private static ObjectStores open(
+      NodeConfiguration configuration, DataDirectory directory, String accountId) {
     BackupSettings settings = configuration.backup();
     if (settings.usesS3()) {
       return new S3Stores(
           BackupSettings.url(settings.objectStore()),
           awsRegion(configuration),
           settings.archiveBucket(),
-          configuration.accountId());
+          accountId);
     }
     boolean isDefault = settings.objectStore().isEmpty();
     if (isDefault && configuration.cluster() != null) {
       return new UnconfiguredStores();
     }
+    Path root = isDefault ? directory.path().resolve("objects") : Path.of(settings.objectStore());
+    return folder(configuration, root, isDefault, accountId);
+  }
+
+  private static ObjectStores folder(
+      NodeConfiguration configuration, Path root, boolean createRoot, String accountId) {
     return new FolderStores(
-        isDefault ? directory.path().resolve("objects") : Path.of(settings.objectStore()),
-        isDefault,
-        settings.archiveBucket(),
-        configuration.accountId(),
+        root,
+        createRoot,
+        configuration.backup().archiveBucket(),
+        accountId,
         folder -> reserveBytes(configuration, folder),
         Clock.SYSTEM);
   }

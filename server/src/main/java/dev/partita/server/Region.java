@@ -66,7 +66,12 @@ record Region(
     Executor background = parts.open(Executors.newVirtualThreadPerTaskExecutor());
     parts.open(basics.scheduler());
     new DirectoryWatch(directory, basics.scheduler(), basics.fatalErrorHandler()).start();
-    RegionReads reads = parts.open(new RegionReads(basics));
+    AccountStorage account = basics.account();
+    RegionReads reads =
+        account == null
+            ? parts.open(
+                new RegionReads(basics.configuration(), basics.regionCount(), basics.clock()))
+            : account.reads();
     if (link != null) {
       parts.open(link.network()); // It is closed before the groups.
       link.serveGroups(groups, reads);

@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.base.Clock;
 import dev.partita.base.ThreadsEnd;
 import dev.partita.base.thread.BulkThread;
 import dev.partita.engine.fairness.ReadThreads;
@@ -17,9 +18,10 @@ final class RegionReads implements ReadPool, AutoCloseable {
   private final ThreadPoolExecutor threads;
   private final ReadThreads<ReadFlow> reads;
 
-  RegionReads(NodeBasics basics) {
-    int all = basics.configuration().readThreads();
-    int count = Math.max(Math.min(all, THREADS_MIN), all / basics.regionCount());
+  /** The pool of one of {@code regionCount} regions, or of all accounts. */
+  RegionReads(NodeConfiguration configuration, int regionCount, Clock clock) {
+    int all = configuration.readThreads();
+    int count = Math.max(Math.min(all, THREADS_MIN), all / regionCount);
     threads =
         new ThreadPoolExecutor(
             count,
@@ -34,8 +36,8 @@ final class RegionReads implements ReadPool, AutoCloseable {
             threads,
             count,
             Runtime.getRuntime().availableProcessors(),
-            WAITING_MAX / basics.regionCount(),
-            basics.clock(),
+            WAITING_MAX / regionCount,
+            clock,
             ReadFlow::tableId,
             flow -> flow.kind() == ReadFlow.Kind.SCAN);
   }

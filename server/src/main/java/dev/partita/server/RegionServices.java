@@ -5,16 +5,19 @@ import dev.partita.engine.Engine;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.owner.TableOwners;
+import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Route;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.Operation;
+import dev.partita.monitoring.definition.Definitions;
 import dev.partita.monitoring.requests.RequestCounter;
 import dev.partita.monitoring.requests.TableRequestPoints;
 import dev.partita.monitoring.wire.ServiceHandler;
 import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireHandler;
 import dev.partita.server.access.AccessControl;
+import dev.partita.server.account.FullMemoryErrors;
 import dev.partita.server.dax.DaxNode;
 import dev.partita.server.page.PageHandler;
 import dev.partita.server.region.ForeignArns;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class RegionServices {
   private final Region region;
   private final List<Operation<?>> operations;
-  private final JsonProtocol protocol;
+  private final Monitoring monitoring;
   private final WireHandler clients;
   private final @Nullable DaxNode dax;
   private final AdminGate admin;
@@ -46,7 +49,7 @@ final class RegionServices {
     this.region = region;
     TableRequestPoints points =
         new TableRequestPoints(new RequestTables(catalog, engine, flows.streams()));
-    Monitoring monitoring =
+    this.monitoring =
         parts.open(Monitoring.start(basics, catalog, engine, region.controlPlane(), flows, points));
     TableAccess access = tableAccess(region, shared.access());
     TableOwners owners =
@@ -64,14 +67,16 @@ final class RegionServices {
         access.operations(
             backups.operations(
                 Stream.concat(engine.operations().stream(), monitoring.operations().stream())));
-    Database guarded = access.guard(engine);
+    AccountStorage account = basics.account();
+    Database guarded = account == null ? access.guard(engine) : guard(region, access, account);
     Database database = link == null ? guarded : link.catchingUp(guarded, catalog);
     Database checked =
         global == null
             ? database
             : new ForeignArns(database, region.name(), global.links().regions());
     RequestCounter requests = new RequestCounter(checked, points, basics.clock());
-    this.protocol = new JsonProtocol(requests, operations);
+    JsonProtocol protocol =
+        new JsonProtocol(requests, operations, /* bindsLazily= */ account != null);
     WireHandler entry = link == null ? protocol : link.forwarding(protocol, operations, catalog);
     monitoring.connect(entry);
     this.clients =
@@ -101,6 +106,12 @@ final class RegionServices {
             admin,
             pages(region),
             otherServices(monitoring, access, points, dax));
+  }
+
+  private static Database guard(Region region, TableAccess access, AccountStorage account) {
+    return ForeignArns.ofAccount(
+        access.guard(new FullMemoryErrors(region.engine(), account.limits())),
+        region.basics().identity().accountId());
   }
 
   private static TableAccess tableAccess(Region region, AccessControl identities) {
@@ -153,8 +164,18 @@ final class RegionServices {
     return clients;
   }
 
-  JsonProtocol protocol() {
-    return protocol;
+  /** Alarms and auto scaling. */
+  Definitions definitions() {
+    return monitoring.definitions();
+  }
+
+  /** Registers the parts whose closing releases the requests that they delay. */
+  void registerWaiting(Parts parts) {
+    TestControls controls = region.basics().controls();
+    if (controls != null) {
+      parts.open(controls);
+    }
+    parts.open(admin);
   }
 
   List<Operation<?>> operations() {

@@ -40,6 +40,7 @@ record SideFlows(
     ExpirySweeper expirySweeper,
     PartitionSplitter splitter,
     PartitionMoves moves) {
+  private static final int SECRET_BYTES = 32;
   private static final RandomSource SECRETS = () -> new SecureRandom().nextLong();
 
   /**
@@ -76,7 +77,7 @@ record SideFlows(
             groups.groups(),
             basics.identity(),
             basics.serviceClock(),
-            catalog.secret(SECRETS));
+            basics.account() == null ? catalog.secret(SECRETS) : ownSecret());
     TransactionCoordinator transactions =
         new TransactionCoordinator(
             TransactionGroups.of(groups.groups()),
@@ -109,6 +110,13 @@ record SideFlows(
         expirySweeper,
         splitter,
         moves(basics, groups, controlPlane));
+  }
+
+  /** A fork has the stored secret of its source, but must reject the source's shard iterators. */
+  private static byte[] ownSecret() {
+    byte[] secret = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(secret);
+    return secret;
   }
 
   private static PartitionSplitter startSplits(

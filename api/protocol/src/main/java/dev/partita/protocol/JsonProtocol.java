@@ -55,9 +55,14 @@ public final class JsonProtocol implements WireHandler {
    * @param operations the operations of {@code database} that bring their own requests
    */
   public JsonProtocol(Database database, List<Operation<?>> operations) {
+    this(database, operations, /* bindsLazily= */ false);
+  }
+
+  /** Binding lazily is faster, but a wrong binding then fails its requests instead of the start. */
+  public JsonProtocol(Database database, List<Operation<?>> operations, boolean bindsLazily) {
     this.database = database;
-    ApiModel model = ApiModel.load();
-    RequestBindings bindings = new RequestBindings(model, operations);
+    ApiModel model = Model.INSTANCE;
+    RequestBindings bindings = new RequestBindings(model, operations, bindsLazily);
     for (String name : model.operations()) {
       String target = Objects.requireNonNull(model.operation(name)).target();
       RequestBindings.Bound operation = bindings.operation(name);
@@ -71,6 +76,11 @@ public final class JsonProtocol implements WireHandler {
 
   /** The response for an error that was found before the request could be read. */
   public WireResponse error(ApiError error) {
+    return encoded(error, JSON_1_0);
+  }
+
+  /** Like {@link #error}, for a caller without a database. */
+  public static WireResponse response(ApiError error) {
     return encoded(error, JSON_1_0);
   }
 
@@ -233,5 +243,10 @@ public final class JsonProtocol implements WireHandler {
         return encoded(internalError(), contentType);
       }
     }
+  }
+
+  /** Loaded once, because a process with accounts creates a protocol for each. */
+  private static final class Model {
+    static final ApiModel INSTANCE = ApiModel.load();
   }
 }

@@ -180,4 +180,11 @@ public final class HttpRequest {
     String rest = target.substring(end);
     return rest.startsWith("/") ? rest : "/" + rest;
   }
+
+  /** An unverified copy with another query; empty for none. */
+  public HttpRequest withQuery(String query) {
+    String replaced = query.isEmpty() ? path() : path() + "?" + query;
+    return new HttpRequest(
+        method, replaced, headers, body, remoteAddress, id, secure, sentBodyHash);
+  }
 }

@@ -124,7 +124,12 @@ public final class AdminCommands implements AutoCloseable {
 
   /** Adds the list of regions. Like the other additions, before the first request. */
   public void add(RegionRoutes routes) {
-    routes.addTo(byName);
+    add(routes, /* account= */ null);
+  }
+
+  /** The same; {@code account} is null unless the server has several. */
+  public void add(RegionRoutes routes, @Nullable String account) {
+    routes.addTo(byName, account);
     metrics.add(routes::writeMetrics);
   }
 
@@ -201,6 +206,9 @@ public final class AdminCommands implements AutoCloseable {
   String notFound(String name) {
     if (name.equals("cluster")) {
       return "this is a single server, not a cluster; 'partita admin status' shows its groups";
+    }
+    if (name.equals("accounts") || name.startsWith("accounts/")) {
+      return "this server has one account; start it with --accounts";
     }
     boolean isControl = name.equals(TEST_CONTROLS) || name.startsWith(TEST_CONTROLS + "/");
     return isControl && !byName.containsKey(TEST_CONTROLS)

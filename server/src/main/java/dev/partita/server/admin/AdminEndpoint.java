@@ -10,6 +10,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +34,7 @@ public final class AdminEndpoint implements RequestHandler, AutoCloseable {
   private static final int UNAVAILABLE = 503;
 
   private final AdminAccess access;
-  private final AdminCommands commands;
+  private final Table commands;
   private final ThreadPoolExecutor thread;
 
   /**
@@ -42,15 +44,36 @@ public final class AdminEndpoint implements RequestHandler, AutoCloseable {
    * @param address where the server listens
    */
   public AdminEndpoint(String host, InetSocketAddress address, AdminCommands commands) {
+    this(
+        host,
+        address,
+        new Table(commands::find, commands::notFound, commands::close),
+        /* threads= */ 1,
+        WAITING_MAX);
+  }
+
+  /**
+   * The commands of an endpoint.
+   *
+   * @param find returns null for an unknown name
+   * @param notFound the error for an unknown name
+   */
+  record Table(
+      Function<String, @Nullable AdminCommand> find,
+      UnaryOperator<String> notFound,
+      Runnable close) {}
+
+  AdminEndpoint(
+      String host, InetSocketAddress address, Table commands, int threads, int waitingMax) {
     this.access = new AdminAccess(host, address);
     this.commands = commands;
     this.thread =
         new ThreadPoolExecutor(
-            1,
-            1,
+            threads,
+            threads,
             IDLE_SECONDS_MAX,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
+            new ArrayBlockingQueue<>(waitingMax),
             Thread.ofPlatform().name("admin").daemon(true).factory());
     thread.allowCoreThreadTimeOut(true);
   }
@@ -58,10 +81,12 @@ public final class AdminEndpoint implements RequestHandler, AutoCloseable {
   @Override
   public void handle(HttpRequest request, Responder responder) {
     HttpResponse refusal = refusal(request);
-    AdminCommand command = refusal == null ? commands.find(name(request)) : null;
+    AdminCommand command = refusal == null ? commands.find.apply(name(request)) : null;
     if (refusal != null || command == null) {
       HttpResponse answer =
-          refusal == null ? AdminReply.error(NOT_FOUND, commands.notFound(name(request))) : refusal;
+          refusal == null
+              ? AdminReply.error(NOT_FOUND, commands.notFound.apply(name(request)))
+              : refusal;
       responder.respond(() -> answer);
       return;
     }
@@ -82,7 +107,7 @@ public final class AdminEndpoint implements RequestHandler, AutoCloseable {
     if (why != null) {
       return AdminReply.error(FORBIDDEN, why);
     }
-    AdminCommand command = commands.find(name(request));
+    AdminCommand command = commands.find.apply(name(request));
     if (command != null && !command.method().equals(request.method())) {
       return AdminReply.error(
               METHOD_NOT_ALLOWED, "only " + command.method() + " is served under this path")
@@ -110,7 +135,7 @@ public final class AdminEndpoint implements RequestHandler, AutoCloseable {
   /** Finishes the running command. */
   @Override
   public void close() {
-    commands.close();
+    commands.close.run();
     thread.shutdown();
     try {
       if (!thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {

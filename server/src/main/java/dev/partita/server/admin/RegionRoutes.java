@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells clients which regions a port serves.
@@ -20,11 +21,15 @@ public record RegionRoutes(
     List<String> linked,
     Supplier<OptionalLong> certificateDaysLeft) {
 
-  void addTo(Map<String, AdminCommand> byName) {
+  /** {@code account} is null unless the server has several. */
+  void addTo(Map<String, AdminCommand> byName, @Nullable String account) {
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("Region", region);
     answer.put("Regions", served);
     answer.put("LinkedRegions", linked);
+    if (account != null) {
+      answer.put("Account", account);
+    }
     byName.put("served-regions", AdminCommand.get((_, reply) -> reply.done(answer)));
   }
 

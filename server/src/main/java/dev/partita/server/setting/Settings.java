@@ -276,6 +276,14 @@ public final class Settings {
           .flag("Enable fault injection for tests; see docs/use/testing.md.")
           .reference("enable [test controls](../use/testing.md#test-controls)");
 
+  public static final Setting<Boolean> ACCOUNTS =
+      define("accounts", Parser.BOOLEAN, "false")
+          .flag(
+              "For tests: an access key of twelve digits selects an isolated account, in memory;"
+                  + " see docs/use/accounts.md.")
+          .reference(
+              "serve isolated [accounts](../use/accounts.md) for tests; implies `in-memory`");
+
   public static final Setting<String> OBJECT_STORE =
       define("object-store", Parser.PATH_TEXT, "")
           .combined()

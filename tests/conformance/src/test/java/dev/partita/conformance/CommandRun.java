@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public record CommandRun(int exitCode, String output) {
   private static final Pattern CLIENT_COMMAND =
       Pattern.compile(
-          "(cert|demo|heat|backup|regions|iam|admin(?! salvage)|cluster(?! (start|adopt))) .*");
+          "(accounts|cert|demo|heat|backup|regions|iam|admin(?! salvage)|cluster(?! (start|adopt))) .*");
 
   /** Runs {@code partita} with these arguments. */
   public static CommandRun of(String... words) throws IOException, InterruptedException {

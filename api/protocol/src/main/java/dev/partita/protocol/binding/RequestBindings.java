@@ -12,12 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The bindings of all supported operations. */
 public final class RequestBindings {
   private final Map<String, Bound> operations = new HashMap<>();
+  private final boolean isLazy;
 
   /** One supported operation. */
   public record Bound(String name, StructureShape input, RequestBinding binding) {}
@@ -29,6 +31,12 @@ public final class RequestBindings {
    * @throws InvariantBrokenException if a binding does not match the model
    */
   public RequestBindings(ApiModel model, List<Operation<?>> others) {
+    this(model, others, /* isLazy= */ false);
+  }
+
+  /** If {@code isLazy}, each operation is bound, and thereby checked, at its first request. */
+  public RequestBindings(ApiModel model, List<Operation<?>> others, boolean isLazy) {
+    this.isLazy = isLazy;
     add(model, "BatchExecuteStatement", StatementBindings::batchExecuteStatement);
     add(model, "BatchGetItem", BatchBindings::batchGetItem);
     add(model, "BatchWriteItem", BatchBindings::batchWriteItem);
@@ -64,8 +72,24 @@ public final class RequestBindings {
     if (input == null) {
       throw new InvariantBrokenException("The API model lacks the operation " + name);
     }
-    Bound bound = new Bound(name, input, ModelSlots.bindRequest(input, binding));
+    Bound bound =
+        new Bound(
+            name, input, isLazy ? lazy(input, binding) : ModelSlots.bindRequest(input, binding));
     Invariant.check(operations.put(name, bound) == null, "Two operations are called " + name);
+  }
+
+  /** Threads that race create equivalent bindings. */
+  private static RequestBinding lazy(
+      StructureShape shape, Function<Slots, RequestBinding> binding) {
+    AtomicReference<@Nullable RequestBinding> bound = new AtomicReference<>();
+    return (input, names) -> {
+      RequestBinding present = bound.get();
+      if (present == null) {
+        present = ModelSlots.bindRequest(shape, binding);
+        bound.set(present);
+      }
+      return present.bind(input, names);
+    };
   }
 
   /** The operation {@code name}; null if Partita does not support it. */

@@ -31,6 +31,8 @@ import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.PutItemRequest;
 import dev.partita.model.api.QueryRequest;
 import dev.partita.model.api.QueryResponse;
+import dev.partita.model.api.ScanRequest;
+import dev.partita.model.api.ScanResponse;
 import dev.partita.model.api.TimeToLiveStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +52,7 @@ public class SystemTable {
   private static final String KEY = "s";
   private static final String CONTENT = "c";
   private static final String EXPIRES = "x";
+  private static final int DELETIONS_AT_ONCE = 256;
 
   private final Database database;
   private final TableCatalog catalog;
@@ -323,6 +326,60 @@ public class SystemTable {
           }
           return new Page(found, page.lastEvaluatedKey());
         });
+  }
+
+  /** Identifies a record. */
+  public record Name(String kind, String key) {}
+
+  /** The names of all records. Blocks, and throws a CompletionException if reading fails. */
+  public List<Name> names() {
+    List<Name> names = new ArrayList<>();
+    TableDescriptor table = catalog.find(TableCatalog.INTERNAL_NAME);
+    if (table == null || !table.servesItems()) {
+      return names;
+    }
+    Item start = null;
+    do {
+      ScanResponse page = this.<ScanResponse>execute(keysRequest(start)).join();
+      for (Item item : page.items() == null ? List.<Item>of() : page.items()) {
+        if (item.get(KIND) instanceof StringValue(String kind)
+            && item.get(KEY) instanceof StringValue(String key)) {
+          names.add(new Name(kind, key));
+        }
+      }
+      start = page.lastEvaluatedKey();
+    } while (start != null);
+    return names;
+  }
+
+  /** Deletes records. Blocks, and throws a CompletionException if that fails. */
+  public void deleteAll(List<Name> names) {
+    for (int from = 0; from < names.size(); from += DELETIONS_AT_ONCE) {
+      names.subList(from, Math.min(names.size(), from + DELETIONS_AT_ONCE)).stream()
+          .map(name -> execute(deleteRequest(name.kind, name.key, null, null)))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+  }
+
+  private static ScanRequest keysRequest(@Nullable Item start) {
+    return new ScanRequest(
+        TableCatalog.INTERNAL_NAME,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        start,
+        null,
+        null,
+        null,
+        KIND + ", " + KEY,
+        null,
+        null,
+        null,
+        true);
   }
 
   private <T extends ApiResponse> CompletableFuture<T> execute(ApiRequest request) {

@@ -252,6 +252,25 @@ class ConsoleTest {
     }
   }
 
+  @Test
+  @Order(OTHER_SERVERS)
+  void selectsAnAccount(@TempDir Path directory) {
+    String fork = "111111111111";
+    try (ServerProcess accounts = ServerProcess.start(directory, "--in-memory", "--accounts");
+        RawClient admin = new RawClient(accounts.address())) {
+      assertEquals(200, admin.postToAdmin("accounts/fork?Account=" + fork, "{}").status());
+      page.open(accounts.address()).see("No tables yet").see("Account");
+      new ItemScreens(page, "Shared").withOrders();
+      page.fill("Account", fork).see("There is no table Shared").click("Tables");
+      page.see("No tables yet").inspect("accounts");
+      assertEquals(fork, page.value("Account"));
+      page.fill("Account", "000000000000").see("Shared");
+      page.go("/tables?account=222222222222").see("there is no account 222222222222");
+      assertFalse(admin.getFromAdmin("accounts").text().contains("222222222222"));
+      accounts.terminate();
+    }
+  }
+
   private String text() {
     return page.evaluate("document.body.innerText").asText();
   }

@@ -102,7 +102,8 @@ public final class ChildProcesses implements AutoCloseable {
     return launch(home, command, "");
   }
 
-  private synchronized Child launch(Path home, List<String> command, String javaOption)
+  /** The same with one more option for the JVM of Partita, unless that is empty. */
+  public synchronized Child launch(Path home, List<String> command, String javaOption)
       throws IOException {
     requireRunning();
     Path log = Path.of(home + ".log");

@@ -78,7 +78,7 @@ async function withRetries(send, { signal, retrying }) {
 }
 
 /**
- * A client is bound to one region and identity, so that a running action cannot continue in
+ * A client is bound to one region, account and identity, so that a running action cannot continue in
  * another region when the user navigates. It retries only for a task: users should see that a
  * single request was throttled.
  */
@@ -89,8 +89,10 @@ export class Api {
   /**
    * @param {string} region empty to send admin requests unsigned, to the default region
    * @param {Credentials | null} credentials
+   * @param {string} [account] on a server with accounts; unlike an access key, it creates none
    */
-  constructor(region, credentials) {
+  constructor(region, credentials, account) {
+    this.account = account;
     this.region = region;
     this.credentials = credentials;
   }
@@ -101,7 +103,7 @@ export class Api {
    * @param {Task} task
    */
   forTask(task) {
-    const api = new Api(this.region, this.credentials);
+    const api = new Api(this.region, this.credentials, this.account);
     api.#task = task;
     return api;
   }
@@ -122,7 +124,7 @@ export class Api {
     const unsigned = {
       method: 'POST',
       path: '/',
-      query: '',
+      query: this.#query({}),
       headers,
       body: JSON.stringify(request),
     };
@@ -137,9 +139,14 @@ export class Api {
    */
   async admin(command, parameters = {}) {
     const path = `/_partita/${command}`;
-    const query = canonicalQuery(parameters);
+    const query = this.#query(parameters);
     const request = { method: 'GET', path, query, headers: {}, body: '' };
     return JSON.parse(await this.#send(request, 'partita'));
+  }
+
+  /** @param {Record<string, string>} parameters */
+  #query(parameters) {
+    return canonicalQuery(this.account ? { ...parameters, account: this.account } : parameters);
   }
 
   /** @param {import('./signature.js').UnsignedRequest} request @param {string} service */

@@ -10,6 +10,7 @@ export const DEFAULT_REGION = 'us-east-1';
  * @property {Credentials | null} credentials null if the server does not require any
  * @property {string} region the default region
  * @property {string[] | null} regions those served here; null if the user may not list them
+ * @property {string} [account] the default account, if the server has several
  */
 
 /** @param {Api} api @returns {Promise<Session>} */
@@ -19,7 +20,9 @@ async function open(api) {
     if (error instanceof ApiError && !isUnauthenticated(error)) return null;
     throw error;
   });
-  if (served) return { credentials, region: served.Region, regions: served.Regions };
+  if (served) {
+    return { credentials, region: served.Region, regions: served.Regions, account: served.Account };
+  }
   // Without access to the admin API, the user may still have access to tables.
   const region = api.region || DEFAULT_REGION;
   await new Api(region, credentials).call('ListTables', { Limit: 1 }).catch((error) => {

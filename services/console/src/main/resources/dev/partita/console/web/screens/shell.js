@@ -1,4 +1,4 @@
-// The frame around all screens: navigation, region, theme and user.
+// The frame around all screens: navigation, region, account, theme and user.
 
 import { h } from 'preact';
 import { useEffect, useErrorBoundary, useMemo, useRef, useState } from 'preact/hooks';
@@ -10,6 +10,7 @@ import { a, aside, div, img, input, main, nav, span } from '../ui/dom.js';
 import { ApiContext } from '../ui/hooks.js';
 import { empty, errorBox } from '../ui/layout.js';
 import { go, href, useRoute } from '../ui/route.js';
+import { AccountField } from './accounts.js';
 import { Alarms } from './alarms.js';
 import { AllBackups } from './backups.js';
 import { Cluster } from './cluster.js';
@@ -92,7 +93,8 @@ export function Shell({ session, signOut }) {
   const route = useRoute();
   const { credentials } = session;
   const region = route.parameters.get('region') || session.region;
-  const api = useMemo(() => new Api(region, credentials), [region, credentials]);
+  const account = session.account && (route.parameters.get('account') || session.account);
+  const api = useMemo(() => new Api(region, credentials, account), [region, credentials, account]);
   const content = useRef(/** @type {HTMLElement | null} */ (null));
   const [section = 'tables', table] = route.path;
   useEffect(() => {
@@ -106,6 +108,7 @@ export function Shell({ session, signOut }) {
       '',
       a({ class: 'brand', href: href(['tables']) }, img({ src: 'icon.svg', alt: '' }), 'Partita'),
       regionField(region, session.regions, route.path),
+      account && h(AccountField, { value: account, path: route.path }),
       nav(
         { 'aria-label': 'Main' },
         SCREENS.map(([path, title]) =>
@@ -122,7 +125,7 @@ export function Shell({ session, signOut }) {
         ? h(
             ApiContext.Provider,
             { value: api },
-            h(Screen, { key: `${region}/${section}/${table}`, ...route }),
+            h(Screen, { key: `${region}/${account}/${section}/${table}`, ...route }),
           )
         : errorBox(new Error(`Invalid region name: ${region}`)),
     ),

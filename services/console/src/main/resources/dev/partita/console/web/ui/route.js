@@ -26,15 +26,17 @@ export function useRoute() {
 }
 
 /**
- * The address of a screen, in the current region unless `parameters` names another.
+ * The address of a screen, in the current region and account unless `parameters` names others.
  *
  * @param {string[]} path
  * @param {URLSearchParams | Record<string, string>} [parameters]
  */
 export function href(path, parameters) {
   const query = new URLSearchParams(parameters);
-  const region = current().parameters.get('region');
-  if (region && !query.has('region')) query.set('region', region);
+  for (const name of ['region', 'account']) {
+    const value = current().parameters.get(name);
+    if (value && !query.has(name)) query.set(name, value);
+  }
   const text = query.toString();
   return `#/${path.map(encodeURIComponent).join('/')}${text && `?${text}`}`;
 }

@@ -1,0 +1,16 @@
+package dev.partita.server;
+
+import dev.partita.server.account.AccountLimits;
+import dev.partita.storage.DiskSpace;
+import dev.partita.storage.heap.HeapVolume;
+import java.nio.file.Path;
+
+/**
+ * Where an account keeps what other databases keep in their data directory.
+ *
+ * @param space admits the writes of all accounts
+ * @param reads shared by all accounts
+ * @param archive the folder of its backups; created with the first
+ */
+record AccountStorage(
+    HeapVolume volume, DiskSpace space, AccountLimits limits, RegionReads reads, Path archive) {}

@@ -1,0 +1,154 @@
+package dev.partita.server;
+
+import dev.partita.base.RandomSource;
+import dev.partita.base.time.ConfirmedClock;
+import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.metadata.MetadataUnavailableException;
+import dev.partita.http.RequestHandler;
+import dev.partita.model.api.ApiException;
+import dev.partita.monitoring.definition.Definitions;
+import dev.partita.monitoring.documents.Documents;
+import dev.partita.monitoring.history.InternalTable;
+import dev.partita.monitoring.wire.ServiceException;
+import dev.partita.monitoring.wire.ServiceHandler;
+import dev.partita.protocol.WireHandler;
+import dev.partita.server.account.AccountDatabase;
+import dev.partita.server.account.AccountException;
+import dev.partita.server.account.AccountLimits;
+import dev.partita.server.account.Inheritance;
+import dev.partita.storage.DataDirectory;
+import dev.partita.storage.Directories;
+import dev.partita.storage.heap.HeapBudget;
+import dev.partita.storage.heap.HeapVolume;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/** Assembles the database of an account: a {@link Region} on the heap, with its services. */
+final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
+  /** Provides what the services of an account share with the node. */
+  interface Sharing {
+    NodeShared share(Parts parts, Region region) throws IOException;
+  }
+
+  final AccountLimits limits;
+  final HeapBudget budget;
+
+  private final NodeConfiguration configuration;
+  private final DataDirectory directory;
+  private final ConfirmedClock clock;
+  private final Supplier<InetSocketAddress> address;
+  private final Sharing sharing;
+  private final RegionReads reads;
+  private final AtomicLong opened = new AtomicLong();
+
+  AccountWiring(
+      NodeConfiguration configuration,
+      DataDirectory directory,
+      ConfirmedClock clock,
+      Supplier<InetSocketAddress> address,
+      Sharing sharing) {
+    this.configuration = configuration;
+    this.directory = directory;
+    this.clock = clock;
+    this.address = address;
+    this.sharing = sharing;
+    this.reads = new RegionReads(configuration, /* regionCount= */ 1, clock);
+    this.limits = AccountLimits.of(configuration.memoryBytes(), configuration.memory().heapBytes());
+    this.budget = new HeapBudget(limits.dataBytesMax(), clock);
+  }
+
+  @Override
+  public AccountDatabase open(String accountId, HeapVolume volume) throws AccountException {
+    Parts parts = new Parts();
+    try {
+      return assemble(parts, accountId, volume);
+    } catch (IOException
+        | MetadataUnavailableException
+        | ApiException
+        | ServiceException
+        | CompletionException failure) {
+      parts.close();
+      throw new AccountException(
+          AccountException.Kind.UNAVAILABLE,
+          "failed to create account "
+              + accountId
+              + ": "
+              + limits.explain("" + failure.getMessage()));
+    } catch (InterruptedException interrupted) {
+      parts.close();
+      Thread.currentThread().interrupt();
+      throw new AccountException(AccountException.Kind.UNAVAILABLE, "the server is stopping");
+    } catch (AccountException | RuntimeException failure) {
+      parts.close();
+      throw failure;
+    }
+  }
+
+  private AccountDatabase assemble(Parts parts, String accountId, HeapVolume volume)
+      throws AccountException, IOException, InterruptedException, MetadataUnavailableException {
+    // During a reset, two databases have the same id.
+    Path archive = directory.path().resolve("archive-" + opened.incrementAndGet());
+    AutoCloseable removal = () -> Directories.deleteTree(archive);
+    parts.open(removal);
+    AccountStorage storage = new AccountStorage(volume, budget.space(), limits, reads, archive);
+    NodeBasics basics =
+        NodeBasics.ofAccount(configuration, accountId, storage, clock, RandomSource.SYSTEM);
+    Region region = Region.open(parts, basics, directory, /* home= */ null, address);
+    Inheritance inheritance = extractInheritance(region);
+    RegionServices services = new RegionServices(parts, region, sharing.share(parts, region));
+    BalanceWiring.start(region);
+    Parts waiting = parts.open(new Parts());
+    services.registerWaiting(waiting);
+    inheritance.apply(services.entry(), services.definitions());
+    return new Opened(services, waiting, parts);
+  }
+
+  private static Inheritance extractInheritance(Region region)
+      throws AccountException, IOException {
+    InternalTable records =
+        new InternalTable(region.engine(), region.catalog(), region.controlPlane());
+    ServiceHandler.Service stopped =
+        (operation, _) -> {
+          throw new IllegalStateException(operation + " before the services have started");
+        };
+    return Inheritance.extract(
+        region.catalog(),
+        table ->
+            new TableFeed(region.catalog(), region.groups().groups(), region.controlPlane(), table),
+        records,
+        new Definitions(new Documents(records), stopped, stopped));
+  }
+
+  /** Call it after all accounts are closed. */
+  @Override
+  public void close() {
+    reads.close();
+  }
+
+  private record Opened(RegionServices services, Parts waiting, Parts parts)
+      implements AccountDatabase {
+    @Override
+    public RequestHandler routes() {
+      return services.routes();
+    }
+
+    @Override
+    public WireHandler entry() {
+      return services.entry();
+    }
+
+    @Override
+    public synchronized void releaseRequests() {
+      waiting.close();
+    }
+
+    @Override
+    public synchronized void close() {
+      parts.close();
+    }
+  }
+}

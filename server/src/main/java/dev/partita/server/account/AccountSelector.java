@@ -1,0 +1,132 @@
+package dev.partita.server.account;
+
+import dev.partita.http.HttpRequest;
+import dev.partita.http.HttpResponse;
+import dev.partita.http.RequestHandler;
+import dev.partita.http.Responder;
+import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ErrorType;
+import dev.partita.protocol.Credentials;
+import dev.partita.server.account.AccountException.Kind;
+import io.netty.util.AsciiString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes each request to an account. An access key of twelve digits selects it, and creates it if
+ * necessary; the default account gets all other keys. The query parameter {@code account} names an
+ * existing account instead.
+ *
+ * @param creator runs the creation of accounts, which blocks; may reject it
+ * @param admin serves {@link #PATH}
+ */
+public record AccountSelector(
+    Accounts accounts, Executor creator, RequestHandler admin, Errors errors)
+    implements RequestHandler {
+  private static final Logger LOGGER = LoggerFactory.getLogger(AccountSelector.class);
+  private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
+  private static final String ADMIN_PATH = "/_partita/";
+  private static final String PATH = ADMIN_PATH + "accounts";
+  private static final String IAM_PATH = ADMIN_PATH + "iam/";
+  private static final String PARAMETER = "account=";
+
+  /** Renders errors in the format of DynamoDB, and of the admin API. */
+  public record Errors(
+      Function<ApiError, HttpResponse> api, Function<AccountException, HttpResponse> admin) {}
+
+  @Override
+  public void handle(HttpRequest request, Responder responder) {
+    String path = request.path();
+    try {
+      if (path.startsWith(PATH)) {
+        admin.handle(request, responder);
+      } else if (path.startsWith(IAM_PATH)) {
+        throw new AccountException(
+            Kind.CONFLICT, "a server with --accounts has no identities and checks no signatures");
+      } else if (!handleNamed(request, responder)) {
+        handleByKey(request, responder);
+      }
+    } catch (AccountException refused) {
+      refuse(request, responder, refused);
+    }
+  }
+
+  /** Returns false if the query names no account. */
+  private boolean handleNamed(HttpRequest request, Responder responder) throws AccountException {
+    String query = request.query();
+    List<String> named = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (String pair : query == null ? new String[0] : query.split("&", -1)) {
+      (pair.startsWith(PARAMETER) ? named : others).add(pair);
+    }
+    if (named.isEmpty()) {
+      return false;
+    }
+    if (named.size() > 1) {
+      throw new AccountException(Kind.INVALID, "account is given twice");
+    }
+    String id = Accounts.checked(named.getFirst().substring(PARAMETER.length()));
+    if (!tryHandle(id, request.withQuery(String.join("&", others)), responder)) {
+      throw Accounts.notFound(id);
+    }
+    return true;
+  }
+
+  private void handleByKey(HttpRequest request, Responder responder) throws AccountException {
+    Credentials credentials = Credentials.parse(request.header(AUTHORIZATION));
+    String id =
+        credentials != null && Accounts.isId(credentials.accessKey())
+            ? credentials.accessKey()
+            : accounts.defaultId();
+    if (!tryHandle(id, request, responder)) {
+      try {
+        creator.execute(() -> createAndHandle(id, request, responder));
+      } catch (RejectedExecutionException full) {
+        throw new AccountException(Kind.UNAVAILABLE, "too many requests wait for new accounts");
+      }
+    }
+  }
+
+  /** Returns false if the account does not exist. */
+  private boolean tryHandle(String id, HttpRequest request, Responder responder) {
+    // An account leaves the registry before it closes, so each retry finds its successor or none.
+    for (Account account = accounts.find(id); account != null; account = accounts.find(id)) {
+      if (account.tryHandle(request, responder)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void createAndHandle(String id, HttpRequest request, Responder responder) {
+    try {
+      while (!tryHandle(id, request, responder)) {
+        accounts.ensure(id);
+      }
+    } catch (AccountException refused) {
+      refuse(request, responder, refused);
+    } catch (RuntimeException defect) {
+      LOGGER.error("Failed to serve the first request of account {}", id, defect);
+      refuse(
+          request,
+          responder,
+          new AccountException(Kind.UNAVAILABLE, "internal error; see the server's log"));
+    }
+  }
+
+  private void refuse(HttpRequest request, Responder responder, AccountException refused) {
+    // SDKs retry LimitExceededException, which would only delay the message.
+    ErrorType type =
+        refused.kind() == Kind.UNAVAILABLE ? ErrorType.SERVICE_UNAVAILABLE : ErrorType.VALIDATION;
+    HttpResponse response =
+        request.path().startsWith(ADMIN_PATH)
+            ? errors.admin.apply(refused)
+            : errors.api.apply(new ApiError(type, String.valueOf(refused.getMessage())));
+    responder.respond(() -> response);
+  }
+}

@@ -1,0 +1,248 @@
+package dev.partita.server.account;
+
+import dev.partita.base.RandomSource;
+import dev.partita.http.HttpResponse;
+import dev.partita.protocol.WireHandler;
+import dev.partita.server.account.AccountException.Kind;
+import dev.partita.storage.heap.HeapBudget;
+import dev.partita.storage.heap.HeapVolume;
+import dev.partita.storage.heap.Image;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The accounts of a server. Thread-safe. Lookups never block; changes run one at a time, except
+ * that a replaced account is closed outside the lock, because that waits for its requests.
+ */
+public final class Accounts implements AutoCloseable {
+  private static final int ID_DIGITS = 12;
+  private static final long ID_LEAST = 100_000_000_000L;
+
+  /**
+   * What accounts are made from.
+   *
+   * @param isInitialized whether the initial data of the default account is loaded
+   * @param aborted the response to requests that outlast their account
+   */
+  public record Host(
+      String defaultId,
+      AccountLimits limits,
+      HeapBudget budget,
+      AccountDatabase.Factory factory,
+      RandomSource random,
+      BooleanSupplier isInitialized,
+      HttpResponse aborted) {}
+
+  private final Host host;
+  private final Map<String, Account> byId = new ConcurrentHashMap<>();
+  private final ReentrantLock changing = new ReentrantLock();
+
+  /** A database without tables. */
+  private final Image empty;
+
+  private volatile boolean hasMarkedOrigin;
+  private volatile boolean isClosed;
+
+  /** Opens the default account. */
+  public Accounts(Host host) throws AccountException {
+    this.host = host;
+    Account first = open(host, host.defaultId, Image.EMPTY);
+    this.empty = first.image();
+    byId.put(host.defaultId, first);
+  }
+
+  private static Account open(Host host, String id, Image origin) throws AccountException {
+    HeapVolume volume = HeapVolume.open(host.budget, origin, host.random);
+    try {
+      return new Account(host.factory.open(id, volume), volume);
+    } catch (AccountException | RuntimeException failure) {
+      volume.close();
+      throw failure;
+    }
+  }
+
+  /** Whether {@code text} is twelve ASCII digits. */
+  public static boolean isId(String text) {
+    return text.length() == ID_DIGITS && text.chars().allMatch(c -> c >= '0' && c <= '9');
+  }
+
+  public String defaultId() {
+    return host.defaultId;
+  }
+
+  public int accountsMax() {
+    return host.limits.accountsMax();
+  }
+
+  public HeapBudget budget() {
+    return host.budget;
+  }
+
+  /** All ids in ascending order. */
+  public List<String> ids() {
+    return byId.keySet().stream().sorted().toList();
+  }
+
+  /** The entry for DynamoDB requests to the default account, until that is reset. */
+  public WireHandler defaultEntry() {
+    return Objects.requireNonNull(byId.get(host.defaultId)).database.entry();
+  }
+
+  @Nullable Account find(String id) {
+    markOrigin();
+    return byId.get(id);
+  }
+
+  /** Records the initial data of the default account before the first request can change it. */
+  private void markOrigin() {
+    if (!hasMarkedOrigin && host.isInitialized.getAsBoolean()) {
+      synchronized (this) {
+        Account account = byId.get(host.defaultId);
+        if (!hasMarkedOrigin && account != null) {
+          account.markOrigin();
+          hasMarkedOrigin = true;
+        }
+      }
+    }
+  }
+
+  /** Creates an empty account unless it exists. */
+  void ensure(String id) throws AccountException {
+    changing.lock();
+    try {
+      if (!byId.containsKey(id)) {
+        add(id, empty);
+      }
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  /**
+   * Creates an account with the current tables of another.
+   *
+   * @param wanted the new id; null for a random one
+   * @return the new id
+   */
+  public String fork(String source, @Nullable String wanted) throws AccountException {
+    changing.lock();
+    try {
+      Image image = existing(source).image();
+      if (wanted != null && byId.containsKey(checked(wanted))) {
+        throw new AccountException(Kind.CONFLICT, "account " + wanted + " exists; drop it first");
+      }
+      String id = wanted == null ? unusedId() : wanted;
+      add(id, image);
+      return id;
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  private String unusedId() {
+    while (true) {
+      String id = Long.toString(ID_LEAST + Math.floorMod(host.random.nextLong(), 9 * ID_LEAST));
+      if (!byId.containsKey(id)) {
+        return id;
+      }
+    }
+  }
+
+  private void add(String id, Image origin) throws AccountException {
+    checkOpen();
+    if (byId.size() >= host.limits.accountsMax()) {
+      throw host.limits.tooManyAccounts();
+    }
+    if (host.budget.space().isLow()) {
+      throw new AccountException(Kind.LIMIT, host.limits.tooMuchData());
+    }
+    byId.put(id, open(host, id, origin));
+  }
+
+  /** Restores the state at an account's creation. If that fails, the account is unchanged. */
+  public void reset(String id) throws AccountException {
+    Account replaced;
+    changing.lock();
+    try {
+      replaced = existing(id);
+      byId.put(id, open(host, id, replaced.origin()));
+    } finally {
+      changing.unlock();
+    }
+    replaced.close(host.aborted);
+  }
+
+  /** Deletes an account with all its data and backups. */
+  public void drop(String id) throws AccountException {
+    Account dropped;
+    changing.lock();
+    try {
+      dropped = existing(id);
+      if (id.equals(host.defaultId)) {
+        throw new AccountException(
+            Kind.CONFLICT, "the default account cannot be dropped; reset it instead");
+      }
+      byId.remove(id);
+    } finally {
+      changing.unlock();
+    }
+    dropped.close(host.aborted);
+  }
+
+  private Account existing(String id) throws AccountException {
+    checkOpen();
+    Account account = find(checked(id));
+    if (account == null) {
+      throw notFound(id);
+    }
+    if (!hasMarkedOrigin && id.equals(host.defaultId)) {
+      throw new AccountException(
+          Kind.UNAVAILABLE, "the default account is still loading --init; retry when it is ready");
+    }
+    return account;
+  }
+
+  static AccountException notFound(String id) {
+    return new AccountException(Kind.NOT_FOUND, "there is no account " + id);
+  }
+
+  static String checked(String id) throws AccountException {
+    if (!isId(id)) {
+      throw new AccountException(Kind.INVALID, "an account id has twelve digits, not '" + id + "'");
+    }
+    return id;
+  }
+
+  private void checkOpen() throws AccountException {
+    if (isClosed) {
+      throw new AccountException(Kind.UNAVAILABLE, "the server is stopping");
+    }
+  }
+
+  /** Refuses further changes, and ends what keeps requests waiting. */
+  public void releaseRequests() {
+    changing.lock();
+    try {
+      isClosed = true;
+    } finally {
+      changing.unlock();
+    }
+    byId.values().forEach(account -> account.database.releaseRequests());
+  }
+
+  @Override
+  public void close() {
+    releaseRequests();
+    for (String id : ids()) {
+      Account account = byId.remove(id);
+      if (account != null) {
+        account.close(host.aborted);
+      }
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.partita.server.admin;
+
+import dev.partita.http.HttpResponse;
+import dev.partita.server.account.AccountException;
+import dev.partita.server.account.Accounts;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** The commands that list, fork, reset and drop accounts. They belong to no single account. */
+public final class AccountRoutes {
+  private static final String ACCOUNT = "Account";
+
+  /** Dropping an account can wait for its requests, which must not delay all forks. */
+  private static final int THREADS = 8;
+
+  /** Each account may have a test that waits for a command. */
+  private static final int WAITING_MAX = 1_000;
+
+  private final Accounts accounts;
+  private final Map<String, AdminCommand> byName = new LinkedHashMap<>();
+
+  private interface Change {
+    /** Returns the id of the account that was changed. */
+    String run(AdminParameters parameters) throws AdminException, AccountException;
+  }
+
+  private AccountRoutes(Accounts accounts) {
+    this.accounts = accounts;
+    byName.put("accounts", AdminCommand.get((_, reply) -> reply.done(list())));
+    add("fork", this::fork, "From", ACCOUNT);
+    add(
+        "reset",
+        parameters -> {
+          accounts.reset(parameters.text(ACCOUNT));
+          return parameters.text(ACCOUNT);
+        },
+        ACCOUNT);
+    add(
+        "drop",
+        parameters -> {
+          accounts.drop(parameters.text(ACCOUNT));
+          return parameters.text(ACCOUNT);
+        },
+        ACCOUNT);
+  }
+
+  /** The endpoint of these commands; see {@link AdminEndpoint} for the parameters. */
+  public static AdminEndpoint endpoint(String host, InetSocketAddress address, Accounts accounts) {
+    Map<String, AdminCommand> byName = new AccountRoutes(accounts).byName;
+    AdminEndpoint.Table table =
+        new AdminEndpoint.Table(
+            byName::get,
+            _ -> "unknown command; known are " + String.join(", ", byName.keySet()),
+            () -> {});
+    return new AdminEndpoint(host, address, table, THREADS, WAITING_MAX);
+  }
+
+  /** The response of the admin API for {@code refused}. */
+  public static HttpResponse error(AccountException refused) {
+    return AdminReply.error(refused.kind().status(), String.valueOf(refused.getMessage()));
+  }
+
+  private void add(String name, Change change, String... names) {
+    AdminCommand.Action action =
+        (parameters, reply) -> {
+          try {
+            reply.done(Map.of(ACCOUNT, change.run(parameters)));
+          } catch (AccountException refused) {
+            reply.failed(refused.kind().status(), String.valueOf(refused.getMessage()));
+          }
+        };
+    byName.put("accounts/" + name, AdminCommand.post(action, names));
+  }
+
+  private String fork(AdminParameters parameters) throws AccountException {
+    return accounts.fork(
+        Objects.requireNonNullElse(parameters.optionalText("From"), accounts.defaultId()),
+        parameters.optionalText(ACCOUNT));
+  }
+
+  private Map<String, Object> list() {
+    Map<String, Object> list = new LinkedHashMap<>();
+    list.put("DefaultAccount", accounts.defaultId());
+    list.put("Accounts", accounts.ids());
+    list.put("AccountsMax", accounts.accountsMax());
+    list.put("DataBytes", accounts.budget().usedBytes());
+    list.put("DataBytesMax", accounts.budget().bytesMax());
+    return list;
+  }
+}
