@@ -6,7 +6,7 @@ import boto3
 import pytest
 from botocore.config import Config
 from botocore.exceptions import ClientError
-from partita import Partita
+from partita import Account
 
 # A partition accepts 10 write units a second instead of 1,000.
 pytestmark = pytest.mark.partita(options=["--capacity", "enforced", "--partition-limit", "10"])
@@ -18,9 +18,10 @@ REPORT = "x" * 350 * 1024
 
 
 @pytest.fixture
-def table(partita: Partita) -> Any:
+def table(partita_account: Account) -> Any:
     no_retries = Config(retries={"total_max_attempts": 1})
-    created = boto3.resource("dynamodb", config=no_retries, **partita.client_options).create_table(
+    dynamodb = boto3.resource("dynamodb", config=no_retries, **partita_account.client_options)
+    created = dynamodb.create_table(
         TableName="Reports",
         BillingMode="PAY_PER_REQUEST",
         AttributeDefinitions=[{"AttributeName": n, "AttributeType": "S"} for n in ("pk", "sk")],

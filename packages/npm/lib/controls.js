@@ -1,8 +1,6 @@
 "use strict";
 
-const http = require("node:http");
-
-const TIMEOUT_MILLIS = 300_000;
+const { request } = require("./admin.js");
 
 /** @typedef {number | `${number}${"ms" | "s" | "m" | "h" | "d"}`} Time Milliseconds, or such as "25h". */
 
@@ -14,8 +12,10 @@ const text = (time) => (typeof time === "number" ? `${time}ms` : time);
  * rejects with the server's message if it is refused.
  */
 class TestControls {
-  /** @param {() => string} endpoint */
-  constructor(endpoint) {
+  /** @param {() => string} endpoint @param {string} [account] */
+  constructor(endpoint, account) {
+    /** @private */
+    this.query = account ? `?account=${account}` : "";
     /** @private */
     this.endpoint = endpoint;
   }
@@ -66,7 +66,7 @@ class TestControls {
 
   /** Returns the number of transactions that are paused now. */
   async heldTransactions() {
-    return Number((await this.request("GET", "", "")).HeldTransactions);
+    return Number((await this.request("")).HeldTransactions);
   }
 
   /** @param {string} table */
@@ -125,30 +125,16 @@ class TestControls {
    * @param {Record<string, string | number | boolean | undefined>} [parameters]
    */
   send(name, parameters = {}) {
-    return this.request("POST", `/${encodeURIComponent(name)}`, JSON.stringify(parameters));
+    return this.request(`/${encodeURIComponent(name)}`, parameters);
   }
 
   /**
    * @private
-   * @param {string} method
    * @param {string} path
-   * @param {string} body
-   * @returns {Promise<Record<string, unknown>>}
+   * @param {object} [parameters]
    */
-  async request(method, path, body) {
-    const url = `${this.endpoint()}/_partita/test-controls${path}`;
-    const headers = { "Content-Type": "application/json" };
-    /** @type {http.IncomingMessage} */
-    const response = await new Promise((resolve, reject) => {
-      // A pooled connection would be stale after a restart.
-      const request = http.request(url, { method, headers, agent: false, timeout: TIMEOUT_MILLIS }, resolve);
-      request.on("timeout", () => request.destroy(new Error(`no response from ${url}`)));
-      request.on("error", reject).end(body);
-    });
-    let content = "";
-    for await (const chunk of response.setEncoding("utf8")) content += chunk;
-    if (response.statusCode !== 200) throw new Error(`Partita refused the test control: ${content}`);
-    return JSON.parse(content);
+  async request(path, parameters) {
+    return request(this.endpoint(), `test-controls${path}${this.query}`, parameters, "the test control");
   }
 }
 

@@ -1,11 +1,14 @@
 "use strict";
 
+const { fork } = require("./account.js");
 const { Partita } = require("./index.js");
+const { SHARED_ENDPOINT, withAccounts } = require("./shared.js");
 
 /** Longer than the server's own limits, whose errors say more. */
 const HOOK_MILLIS_MAX = 1_500_000;
 
 /** @typedef {(action: () => Promise<void>, timeout: number) => void} Hook */
+/** @typedef {(action: (test: unknown) => Promise<void>, timeout: number) => void} TestHook */
 
 /**
  * @param {{ beforeEach: Hook, afterAll: Hook }} hooks
@@ -18,4 +21,35 @@ function register({ beforeEach, afterAll }, settings) {
   return partita;
 }
 
-module.exports = { register };
+/**
+ * @param {{ beforeEach: TestHook, afterEach: TestHook, afterAll: Hook }} hooks
+ * @param {import("./index.js").Settings} [settings]
+ */
+function registerAccounts({ beforeEach, afterEach, afterAll }, settings) {
+  const shared = settings === undefined ? process.env[SHARED_ENDPOINT] : undefined;
+  const own = new Partita(withAccounts(settings));
+  /** @type {Promise<void> | undefined} */
+  let started;
+  /** @type {Map<unknown, import("./account.js").Account>} */
+  const running = new Map();
+
+  beforeEach(async (test) => {
+    if (!shared) await (started ??= own.restart());
+    running.set(test, await fork(shared || own.endpoint));
+  }, HOOK_MILLIS_MAX);
+  afterEach(async (test) => {
+    const account = running.get(test);
+    running.delete(test);
+    await account?.drop();
+  }, HOOK_MILLIS_MAX);
+  afterAll(() => own.stop(), HOOK_MILLIS_MAX);
+
+  /** @param {unknown} test undefined for the only running one */
+  return (test) => {
+    const account = running.size === 1 && test === undefined ? [...running.values()][0] : running.get(test);
+    if (!account) throw new Error("an account exists only during its test; a concurrent test must pass its context");
+    return account;
+  };
+}
+
+module.exports = { register, registerAccounts };

@@ -1,9 +1,11 @@
 "use strict";
 
 const path = require("node:path");
+const { Account, clientConfig, fork } = require("./account.js");
 const { Child } = require("./child.js");
 const { TestControls } = require("./controls.js");
 const { findLauncher } = require("./launcher.js");
+const { SHARED_ENDPOINT, withAccounts } = require("./shared.js");
 
 /**
  * @typedef {object} Settings
@@ -41,8 +43,12 @@ class Partita {
 
   /** The argument for the constructor of an AWS SDK client. */
   get clientConfig() {
-    const credentials = { accessKeyId: "partita", secretAccessKey: "partita" };
-    return { endpoint: this.endpoint, region: "us-east-1", credentials };
+    return clientConfig(this.endpoint, "partita");
+  }
+
+  /** Creates an account with the default account's tables. Needs the option `--accounts`. */
+  async fork() {
+    return fork(this.endpoint);
   }
 
   /** Replaces the database with a new one, which has only the tables of `init`. */
@@ -95,4 +101,15 @@ async function start(settings) {
   return partita;
 }
 
-module.exports = { start, Partita, TestControls };
+/**
+ * Starts the server of `useAccount()` for all workers of a run; call it in the global set-up.
+ * Resolves to the function that stops it.
+ * @param {Settings} [settings]
+ */
+async function shareServer(settings) {
+  const partita = await start(withAccounts(settings));
+  process.env[SHARED_ENDPOINT] = partita.endpoint;
+  return () => partita.stop();
+}
+
+module.exports = { start, shareServer, Account, Partita, TestControls };

@@ -1,7 +1,7 @@
 "use strict";
 
-const { afterAll, beforeEach } = require("@jest/globals");
-const { register } = require("./hooks.js");
+const { afterAll, afterEach, beforeEach } = require("@jest/globals");
+const { register, registerAccounts } = require("./hooks.js");
 
 /**
  * Gives each test of this file or `describe` block a new database.
@@ -11,4 +11,23 @@ function usePartita(settings) {
   return register({ afterAll, beforeEach }, settings);
 }
 
-module.exports = { usePartita };
+/**
+ * Gives each test of this file or `describe` block a new account, which the returned function finds.
+ * Without `settings`, the accounts are in the server of `shareServer()`, if there is one.
+ * @param {import("./index.js").Settings} [settings]
+ * @returns {() => import("./account.js").Account}
+ */
+function useAccount(settings) {
+  // Jest would pass a `done` callback to a hook with a parameter.
+  const find = registerAccounts(
+    {
+      beforeEach: (action, timeout) => beforeEach(() => action("only"), timeout),
+      afterEach: (action, timeout) => afterEach(() => action("only"), timeout),
+      afterAll,
+    },
+    settings,
+  );
+  return () => find(undefined);
+}
+
+module.exports = { useAccount, usePartita };

@@ -1,5 +1,5 @@
-import { afterAll, beforeEach } from "vitest";
-import { register } from "./hooks.js";
+import { afterAll, afterEach, beforeEach } from "vitest";
+import { register, registerAccounts } from "./hooks.js";
 
 /**
  * Gives each test of this file or `describe` block a new database.
@@ -8,8 +8,26 @@ import { register } from "./hooks.js";
 export function usePartita(settings) {
   beforeEach(({ task }) => {
     if (task.concurrent) {
-      throw new Error("tests that share usePartita() cannot run concurrently; call start() in each");
+      throw new Error("tests that share usePartita() cannot run concurrently; call useAccount() instead");
     }
   });
   return register({ afterAll, beforeEach }, settings);
+}
+
+/**
+ * Gives each test of this file or `describe` block a new account, which the returned function finds.
+ * Without `settings`, the accounts are in the server of `shareServer()`, if there is one.
+ * @param {import("./index.js").Settings} [settings]
+ * @returns {(context?: { task: object }) => import("./account.js").Account} A concurrent test passes its context.
+ */
+export function useAccount(settings) {
+  const find = registerAccounts(
+    {
+      beforeEach: (action, timeout) => beforeEach(({ task }) => action(task), timeout),
+      afterEach: (action, timeout) => afterEach(({ task }) => action(task), timeout),
+      afterAll,
+    },
+    settings,
+  );
+  return (context) => find(context?.task);
 }

@@ -1,7 +1,8 @@
 """Runs Partita, a database with Amazon DynamoDB's API, in a child process."""
 
+from ._account import Account, ClientOptions
 from ._child import StartError
 from ._controls import Controls
-from ._server import ClientOptions, Partita, start
+from ._server import Partita, start
 
-__all__ = ["ClientOptions", "Controls", "Partita", "StartError", "start"]
+__all__ = ["Account", "ClientOptions", "Controls", "Partita", "StartError", "start"]

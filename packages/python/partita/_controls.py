@@ -1,14 +1,11 @@
 from __future__ import annotations
 
-import http.client
-import json
 from collections.abc import Callable
-from contextlib import closing
 from datetime import timedelta
 from typing import Any, Literal
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote
 
-TIMEOUT_SECONDS = 300
+from ._admin import request
 
 
 def _text(time: timedelta | str) -> str:
@@ -19,8 +16,9 @@ class Controls:
     """Forces effects that are rare on AWS. Each method returns when the control is in effect, and
     raises ValueError with the server's message if it is refused."""
 
-    def __init__(self, endpoint: Callable[[], str]) -> None:
+    def __init__(self, endpoint: Callable[[], str], account: str | None = None) -> None:
         self._endpoint = endpoint
+        self._query = "" if account is None else f"?account={account}"
 
     def fail(
         self,
@@ -51,7 +49,7 @@ class Controls:
 
     def held_transactions(self) -> int:
         """Returns the number of transactions that are paused now."""
-        return int(self._request("GET", "", None)["HeldTransactions"])
+        return int(self._request("", None)["HeldTransactions"])
 
     def release_transactions(self, table: str) -> None:
         self.send("release-transactions", TableName=table)
@@ -83,16 +81,7 @@ class Controls:
     def send(self, name: str, **parameters: str | int | None) -> dict[str, Any]:
         """Sets any control by its name in the admin API, and returns the response."""
         given = {key: value for key, value in parameters.items() if value is not None}
-        return self._request("POST", "/" + quote(name, safe=""), json.dumps(given))
+        return self._request("/" + quote(name, safe=""), given)
 
-    def _request(self, method: str, path: str, body: str | None) -> dict[str, Any]:
-        # Not urllib, which would use the proxy of the environment.
-        address = urlsplit(self._endpoint()).netloc
-        with closing(http.client.HTTPConnection(address, timeout=TIMEOUT_SECONDS)) as connection:
-            headers = {"Content-Type": "application/json"}
-            connection.request(method, "/_partita/test-controls" + path, body, headers)
-            response = connection.getresponse()
-            content = response.read().decode()
-        if response.status != 200:
-            raise ValueError(f"Partita refused the test control: {content}")
-        return dict(json.loads(content))
+    def _request(self, path: str, parameters: dict[str, Any] | None) -> dict[str, Any]:
+        return request(self._endpoint(), f"test-controls{path}{self._query}", parameters, "the test control")

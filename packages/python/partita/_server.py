@@ -2,18 +2,11 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from typing import TypedDict
 from urllib.parse import urlsplit
 
+from ._account import Account, ClientOptions, client_options, fork
 from ._child import Child, StartError
 from ._controls import Controls
-
-
-class ClientOptions(TypedDict):
-    endpoint_url: str
-    region_name: str
-    aws_access_key_id: str
-    aws_secret_access_key: str
 
 
 class Partita:
@@ -36,12 +29,11 @@ class Partita:
     @property
     def client_options(self) -> ClientOptions:
         """For `boto3.client("dynamodb", **client_options)`."""
-        return {
-            "endpoint_url": self.endpoint,
-            "region_name": "us-east-1",
-            "aws_access_key_id": "partita",
-            "aws_secret_access_key": "partita",
-        }
+        return client_options(self.endpoint, "partita")
+
+    def fork(self) -> Account:
+        """Creates an account with the default account's tables. Needs the option `--accounts`."""
+        return fork(self.endpoint, {})
 
     def configure(
         self, *, init: str | os.PathLike[str] | None = None, options: Sequence[str] = ()

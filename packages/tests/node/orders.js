@@ -4,10 +4,11 @@ const { setTimeout } = require("node:timers/promises");
 
 const init = path.join(__dirname, "..", "tables");
 
-async function call({ endpoint }, operation, members) {
+async function call({ endpoint, clientConfig }, operation, members) {
+  const Authorization = `Credential=${clientConfig.credentials.accessKeyId}/20260101/us-east-1/dynamodb/aws4_request`;
   const response = await fetch(endpoint, {
     method: "POST",
-    headers: { "X-Amz-Target": `DynamoDB_20120810.${operation}`, "Content-Type": "application/x-amz-json-1.0", Authorization: "any" },
+    headers: { "X-Amz-Target": `DynamoDB_20120810.${operation}`, "Content-Type": "application/x-amz-json-1.0", Authorization },
     body: JSON.stringify(members),
   });
   const body = await response.json();

@@ -1,6 +1,6 @@
-import { start, type Partita } from "partita";
+import { shareServer, start, type Account, type Partita } from "partita";
 import { usePartita as withJest } from "partita/jest";
-import { usePartita as withVitest } from "partita/vitest";
+import { useAccount, usePartita as withVitest } from "partita/vitest";
 
 export const servers: Partita[] = [await start({ init: "tables" }), withJest(), withVitest({ options: [] })];
 export const expired: number = await servers[0].controls.expireNow("Orders");
@@ -8,3 +8,6 @@ export const expired: number = await servers[0].controls.expireNow("Orders");
 await servers[0].controls.fail("Orders", "slow");
 // @ts-expect-error: not a time
 await servers[0].controls.shiftClock("soon");
+
+export const accounts: Account[] = [await servers[0].fork(), useAccount()(), await useAccount({})({ task: {} }).fork()];
+export const stop: () => Promise<void> = await shareServer({ init: "tables" });

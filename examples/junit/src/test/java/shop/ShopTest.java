@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.junit.PartitaTest;
+import dev.partita.junit.PartitaAccount;
 import dev.partita.junit.TestControls;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
-@PartitaTest(init = "src/test/resources/tables")
+@PartitaAccount(init = "src/test/resources/tables")
 class ShopTest {
   private Shop shop;
 

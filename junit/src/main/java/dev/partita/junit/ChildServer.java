@@ -56,6 +56,14 @@ final class ChildServer {
     }
   }
 
+  /** Ends the process without waiting for it. */
+  synchronized void stop() {
+    Child current = child;
+    if (current != null) {
+      discard(current);
+    }
+  }
+
   /** Leaves no child if it fails. */
   private URI start(List<String> options) throws IOException, InterruptedException {
     Child current = child;

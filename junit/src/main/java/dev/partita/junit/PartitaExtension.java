@@ -1,11 +1,14 @@
 package dev.partita.junit;
 
 import java.io.IOException;
+import java.lang.annotation.Annotation;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -13,37 +16,60 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Implements {@link PartitaTest}. It uses only API that JUnit 5 and 6 share. */
+/**
+ * Implements {@link PartitaTest} and {@link PartitaAccount}. It uses only API that JUnit 5 and 6
+ * share.
+ */
 final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(PartitaExtension.class);
   private static final ChildServer SERVER = new ChildServer(ServerCommand::create);
+  private static final AccountServers ACCOUNTS = new AccountServers(ServerCommand::create);
 
-  /** What a running test holds. */
-  private record Session(Partita partita, List<AutoCloseable> clients) {}
+  /** What a running test holds; {@code resources} are closed from the last to the first. */
+  private record Session(Partita partita, List<AutoCloseable> resources) {}
 
   @Override
   public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
-    PartitaTest test = annotation(context);
-    List<String> options = new ArrayList<>(List.of(test.options()));
-    if (!test.init().isEmpty()) {
-      options.addAll(List.of("--init", test.init()));
-    }
-    Partita partita = new Partita(SERVER.restart(options));
-    context.getStore(NAMESPACE).put(Session.class, new Session(partita, new ArrayList<>()));
+    context.getStore(NAMESPACE).put(Session.class, start(context));
   }
 
-  private static PartitaTest annotation(ExtensionContext context) {
-    Optional<PartitaTest> found =
-        AnnotationSupport.findAnnotation(context.getElement(), PartitaTest.class);
-    return found.orElseGet(() -> annotation(context.getParent().orElseThrow()));
+  /** Follows the annotation that is nearest to the test. */
+  private static Session start(ExtensionContext context) throws IOException, InterruptedException {
+    PartitaTest test = find(context, PartitaTest.class);
+    PartitaAccount account = find(context, PartitaAccount.class);
+    List<AutoCloseable> resources = new ArrayList<>();
+    if (test != null && account != null) {
+      throw new ExtensionConfigurationException(
+          "@PartitaTest and @PartitaAccount exclude each other on " + context.getDisplayName());
+    } else if (test != null) {
+      URI endpoint = SERVER.restart(options(test.init(), test.options()));
+      return new Session(new Partita(endpoint, /* account= */ null), resources);
+    } else if (account != null) {
+      AccountServers.Fork fork = ACCOUNTS.fork(options(account.init(), account.options()));
+      resources.add(fork);
+      return new Session(fork.partita(), resources);
+    }
+    return start(context.getParent().orElseThrow());
+  }
+
+  private static <A extends Annotation> @Nullable A find(ExtensionContext context, Class<A> type) {
+    return AnnotationSupport.findAnnotation(context.getElement(), type).orElse(null);
+  }
+
+  private static List<String> options(String init, String[] others) {
+    List<String> options = new ArrayList<>(List.of(others));
+    if (!init.isEmpty()) {
+      options.addAll(List.of("--init", init));
+    }
+    return options;
   }
 
   @Override
   public void afterEach(ExtensionContext context) throws Exception {
     Session session = context.getStore(NAMESPACE).remove(Session.class, Session.class);
     if (session != null) {
-      for (AutoCloseable client : session.clients()) {
-        client.close();
+      for (int i = session.resources().size() - 1; i >= 0; i--) {
+        session.resources().get(i).close();
       }
     }
   }
@@ -74,8 +100,8 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
     if (type == TestControls.class) {
       return session.partita().controls();
     }
-    AutoCloseable client = SdkClients.create(type, session.partita().endpoint());
-    session.clients().add(client);
+    AutoCloseable client = SdkClients.create(type, session.partita());
+    session.resources().add(client);
     return client;
   }
 }

@@ -1,6 +1,5 @@
 package dev.partita.junit;
 
-import java.net.URI;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
@@ -17,20 +16,21 @@ final class SdkClients {
 
   private SdkClients() {}
 
-  static AutoCloseable create(Class<?> type, URI endpoint) {
+  static AutoCloseable create(Class<?> type, Partita partita) {
     return type == DynamoDbClient.class
-        ? build(DynamoDbClient.builder(), endpoint)
-        : build(DynamoDbStreamsClient.builder(), endpoint);
+        ? build(DynamoDbClient.builder(), partita)
+        : build(DynamoDbStreamsClient.builder(), partita);
   }
 
   /** Sets everything that the SDK would otherwise look up in profiles or instance metadata. */
-  private static <B extends AwsClientBuilder<B, C>, C> C build(B builder, URI endpoint) {
+  private static <B extends AwsClientBuilder<B, C>, C> C build(B builder, Partita partita) {
     return builder
-        .endpointOverride(endpoint)
+        .endpointOverride(partita.endpoint())
         .region(Region.US_EAST_1)
         .defaultsMode(DefaultsMode.LEGACY)
         .credentialsProvider(
-            StaticCredentialsProvider.create(AwsBasicCredentials.create("partita", "partita")))
+            StaticCredentialsProvider.create(
+                AwsBasicCredentials.create(partita.accessKeyId(), "partita")))
         .build();
   }
 }

@@ -2,11 +2,6 @@ package dev.partita.junit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -14,6 +9,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forces effects that are rare on AWS. Each method returns when the control is in effect, and
@@ -22,7 +18,6 @@ import java.util.regex.Pattern;
  */
 public final class TestControls {
   private static final String TABLE = "TableName";
-  private static final int TIMEOUT_MILLIS = 300_000;
 
   /** How a request fails. */
   public enum Failure {
@@ -47,8 +42,10 @@ public final class TestControls {
   }
 
   private final URI endpoint;
+  private final @Nullable String account;
 
-  TestControls(URI endpoint) {
+  TestControls(URI endpoint, @Nullable String account) {
+    this.account = account;
     this.endpoint = endpoint;
   }
 
@@ -167,24 +164,8 @@ public final class TestControls {
   }
 
   private String send(String method, String path) {
-    try {
-      URI uri = endpoint.resolve("/_partita/test-controls" + path);
-      HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-      http.setRequestMethod(method);
-      http.setRequestProperty("X-Partita-Admin", "true");
-      // A pooled connection would be stale in the next test.
-      http.setRequestProperty("Connection", "close");
-      http.setReadTimeout(TIMEOUT_MILLIS);
-      boolean isRefused = http.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
-      try (InputStream body = isRefused ? http.getErrorStream() : http.getInputStream()) {
-        String text = body == null ? "" : new String(body.readAllBytes(), UTF_8);
-        if (isRefused) {
-          throw new IllegalArgumentException("Partita refused the test control: " + text);
-        }
-        return text;
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("failed to reach Partita at " + endpoint, e);
-    }
+    String selector =
+        account == null ? "" : (path.contains("?") ? "&" : "?") + "account=" + account;
+    return AdminApi.send(endpoint, method, "test-controls" + path + selector, "the test control");
   }
 }

@@ -1,0 +1,4 @@
+import { shareServer } from "partita";
+import { init } from "../orders.js";
+
+export default () => shareServer({ init });
