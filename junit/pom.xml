@@ -9,6 +9,10 @@
   </parent>
   <artifactId>partita-junit</artifactId>
   <description>A JUnit extension that runs Partita in a child process.</description>
+  <name>partita-junit</name>
+  <url>${central.url}</url>
+  <scm><url>${central.url}</url><connection>scm:git:${central.url}.git</connection></scm>
+  <developers><developer><name>The Partita authors</name><url>${central.url}</url></developer></developers>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -52,4 +56,50 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- What Maven Central requires. -Dcentral.url=... names the project's public repository. -->
+    <profile>
+      <id>central</id>
+      <activation><property><name>central.url</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <flattenedPomFilename>central.pom</flattenedPomFilename>
+              <pomElements><profiles>remove</profiles></pomElements>
+            </configuration>
+            <executions><execution><phase>package</phase><goals><goal>flatten</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration><doclint>all,-missing</doclint></configuration>
+            <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions><execution><goals><goal>sign</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.sonatype.central</groupId>
+            <artifactId>central-publishing-maven-plugin</artifactId>
+            <version>0.12.0</version>
+            <extensions>true</extensions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
