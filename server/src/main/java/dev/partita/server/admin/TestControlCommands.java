@@ -36,6 +36,8 @@ final class TestControlCommands {
   private static final String LIKE_AWS = "LikeAws";
   private static final String WRITE_CAP = "WritesPerSecond";
   private static final String HELD_MOVES = "MovesHeldAt";
+  private static final long ENABLING_POLL_MILLIS = 10;
+  private static final int ENABLING_POLLS_MAX = 6_000;
   private static final int CONFLICT = 409;
   private static final int UNAVAILABLE = 503;
   private static final int COUNT_MAX = 1_000_000;
@@ -254,15 +256,27 @@ final class TestControlCommands {
   }
 
   private void expireNow(AdminParameters parameters, AdminReply reply) throws AdminException {
-    TableDescriptor table = table(parameters);
-    TimeToLive timeToLive = table.derived().timeToLive();
-    if (timeToLive == null || timeToLive.status() != TimeToLiveStatus.ENABLED) {
-      throw new AdminException(CONFLICT, "time to live is not enabled on " + table.name());
+    expireWhenEnabled(table(parameters), ENABLING_POLLS_MAX, reply);
+  }
+
+  /** UpdateTimeToLive responds before it has marked the existing items. */
+  private void expireWhenEnabled(TableDescriptor known, int pollsLeft, AdminReply reply) {
+    TableDescriptor table = parts.catalog().find(known.tableId());
+    TimeToLive timeToLive = table == null ? null : table.derived().timeToLive();
+    TimeToLiveStatus status = timeToLive == null ? null : timeToLive.status();
+    if (status == TimeToLiveStatus.ENABLING && pollsLeft > 0) {
+      parts
+          .scheduler()
+          .schedule(() -> expireWhenEnabled(known, pollsLeft - 1, reply), ENABLING_POLL_MILLIS);
+    } else if (table == null || status != TimeToLiveStatus.ENABLED) {
+      String yet = status == TimeToLiveStatus.ENABLING ? " yet" : "";
+      reply.failed(CONFLICT, "time to live is not enabled on " + known.name() + yet);
+    } else {
+      if (parts.clock() instanceof ConfirmedClock clock) {
+        clock.confirm();
+      }
+      answer(reply, "DeletedItems", parts.expirySweeper().expireNow(table));
     }
-    if (parts.clock() instanceof ConfirmedClock clock) {
-      clock.confirm();
-    }
-    answer(reply, "DeletedItems", parts.expirySweeper().expireNow(table));
   }
 
   private void rollShards(AdminParameters parameters, AdminReply reply) throws AdminException {

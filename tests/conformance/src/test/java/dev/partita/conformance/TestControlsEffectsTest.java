@@ -172,6 +172,19 @@ class TestControlsEffectsTest extends TestControlsFixture {
   }
 
   @Test
+  void expireNowWaitsWhileTimeToLiveIsBeingEnabled() {
+    String table = Tables.withPartitionKey(client);
+    client.putItem(r -> r.tableName(table).item(item("p", string("a"), "e", number(1L << 40))));
+    long past = Instant.now().getEpochSecond() - 3_600;
+    client.putItem(r -> r.tableName(table).item(item("p", string("b"), "e", number(past))));
+    client.updateTimeToLive(
+        r -> r.tableName(table).timeToLiveSpecification(t -> t.enabled(true).attributeName("e")));
+    admin.control("expire-now", "'TableName':'" + table + "'");
+    assertTrue(exists(table, "a"));
+    assertFalse(exists(table, "b"));
+  }
+
+  @Test
   void shardsRoll() {
     String table = indexed();
     put(table, "a", 1);
