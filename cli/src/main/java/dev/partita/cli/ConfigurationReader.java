@@ -14,7 +14,6 @@ import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.ObjectStoreWiring;
 import dev.partita.server.access.AccessSettings;
-import dev.partita.server.account.AccountConflicts;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.dax.DaxSettings;
@@ -90,12 +89,12 @@ final class ConfigurationReader {
     }
     RegionOptions.apply(values, builder);
     NodeConfiguration configuration = builder.build();
-    if (configuration.replicationGroups() > NodeConfiguration.REPLICATION_GROUPS_MAX
+    if ((configuration.replicationGroups() > NodeConfiguration.REPLICATION_GROUPS_MAX
+            || hasAccounts())
         && !configuration.errors().isEmpty()) {
       throw new ConfigurationException(configuration.errors());
     }
     errors.addAll(ObjectStoreWiring.encryptionErrors(configuration));
-    errors.addAll(AccountConflicts.of(configuration));
     if (!errors.isEmpty()) {
       throw new ConfigurationException(errors);
     }

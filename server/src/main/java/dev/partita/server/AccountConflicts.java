@@ -1,19 +1,18 @@
-package dev.partita.server.account;
+package dev.partita.server;
 
 import dev.partita.access.identity.AuthMode;
-import dev.partita.server.NodeConfiguration;
 import dev.partita.server.setting.Settings;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The settings that a server with accounts cannot honour. */
-public final class AccountConflicts {
+final class AccountConflicts {
   private static final String NO_SIGNATURES = "access keys select accounts and are not verified";
 
   private AccountConflicts() {}
 
   /** One error for each conflict; empty without {@code --accounts}. */
-  public static List<String> of(NodeConfiguration node) {
+  static List<String> of(NodeConfiguration node) {
     List<String> errors = new ArrayList<>();
     if (!node.get(Settings.ACCOUNTS)) {
       return errors;

@@ -1,6 +1,5 @@
 package dev.partita.server;
 
-import dev.partita.server.account.AccountConflicts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

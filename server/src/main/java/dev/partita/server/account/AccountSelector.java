@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes each request to an account. An access key of twelve digits selects it, and creates it if
- * necessary; the default account gets all other keys. The query parameter {@code account} names an
- * existing account instead.
+ * necessary; the default account gets all other keys. The query parameter {@code account=ID} names
+ * an existing account instead.
  *
  * @param creator runs the creation of accounts, which blocks; may reject it
  * @param admin serves {@link #PATH}
