@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.backup.pool.Pools;
 import dev.partita.server.account.AccountLimits;
 import dev.partita.storage.DiskSpace;
 import dev.partita.storage.heap.HeapVolume;
@@ -10,7 +11,13 @@ import java.nio.file.Path;
  *
  * @param space admits the writes of all accounts
  * @param reads shared by all accounts
+ * @param pools the threads of backups, shared likewise
  * @param archive the folder of its backups; created with the first
  */
 record AccountStorage(
-    HeapVolume volume, DiskSpace space, AccountLimits limits, RegionReads reads, Path archive) {}
+    HeapVolume volume,
+    DiskSpace space,
+    AccountLimits limits,
+    RegionReads reads,
+    Pools pools,
+    Path archive) {}

@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.backup.pool.SharedPools;
 import dev.partita.base.RandomSource;
 import dev.partita.base.time.ConfirmedClock;
 import dev.partita.engine.feed.TableFeed;
@@ -43,6 +44,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
   private final Supplier<InetSocketAddress> address;
   private final Sharing sharing;
   private final RegionReads reads;
+  private final SharedPools pools = new SharedPools();
   private final AtomicLong opened = new AtomicLong();
 
   AccountWiring(
@@ -94,7 +96,8 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     Path archive = directory.path().resolve("archive-" + opened.incrementAndGet());
     AutoCloseable removal = () -> Directories.deleteTree(archive);
     parts.open(removal);
-    AccountStorage storage = new AccountStorage(volume, budget.space(), limits, reads, archive);
+    AccountStorage storage =
+        new AccountStorage(volume, budget.space(), limits, reads, pools, archive);
     NodeBasics basics =
         NodeBasics.ofAccount(configuration, accountId, storage, clock, RandomSource.SYSTEM);
     Region region = Region.open(parts, basics, directory, /* home= */ null, address);
@@ -126,6 +129,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
   /** Call it after all accounts are closed. */
   @Override
   public void close() {
+    pools.close();
     reads.close();
   }
 

@@ -55,6 +55,10 @@ record BackupWiring(
             new Features(
                 kinesis, new ServerDescription(configuration, shared.access(), monitoring)),
             owners);
+    AccountStorage account = basics.account();
+    if (account != null) {
+      host.useThreadsOf(account.pools());
+    }
     host.start();
     shared.backups().put(basics.identity().region(), host);
     if (basics.identity().region().equals(shared.served().getFirst())) {

@@ -97,7 +97,7 @@ final class Monitoring implements AutoCloseable {
     ClusterConfiguration cluster = basics.configuration().cluster();
     String node = cluster == null ? "" : cluster.node().text();
     Clock clock = basics.capacities().clock();
-    InternalTable records = new InternalTable(engine, catalog, controlPlane);
+    InternalTable records = new InternalTable(basics.explaining(engine), catalog, controlPlane);
     MetricHistory history = new MetricHistory(records, node, basics.clock().wallMillis());
     MetricRecorder recorder =
         new MetricRecorder(

@@ -10,7 +10,9 @@ import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.metering.SplitHistory;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.testcontrol.TestControls;
+import dev.partita.model.api.Database;
 import dev.partita.replication.FatalErrorHandler;
+import dev.partita.server.account.FullMemoryErrors;
 import dev.partita.server.setting.Settings;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +93,11 @@ record NodeBasics(
             ? new TestControls(clock, scheduler, configuration.likeAws())
             : null,
         account);
+  }
+
+  /** {@code database}, with errors that name the data limit of accounts instead of a full disk. */
+  Database explaining(Database database) {
+    return account == null ? database : new FullMemoryErrors(database, account.limits());
   }
 
   /** The clock of a node on a machine with the clock {@code machine}. */

@@ -158,7 +158,8 @@ record Region(
 
   /** The system table, with strongly consistent reads. */
   SystemTable records() {
-    return new SystemTable(engine, catalog(), controlPlane, /* consistent= */ true);
+    return new SystemTable(
+        basics.explaining(engine), catalog(), controlPlane, /* consistent= */ true);
   }
 
   /** The number of items in the replicas on this node. */

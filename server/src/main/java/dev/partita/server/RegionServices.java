@@ -17,7 +17,6 @@ import dev.partita.monitoring.wire.ServiceHandler;
 import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireHandler;
 import dev.partita.server.access.AccessControl;
-import dev.partita.server.account.FullMemoryErrors;
 import dev.partita.server.dax.DaxNode;
 import dev.partita.server.page.PageHandler;
 import dev.partita.server.region.ForeignArns;
@@ -68,7 +67,7 @@ final class RegionServices {
             backups.operations(
                 Stream.concat(engine.operations().stream(), monitoring.operations().stream())));
     AccountStorage account = basics.account();
-    Database guarded = account == null ? access.guard(engine) : guard(region, access, account);
+    Database guarded = account == null ? access.guard(engine) : guardAccount(region, access);
     Database database = link == null ? guarded : link.catchingUp(guarded, catalog);
     Database checked =
         global == null
@@ -108,9 +107,9 @@ final class RegionServices {
             otherServices(monitoring, access, points, dax));
   }
 
-  private static Database guard(Region region, TableAccess access, AccountStorage account) {
+  private static Database guardAccount(Region region, TableAccess access) {
     return ForeignArns.ofAccount(
-        access.guard(new FullMemoryErrors(region.engine(), account.limits())),
+        access.guard(region.basics().explaining(region.engine())),
         region.basics().identity().accountId());
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ public final class DiskSpace {
   private final FreeSpaceProbe probe;
   private final long watermarkBytes;
   private final Clock clock;
+  private final @Nullable Runnable onLow;
   private long freeBytesAtProbe;
   private long bytesSinceProbe;
   private long probedAtNanos;
@@ -47,6 +49,13 @@ public final class DiskSpace {
    * @param watermarkBytes writes are refused when fewer bytes than this are free
    */
   public DiskSpace(FreeSpaceProbe probe, long watermarkBytes, Clock clock) {
+    this(probe, watermarkBytes, clock, /* onLow= */ null);
+  }
+
+  /** The same; {@code onLow} replaces the log lines, and runs whenever refusals begin. */
+  public DiskSpace(
+      FreeSpaceProbe probe, long watermarkBytes, Clock clock, @Nullable Runnable onLow) {
+    this.onLow = onLow;
     this.probe = probe;
     this.watermarkBytes = watermarkBytes;
     this.clock = clock;
@@ -148,7 +157,11 @@ public final class DiskSpace {
 
   private boolean isLowWith(long remaining) {
     boolean nowLow = remaining < watermarkBytes + (low ? watermarkBytes / 8 : 0);
-    if (nowLow != low) {
+    if (onLow != null) {
+      if (nowLow && !low) {
+        onLow.run();
+      }
+    } else if (nowLow != low) {
       LOGGER.warn(
           nowLow
               ? "free space of {} bytes is at the watermark of {}: writes are refused, reads"
@@ -156,8 +169,8 @@ public final class DiskSpace {
               : "free space of {} bytes is above the watermark of {}: writes are accepted again",
           freeBytesAtProbe - bytesSinceProbe,
           watermarkBytes);
-      low = nowLow;
     }
+    low = nowLow;
     return nowLow;
   }
 

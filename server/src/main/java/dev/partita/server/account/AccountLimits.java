@@ -9,8 +9,11 @@ import dev.partita.replication.AppendOutcome;
  * @param dataBytesMax the heap for stored data
  */
 public record AccountLimits(int accountsMax, long dataBytesMax) {
-  /** Mostly the stacks of an account's threads. */
-  private static final long MEMORY_BYTES_PER_ACCOUNT = 2L << 20;
+  /** The process itself, and the data of the smallest one. */
+  private static final long FIXED_BYTES = 192L << 20;
+
+  /** The stacks of an account's threads, and the objects of its services. */
+  private static final long BYTES_PER_ACCOUNT = 1L << 20;
 
   private static final int ACCOUNTS_MAX = 1_000;
   private static final int HEAP_SHARE = 4;
@@ -18,7 +21,7 @@ public record AccountLimits(int accountsMax, long dataBytesMax) {
   /** The limits of a process with this much memory, of which {@code heapBytes} are heap. */
   public static AccountLimits of(long memoryBytes, long heapBytes) {
     return new AccountLimits(
-        Math.clamp(memoryBytes / MEMORY_BYTES_PER_ACCOUNT, 1, ACCOUNTS_MAX),
+        Math.clamp((memoryBytes - FIXED_BYTES) / BYTES_PER_ACCOUNT, 1, ACCOUNTS_MAX),
         heapBytes / HEAP_SHARE);
   }
 

@@ -9,6 +9,7 @@ import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.BackupCalls;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.Scheduler;
 import dev.partita.base.retry.Backoff;
@@ -43,6 +44,7 @@ public final class BackupHost implements AutoCloseable {
   private final BackupCalls calls;
   private final TaskGroup starter;
   private volatile @Nullable BackupService service;
+  private volatile Pools pools = Pools.OWN;
   private boolean closed;
 
   /** What runs on top of the service. */
@@ -107,6 +109,11 @@ public final class BackupHost implements AutoCloseable {
                 .withBackoff(new Backoff(PROBE_MILLIS, PROBE_MILLIS)),
             engine.catalog().taskOwner(),
             (_, context) -> () -> probe(context));
+  }
+
+  /** Runs backups and jobs on threads from {@code others}. Call it before {@link #start}. */
+  public void useThreadsOf(Pools others) {
+    pools = others;
   }
 
   /** Resumes stored work whenever this node leads the metadata group. */
@@ -184,7 +191,8 @@ public final class BackupHost implements AutoCloseable {
               new ArchiveEncryption(engine, stores.get(), encryption),
               extensions,
               owners,
-              calls);
+              calls,
+              pools);
       present.start();
       service = present;
     }

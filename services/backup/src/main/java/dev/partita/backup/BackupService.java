@@ -11,6 +11,7 @@ import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.owner.BackupCalls;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.feed.Blocking;
@@ -37,6 +38,7 @@ public final class BackupService {
   static final String USED = "backups-used";
 
   private static final int REQUEST_THREADS = 8;
+  private static final int REQUEST_IDLE_SECONDS_MAX = 1;
   private static final int REQUESTS_MAX = 1_000;
   private static final long HANDOVER_MILLIS_MAX = 30_000;
   private static final long HANDOVER_POLL_MILLIS = 2;
@@ -62,7 +64,7 @@ public final class BackupService {
       new ThreadPoolExecutor(
           REQUEST_THREADS,
           REQUEST_THREADS,
-          0,
+          REQUEST_IDLE_SECONDS_MAX,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(REQUESTS_MAX),
           Thread.ofPlatform().daemon().name("backup-request-", 0).factory());
@@ -73,7 +75,9 @@ public final class BackupService {
       ArchiveEncryption stores,
       BackupHost.Extensions extensions,
       TableOwners owners,
-      BackupCalls calls) {
+      BackupCalls calls,
+      Pools pools) {
+    requests.allowCoreThreadTimeOut(true);
     this.owners = owners;
     this.calls = calls;
     this.engine = engine;
@@ -86,7 +90,7 @@ public final class BackupService {
         new TaskRunner<>(
             TaskSettings.of("backup", supervisor).interrupting(),
             engine.catalog().taskOwner(),
-            (leadership, _) -> new LeaderWork(this, extensions, leadership, owners, calls));
+            (leadership, _) -> new LeaderWork(this, extensions, leadership, owners, calls, pools));
     this.owned = new OwnerWork(this, extensions, owners, calls);
   }
 

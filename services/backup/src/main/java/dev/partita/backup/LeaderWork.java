@@ -6,6 +6,7 @@ import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.pool.Pools;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
@@ -37,7 +38,8 @@ final class LeaderWork implements Task {
       BackupHost.Extensions extensions,
       MetadataLeadership leadership,
       TableOwners owners,
-      OwnerServices calls) {
+      OwnerServices calls,
+      Pools pools) {
     int threads = threads();
     this.owners = owners;
     this.service = service;
@@ -49,7 +51,8 @@ final class LeaderWork implements Task {
             leadership,
             threads,
             service.failedJobs()::increment,
-            owners.isCluster() ? dispatcher(owners, calls) : null);
+            owners.isCluster() ? dispatcher(owners, calls) : null,
+            pools);
     this.archiver =
         new Archiver(
             service.engine(),
@@ -60,8 +63,9 @@ final class LeaderWork implements Task {
             service.gaps()::increment,
             new DatabaseRecorder(
                 service.engine(), leadership, service.databases(), extensions.database()),
-            new Archiver.Owners(owners, calls));
-    this.subscribers = new Workers("subscriber", threads, leadership);
+            new Archiver.Owners(owners, calls),
+            pools);
+    this.subscribers = new Workers("subscriber", threads, leadership, pools);
   }
 
   static int threads() {

@@ -6,6 +6,8 @@ import dev.partita.storage.WriteSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Limits the heap that volumes use together; shared data counts once. Thread-safe.
@@ -14,6 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * estimate, and a census of all trees corrects it near the limit.
  */
 public final class HeapBudget {
+  private static final Logger LOGGER = LoggerFactory.getLogger(HeapBudget.class);
+  private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
+
   /** The entry of an operation, and the copy of its path in a large tree. */
   private static final int OPERATION_BYTES = Tree.ENTRY_BYTES + 24 * Tree.NODE_BYTES;
 
@@ -34,6 +39,7 @@ public final class HeapBudget {
   private volatile boolean isInvalid = true;
   private long countedBytes;
   private long nextCensusNanos;
+  private long nextWarningNanos;
   private int census;
 
   /** Writes are refused from {@code bytesMax} on. */
@@ -41,8 +47,20 @@ public final class HeapBudget {
     this.bytesMax = bytesMax;
     this.clock = clock;
     this.nextCensusNanos = clock.monotonicNanos();
+    this.nextWarningNanos = nextCensusNanos;
     long reserve = bytesMax / RESERVE_SHARE;
-    this.space = new DiskSpace(() -> bytesMax + reserve - estimate(), reserve, clock);
+    this.space = new DiskSpace(() -> bytesMax + reserve - estimate(), reserve, clock, this::warn);
+  }
+
+  /** Large writes near the limit are refused and admitted in turns, so this logs rarely. */
+  private synchronized void warn() {
+    long now = clock.monotonicNanos();
+    if (now - nextWarningNanos >= 0) {
+      nextWarningNanos = now + WARNING_INTERVAL_NANOS;
+      LOGGER.warn(
+          "Writes are refused: the accounts have reached their limit of {} MiB of data",
+          bytesMax >> 20);
+    }
   }
 
   /** Admits the writes of logs. */

@@ -7,6 +7,7 @@ import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.LeaderServices;
+import dev.partita.backup.pool.Pools;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwnership;
@@ -55,9 +56,13 @@ public final class ArchiveWorkers implements AutoCloseable {
 
   /** Workers that start no step once {@code lifetime} is over. */
   public ArchiveWorkers(Parts parts, int threads, Ownership lifetime) {
+    this(parts, threads, lifetime, Pools.OWN);
+  }
+
+  ArchiveWorkers(Parts parts, int threads, Ownership lifetime, Pools pools) {
     this.parts = parts;
-    this.followers = new Workers("archive", threads, lifetime);
-    this.maintenance = new Workers("archive-maintenance", threads, lifetime);
+    this.followers = new Workers("archive", threads, lifetime, pools);
+    this.maintenance = new Workers("archive-maintenance", threads, lifetime, pools);
   }
 
   /** Follows the subscriptions of a table that are not followed yet. Does not block. */

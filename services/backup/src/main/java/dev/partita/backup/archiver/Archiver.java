@@ -9,6 +9,7 @@ import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.pool.Pools;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.Subscription;
@@ -86,6 +87,20 @@ public final class Archiver implements AutoCloseable {
       Runnable onGap,
       @Nullable DatabaseRecorder recorder,
       Owners owners) {
+    this(engine, leadership, archives, jobs, threads, onGap, recorder, owners, Pools.OWN);
+  }
+
+  /** The same on threads from {@code pools}. */
+  public Archiver(
+      EngineAccess engine,
+      MetadataLeadership leadership,
+      Archives archives,
+      Jobs jobs,
+      int threads,
+      Runnable onGap,
+      @Nullable DatabaseRecorder recorder,
+      Owners owners,
+      Pools pools) {
     this.recorder = recorder;
     this.engine = engine;
     this.leadership = leadership;
@@ -93,7 +108,7 @@ public final class Archiver implements AutoCloseable {
     this.owners = owners;
     this.lifecycle = new ArchiveLifecycle(engine, archives);
     this.shared = new SharedArchiveState(engine, archives, jobs, recorder);
-    this.recording = new Workers("archive-database", 1, leadership);
+    this.recording = new Workers("archive-database", 1, leadership, pools);
     this.workers =
         new ArchiveWorkers(
             new ArchiveWorkers.Parts(
@@ -105,7 +120,8 @@ public final class Archiver implements AutoCloseable {
                 onGap,
                 () -> {}),
             threads,
-            leadership);
+            leadership,
+            pools);
   }
 
   /** What the owners of tables need from this leadership. */

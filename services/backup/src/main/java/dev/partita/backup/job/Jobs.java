@@ -1,5 +1,6 @@
 package dev.partita.backup.job;
 
+import dev.partita.backup.pool.Pools;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.system.SystemTable;
 import java.io.IOException;
@@ -38,10 +39,22 @@ public final class Jobs implements AutoCloseable {
       int threads,
       Runnable onFailure,
       @Nullable Dispatcher dispatcher) {
+    this(table, leadership, threads, onFailure, dispatcher, Pools.OWN);
+  }
+
+  /** The same on threads from {@code pools}. */
+  public Jobs(
+      SystemTable table,
+      MetadataLeadership leadership,
+      int threads,
+      Runnable onFailure,
+      @Nullable Dispatcher dispatcher,
+      Pools pools) {
     this.leadership = leadership;
     this.table = table;
     this.pool =
-        new JobPool(table, new Workers("job", threads, leadership), onFailure, running::remove);
+        new JobPool(
+            table, new Workers("job", threads, leadership, pools), onFailure, running::remove);
     this.dispatching = new Workers("job-dispatch", 1, leadership);
     this.dispatcher = dispatcher;
   }

@@ -1,6 +1,6 @@
 package dev.partita.backup.job;
 
-import dev.partita.base.ThreadScheduler;
+import dev.partita.backup.pool.Pools;
 import dev.partita.engine.task.Ownership;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskGroup;
@@ -18,7 +18,7 @@ public final class Workers implements AutoCloseable {
     long run() throws IOException;
   }
 
-  private final ThreadScheduler threads;
+  private final Pools.Pool threads;
   private final TaskGroup tasks;
 
   /** A pool whose name appears in thread names and log lines. */
@@ -28,8 +28,14 @@ public final class Workers implements AutoCloseable {
 
   /** A pool that starts no step once the ownership is over. */
   public Workers(String name, int threads, Ownership ownership) {
-    this.threads = new ThreadScheduler(name, threads);
-    this.tasks = new TaskGroup(TaskSettings.of(name, this.threads).interrupting(), ownership);
+    this(name, threads, ownership, Pools.OWN);
+  }
+
+  /** The same on threads from {@code pools}. */
+  public Workers(String name, int threads, Ownership ownership, Pools pools) {
+    this.threads = pools.open(name, threads);
+    this.tasks =
+        new TaskGroup(TaskSettings.of(name, this.threads.scheduler()).interrupting(), ownership);
   }
 
   /** Starts a task unless one with this key exists. */
@@ -69,6 +75,6 @@ public final class Workers implements AutoCloseable {
   @Override
   public void close() {
     tasks.close();
-    threads.close();
+    threads.close().run();
   }
 }

@@ -17,8 +17,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -265,13 +267,42 @@ class AccountsTest {
 
   @Test
   void theNumberOfAccountsIsLimited() {
-    List<String> forks = Stream.generate(() -> server.fork(DEFAULT)).limit(127).toList();
-    String limit = "limit of 128 accounts";
+    List<String> forks = Stream.generate(() -> server.fork(DEFAULT)).limit(63).toList();
+    String limit = "limit of 64 accounts";
     assertRefused(409, limit, server.post("any", "accounts/fork"));
     assertRefused(400, limit, server.send("123456789012", "ListTables", ""));
     server.reset(forks.getFirst());
     server.drop(forks.getLast());
     server.call("123456789012", "ListTables", "");
+  }
+
+  @Test
+  void backupsOfManyAccountsShareTheHeap() {
+    Random random = new Random(1);
+    byte[] noise = new byte[150_000];
+    for (int id = 0; id < 30; id++) {
+      random.nextBytes(noise);
+      String item = "{'id': {'S': '%s'}, 'noise': {'B': '%s'}}";
+      server.call(
+          "any",
+          "PutItem",
+          "'TableName': 'Orders', 'Item': " + item,
+          id,
+          Base64.getEncoder().encodeToString(noise));
+    }
+    List<String> forks = Stream.generate(() -> server.fork(DEFAULT)).limit(40).toList();
+    forks.stream()
+        .map(fork ->
+            server.start(fork, "CreateBackup", "'TableName': 'Orders', 'BackupName': 'all'"))
+        .toList()
+        .forEach(response -> response.join().ok());
+    for (String fork : forks) {
+      Patience.await(
+          "the backup",
+          () ->
+              texts(server.call(fork, "ListBackups", "").get("BackupSummaries"), "BackupStatus")
+                  .equals(List.of("AVAILABLE")));
+    }
   }
 
   @Test
@@ -293,6 +324,7 @@ class AccountsTest {
     }
     assertRefused(409, "MiB of data", server.post("any", "accounts/fork"));
     assertEquals(SEED, server.ids("any", ORDERS));
+    Patience.await("the warning", () -> server.process.output().toString().contains("MiB of data"));
     server.reset(greedy);
     server.put(greedy, ORDERS, "a", "x").ok();
     assertEquals(

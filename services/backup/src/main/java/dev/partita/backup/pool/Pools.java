@@ -1,0 +1,20 @@
+package dev.partita.backup.pool;
+
+import dev.partita.base.Scheduler;
+import dev.partita.base.ThreadScheduler;
+
+/** Provides threads for steps that block. */
+public interface Pools {
+  /** Gives each caller new threads. */
+  Pools OWN =
+      (name, threads) -> {
+        ThreadScheduler scheduler = new ThreadScheduler(name, threads);
+        return new Pool(scheduler, scheduler::close);
+      };
+
+  /** {@code close} drops the pending steps and waits briefly for the running ones. */
+  record Pool(Scheduler scheduler, Runnable close) {}
+
+  /** A pool whose {@code name} stands for one kind of work. */
+  Pool open(String name, int threads);
+}
