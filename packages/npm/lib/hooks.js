@@ -8,7 +8,7 @@ const { SHARED_ENDPOINT, withAccounts } = require("./shared.js");
 const HOOK_MILLIS_MAX = 1_500_000;
 
 /** @typedef {(action: () => Promise<void>, timeout: number) => void} Hook */
-/** @typedef {(action: (test: unknown) => Promise<void>, timeout: number) => void} TestHook */
+/** @typedef {(setUp: (test: unknown) => Promise<() => Promise<void>>, timeout: number) => void} TestHook `setUp` resolves to the teardown. */
 
 /**
  * @param {{ beforeEach: Hook, afterAll: Hook }} hooks
@@ -22,10 +22,10 @@ function register({ beforeEach, afterAll }, settings) {
 }
 
 /**
- * @param {{ beforeEach: TestHook, afterEach: TestHook, afterAll: Hook }} hooks
+ * @param {{ aroundEach: TestHook, afterAll: Hook }} hooks
  * @param {import("./index.js").Settings} [settings]
  */
-function registerAccounts({ beforeEach, afterEach, afterAll }, settings) {
+function registerAccounts({ aroundEach, afterAll }, settings) {
   const shared = settings === undefined ? process.env[SHARED_ENDPOINT] : undefined;
   const own = new Partita(withAccounts(settings));
   /** @type {Promise<void> | undefined} */
@@ -33,14 +33,17 @@ function registerAccounts({ beforeEach, afterEach, afterAll }, settings) {
   /** @type {Map<unknown, import("./account.js").Account>} */
   const running = new Map();
 
-  beforeEach(async (test) => {
+  aroundEach(async (test) => {
     if (!shared) await (started ??= own.restart());
-    running.set(test, await fork(shared || own.endpoint));
-  }, HOOK_MILLIS_MAX);
-  afterEach(async (test) => {
-    const account = running.get(test);
-    running.delete(test);
-    await account?.drop();
+    const account = await fork(shared || own.endpoint);
+    running.set(test, account);
+    return async () => {
+      running.delete(test);
+      await account.drop().catch((error) => {
+        // The test may have dropped it.
+        if (!String(error).includes("there is no account")) throw error;
+      });
+    };
   }, HOOK_MILLIS_MAX);
   afterAll(() => own.stop(), HOOK_MILLIS_MAX);
 

@@ -18,15 +18,14 @@ function usePartita(settings) {
  * @returns {() => import("./account.js").Account}
  */
 function useAccount(settings) {
-  // Jest would pass a `done` callback to a hook with a parameter.
-  const find = registerAccounts(
-    {
-      beforeEach: (action, timeout) => beforeEach(() => action("only"), timeout),
-      afterEach: (action, timeout) => afterEach(() => action("only"), timeout),
-      afterAll,
-    },
-    settings,
-  );
+  /** @type {import("./hooks.js").TestHook} */
+  const aroundEach = (setUp, timeout) => {
+    /** @type {(() => Promise<void>)[]} */
+    const teardowns = [];
+    beforeEach(async () => void teardowns.push(await setUp("only")), timeout);
+    afterEach(async () => teardowns.pop()?.(), timeout);
+  };
+  const find = registerAccounts({ aroundEach, afterAll }, settings);
   return () => find(undefined);
 }
 

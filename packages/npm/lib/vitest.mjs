@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeEach } from "vitest";
+import { afterAll, beforeEach } from "vitest";
 import { register, registerAccounts } from "./hooks.js";
 
 /**
@@ -21,13 +21,10 @@ export function usePartita(settings) {
  * @returns {(context?: { task: object }) => import("./account.js").Account} A concurrent test passes its context.
  */
 export function useAccount(settings) {
-  const find = registerAccounts(
-    {
-      beforeEach: (action, timeout) => beforeEach(({ task }) => action(task), timeout),
-      afterEach: (action, timeout) => afterEach(({ task }) => action(task), timeout),
-      afterAll,
-    },
-    settings,
-  );
+  // Unlike afterEach, onTestFinished runs after fixtures, and also if another hook has failed.
+  /** @type {import("./hooks.js").TestHook} */
+  const aroundEach = (setUp, timeout) =>
+    beforeEach(async ({ task, onTestFinished }) => onTestFinished(await setUp(task), timeout), timeout);
+  const find = registerAccounts({ aroundEach, afterAll }, settings);
   return (context) => find(context?.task);
 }

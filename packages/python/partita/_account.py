@@ -50,7 +50,11 @@ class Account:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.drop()
+        try:
+            self.drop()
+        except ValueError as refused:
+            if "there is no account" not in str(refused):  # The block may have dropped it.
+                raise
 
 
 def fork(endpoint: str, parameters: dict[str, str]) -> Account:

@@ -56,7 +56,11 @@ class Child:
             if endpoint:
                 self._output.clear()
                 return endpoint
-        raise StartError("Partita failed to start:\n" + "".join(self._output.copy()))
+        raise StartError("Partita failed to start:\n" + self.output())
+
+    def output(self) -> str:
+        """The last lines of the process."""
+        return "".join(self._output.copy())
 
     def stop(self) -> None:
         assert self._process.stdin

@@ -62,6 +62,9 @@ class Partita:
                 elif not (is_reused and isinstance(error, StartError)):
                     raise
 
+    def _output(self) -> str:
+        return self._child.output() if self._child else ""
+
     def stop(self) -> None:
         """Ends the process and discards the data."""
         if self._child:

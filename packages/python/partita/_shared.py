@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import secrets
+import sys
 import threading
 from collections import Counter
 from collections.abc import Iterator
@@ -47,8 +48,12 @@ class Servers:
             if len(self._servers) >= SERVERS_MAX:
                 self._servers.pop(idle).stop()
         self._servers[key] = server
-        with suppress(RuntimeError, OSError):  # It has not started yet, or has died.
+        try:
             return server.fork()
+        except RuntimeError:  # It has not started yet.
+            pass
+        except OSError:
+            print("Partita has died and is restarted. Its last output:", server._output(), sep="\n", file=sys.stderr)
         server.configure(init=settings["init"], options=[*settings["options"], "--accounts"])
         server.restart()
         return server.fork()

@@ -42,6 +42,7 @@ def test_forks_and_resets(partita_account):
         assert keys(connect(fork)) == ["a", "seed"]
     with pytest.raises(ValueError, match="there is no account"):
         fork.controls.reset()
+    partita_account.drop()  # The fixture tolerates it.
 
 
 @pytest.mark.partita(options=["--dax"])

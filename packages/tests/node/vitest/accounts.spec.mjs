@@ -1,5 +1,5 @@
 import { useAccount } from "partita/vitest";
-import { describe, test } from "vitest";
+import { afterEach, describe, test } from "vitest";
 import { keys, put, until } from "../orders.js";
 
 const timeout = 300_000;
@@ -36,4 +36,14 @@ describe("settings", () => {
   test("start another server", { timeout }, async ({ expect }) => {
     await expect(keys(account())).rejects.toThrow("ResourceNotFoundException");
   });
+});
+
+describe("teardown", () => {
+  const account = useAccount();
+  afterEach(({ task }) => {
+    if (task.fails) throw new Error("planted");
+  });
+
+  test.fails("a hook of the user fails", () => {});
+  test("the next test has its account, and may drop it", { timeout }, () => account().drop());
 });

@@ -44,6 +44,11 @@ final class AccountServers {
             try {
               String path = "accounts/drop?Account=" + partita.accessKeyId();
               AdminApi.send(partita.endpoint(), "POST", path, "to drop the account");
+            } catch (IllegalArgumentException refused) {
+              // The test may have dropped it.
+              if (!String.valueOf(refused.getMessage()).contains("there is no account")) {
+                throw refused;
+              }
             } finally {
               release(server);
             }
@@ -91,7 +96,9 @@ final class AccountServers {
         try {
           return fork(running);
         } catch (UncheckedIOException e) {
-          endpoint = null; // The process has died.
+          System.err.println(
+              "Partita has died and is restarted. Its last output:\n" + child.output());
+          endpoint = null;
         }
       }
       running = child.restart(options);

@@ -56,6 +56,12 @@ final class ChildServer {
     }
   }
 
+  /** The last lines of the process; empty if there is none. */
+  synchronized String output() {
+    Child current = child;
+    return current == null ? "" : current.output();
+  }
+
   /** Ends the process without waiting for it. */
   synchronized void stop() {
     Child current = child;
