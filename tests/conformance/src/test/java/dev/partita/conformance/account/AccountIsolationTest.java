@@ -19,10 +19,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random operations in several accounts that use the same names, against a model of each. */
+@Tag("slow")
 class AccountIsolationTest {
   private static final int STEPS = Integer.getInteger("partita.steps", 250);
   private static final int ACCOUNTS_MAX = 5;
