@@ -14,7 +14,8 @@ from ._account import Account
 from ._server import Partita
 from ._shared import Broker, BrokerClient, Servers
 
-_BROKER: pytest.StashKey[Broker] = pytest.StashKey()
+# Not in the stash, which pytest 6 lacks; the plugin loads in every run.
+_BROKERS: dict[pytest.Config, Broker] = {}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -38,10 +39,9 @@ def _partita_process() -> Iterator[Partita]:
 def pytest_configure_node(node: Any) -> None:
     """Lets the local workers of pytest-xdist share the controller's servers."""
     if node.gateway.spec.popen:
-        stash = node.config.stash
-        if _BROKER not in stash:
-            stash[_BROKER] = Broker(_own_servers(node.config))
-        node.workerinput["partita"] = stash[_BROKER].address
+        if node.config not in _BROKERS:
+            _BROKERS[node.config] = Broker(_own_servers(node.config))
+        node.workerinput["partita"] = _BROKERS[node.config].address
 
 
 def _own_servers(config: pytest.Config) -> Servers:
