@@ -8,6 +8,7 @@ import dev.partita.bench.harness.ReportTables;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,12 +49,12 @@ public final class AccountRatesCommand extends BenchSubcommand {
       throw new IllegalArgumentException(
           "--rounds, --accounts and --forks must be positive, and --warm-up not negative");
     }
-    return this::measure;
+    return () -> measure(System.err);
   }
 
-  private Result measure() throws IOException, InterruptedException {
+  private Result measure(PrintStream progress) throws IOException, InterruptedException {
     String launcher = surroundings.program();
-    try (ChildProcesses processes = new ChildProcesses(Path.of(""), Clock.SYSTEM, System.err)) {
+    try (ChildProcesses processes = new ChildProcesses(Path.of(""), Clock.SYSTEM, progress)) {
       List<Map<String, Object>> times =
           new ForkTimes(launcher, processes.directory(), Clock.SYSTEM).run(warmUpRounds, rounds);
       List<Map<String, Object>> footprint =

@@ -26,11 +26,6 @@ import java.util.function.Function;
  * and archives. They are removed with everything else that belongs to the source, and set anew.
  */
 public final class Inheritance {
-  private static final String ENABLE_RECOVERY =
-      """
-      {"TableName": "%s", "PointInTimeRecoverySpecification":
-        {"PointInTimeRecoveryEnabled": true, "RecoveryPeriodInDays": %s}}\
-      """;
 
   private final Map<String, Integer> recoveryDays = new LinkedHashMap<>();
   private final List<Definition> scaling = new ArrayList<>();
@@ -83,7 +78,10 @@ public final class Inheritance {
   public void apply(WireHandler api, Definitions definitions) throws IOException {
     for (Map.Entry<String, Integer> table : recoveryDays.entrySet()) {
       byte[] body =
-          ENABLE_RECOVERY
+          """
+          {"TableName": "%s", "PointInTimeRecoverySpecification":
+            {"PointInTimeRecoveryEnabled": true, "RecoveryPeriodInDays": %s}}\
+          """
               .formatted(table.getKey(), table.getValue())
               .getBytes(StandardCharsets.UTF_8);
       CompletableFuture<WireResponse> pending = new CompletableFuture<>();

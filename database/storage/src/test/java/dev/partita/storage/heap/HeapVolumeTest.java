@@ -71,7 +71,7 @@ class HeapVolumeTest {
   }
 
   private static long size(Map.Entry<byte[], byte[]> entry) {
-    return entry.getKey().length + entry.getValue().length;
+    return (long) entry.getKey().length + entry.getValue().length;
   }
 
   /** Few distinct keys, with prefixes of each other and bytes on both sides of the sign. */
@@ -115,7 +115,7 @@ class HeapVolumeTest {
     NavigableMap<byte[], byte[]> range =
         new TreeMap<>(
             isBounded ? model.subMap(start, true, end, false) : model.tailMap(start, true));
-    Direction direction = Direction.values()[random.nextInt(2)];
+    Direction direction = random.nextBoolean() ? Direction.FORWARD : Direction.BACKWARD;
     range = direction == Direction.FORWARD ? range : range.descendingMap();
     try (Cursor cursor = reader.cursor(ITEMS, start, isBounded ? end : new byte[0], direction)) {
       if (random.nextBoolean()) {
@@ -206,7 +206,7 @@ class HeapVolumeTest {
       assertTrue(key < 2 * BYTES_MAX / value.length);
       put(volume.store(1), key, value);
     }
-    assertEquals(BYTES_MAX, budget.usedBytes(), BYTES_MAX / 16.0);
+    assertEquals(BYTES_MAX, (double) budget.usedBytes(), BYTES_MAX / 16.0);
     assertTrue(budget.space().admitUrgent(value.length));
     volume.close();
     assertTrue(budget.space().admit(value.length));

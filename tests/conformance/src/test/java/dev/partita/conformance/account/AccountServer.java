@@ -73,6 +73,7 @@ final class AccountServer implements AutoCloseable {
     return start(key, operation, members).join();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
   JsonTree call(String key, String operation, String members, Object... arguments) {
     return send(key, operation, String.format(members, arguments)).ok();
   }

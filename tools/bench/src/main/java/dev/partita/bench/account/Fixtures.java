@@ -12,12 +12,6 @@ final class Fixtures {
   static final String FIRST_TABLE = "table0";
 
   private static final int RANDOM_BYTES = 141;
-  private static final String SCHEMA =
-      """
-      {"TableName": "%s", "BillingMode": "PAY_PER_REQUEST",
-       "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],
-       "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}]}\
-      """;
 
   private Fixtures() {}
 
@@ -28,7 +22,14 @@ final class Fixtures {
     byte[] value = new byte[RANDOM_BYTES];
     for (int table = 0; table < tables; table++) {
       String name = "table" + table;
-      Files.writeString(directory.resolve(name + ".schema.json"), SCHEMA.formatted(name));
+      Files.writeString(
+          directory.resolve(name + ".schema.json"),
+          """
+          {"TableName": "%s", "BillingMode": "PAY_PER_REQUEST",
+           "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],
+           "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}]}\
+          """
+              .formatted(name));
       try (Writer lines = Files.newBufferedWriter(directory.resolve(name + ".jsonl"))) {
         for (int item = table; item < items; item += tables) {
           random.nextBytes(value);
