@@ -231,10 +231,9 @@ public final class ReplicaReads {
 
   ChangesPart changes(PartitionId partition, long firstSequence, int recordsMax, long bytesMax) {
     PartitionFigures before = presentFigures(partition);
+    // Also beyond the last sequence: the store shows a write before the figures do.
     List<LoggedChange> changes =
-        firstSequence > before.counters().lastSequence()
-            ? List.of()
-            : LoggedChange.read(store, partition, firstSequence, recordsMax, bytesMax);
+        LoggedChange.read(store, partition, firstSequence, recordsMax, bytesMax);
     return new ChangesPart(before, changes, presentFigures(partition));
   }
 

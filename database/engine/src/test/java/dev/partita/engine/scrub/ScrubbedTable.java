@@ -95,6 +95,7 @@ final class ScrubbedTable {
       IntStream.range(0, GROUPS).mapToObj(_ -> new MemoryStore()).toList();
   private final IndexPropagation propagation =
       new IndexPropagation(scheduler, Clock.SYSTEM, _ -> delayMillis, /* holdsAnswers= */ false);
+  final List<MemoryLog> logs = stores.stream().map(MemoryLog::new).toList();
   final Groups groups = new Groups(IntStream.range(0, GROUPS).mapToObj(this::open).toList());
   final TableCatalog catalog =
       new TableCatalog(
@@ -108,12 +109,7 @@ final class ScrubbedTable {
 
   private ReplicationGroup open(int index) {
     return TestParts.group(
-        index + 1,
-        new MemoryLog(stores.get(index)),
-        Clock.SYSTEM,
-        Runnable::run,
-        GroupLimits.DEFAULT,
-        propagation);
+        index + 1, logs.get(index), Clock.SYSTEM, Runnable::run, GroupLimits.DEFAULT, propagation);
   }
 
   /** Puts the table into this state. */

@@ -9,6 +9,7 @@ import dev.partita.model.AttributeValue;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TimeToLiveStatus;
 import dev.partita.storage.ColumnFamily;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,20 @@ class ScrubbingUnderwayTest extends ScrubberFixture {
     table.delay(0);
     table.scheduler.run(1_000);
     assertTrue(check().isClean());
+  }
+
+  @Test
+  void aStoredWriteThatItsWriterHasNotSeenYetIsNoDifference() {
+    table.hold();
+    List<ScrubReport> reports = new ArrayList<>();
+    table.logs.forEach(log ->
+        log.whenApplied(() -> {
+          log.whenApplied(() -> {});
+          reports.add(check("byY"));
+        }));
+    table.put(with(ONE, "y", new AttributeValue.StringValue("other")));
+    assertEquals(1, reports.size());
+    assertEquals(0, reports.getFirst().differenceCount(), reports.toString());
   }
 
   @Test
