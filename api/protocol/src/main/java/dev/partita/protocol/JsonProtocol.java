@@ -76,7 +76,7 @@ public final class JsonProtocol implements WireHandler {
 
   /** The response for an error that was found before the request could be read. */
   public WireResponse error(ApiError error) {
-    return encoded(error, JSON_1_0);
+    return response(error);
   }
 
   /** Like {@link #error}, for a caller without a database. */

@@ -2,12 +2,14 @@ package dev.partita.cli.transfer;
 
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
+import dev.partita.base.file.DurableFile;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.transfer.items.ItemWriter;
 import dev.partita.cli.transfer.items.TargetTable;
 import dev.partita.client.ApiClient;
 import dev.partita.client.JsonTree;
+import dev.partita.client.bulk.PatientClient;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

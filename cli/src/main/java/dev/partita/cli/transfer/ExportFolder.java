@@ -1,6 +1,7 @@
 package dev.partita.cli.transfer;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.partita.base.file.DurableFile;
 import dev.partita.client.JsonTree;
 import dev.partita.itemfile.TextReader;
 import java.io.IOException;

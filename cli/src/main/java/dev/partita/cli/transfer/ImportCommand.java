@@ -10,6 +10,7 @@ import dev.partita.cli.transfer.schema.Deployment;
 import dev.partita.cli.transfer.schema.SchemaFile;
 import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiClient;
+import dev.partita.client.bulk.PatientClient;
 import dev.partita.itemfile.TextReader;
 import java.io.IOException;
 import java.io.InputStream;

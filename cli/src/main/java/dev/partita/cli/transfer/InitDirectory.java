@@ -12,6 +12,8 @@ import dev.partita.client.ApiClient;
 import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
+import dev.partita.client.bulk.PatientClient;
+import dev.partita.client.bulk.Tables;
 import dev.partita.itemfile.TextReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -246,7 +248,7 @@ public final class InitDirectory {
       TableSchema schema = pending.remove();
       String table = schema.name();
       if (!maker.exists(table)) {
-        maker.create(unfinished(schema, own));
+        new Tables(client).create(unfinished(schema, own));
       }
       JsonTree described;
       String tag;

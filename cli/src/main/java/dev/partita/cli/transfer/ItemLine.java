@@ -1,6 +1,7 @@
 package dev.partita.cli.transfer;
 
 import dev.partita.cli.transfer.items.Position;
+import dev.partita.client.bulk.ItemWrite;
 
 /**
  * An item of a file.
@@ -8,4 +9,4 @@ import dev.partita.cli.transfer.items.Position;
  * @param item in the API's JSON, without spaces
  * @param isDeleted whether it is only the key of an item to delete
  */
-record ItemLine(Position position, byte[] item, boolean isDeleted) {}
+record ItemLine(Position position, byte[] item, boolean isDeleted) implements ItemWrite {}

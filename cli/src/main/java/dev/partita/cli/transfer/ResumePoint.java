@@ -1,6 +1,7 @@
 package dev.partita.cli.transfer;
 
 import dev.partita.cli.transfer.items.Position;
+import dev.partita.client.bulk.ItemBatch;
 import java.util.Comparator;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +18,11 @@ final class ResumePoint {
     last = position;
   }
 
-  synchronized void begin(ItemBatch batch) {
+  synchronized void begin(ItemBatch<ItemLine> batch) {
     pending.add(batch.lines().getFirst().position());
   }
 
-  synchronized void end(ItemBatch batch) {
+  synchronized void end(ItemBatch<ItemLine> batch) {
     pending.remove(batch.lines().getFirst().position());
   }
 

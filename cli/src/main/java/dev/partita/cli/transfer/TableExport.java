@@ -2,6 +2,7 @@ package dev.partita.cli.transfer;
 
 import dev.partita.cli.transfer.items.ItemWriter;
 import dev.partita.client.JsonTree;
+import dev.partita.client.bulk.PatientClient;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -7,6 +7,8 @@ import dev.partita.cli.transfer.items.Position;
 import dev.partita.cli.transfer.items.TargetTable;
 import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
+import dev.partita.client.bulk.ItemBatch;
+import dev.partita.client.bulk.PatientClient;
 import dev.partita.itemfile.MalformedFileException;
 import dev.partita.itemfile.TextReader;
 import dev.partita.itemfile.UndecodableTextException;
@@ -183,7 +185,7 @@ final class TableImport {
     /** A batch waits here until another has finished, which limits the batches in memory. */
     private final Semaphore free = new Semaphore(parallel);
 
-    private ItemBatch batch = new ItemBatch();
+    private ItemBatch<ItemLine> batch = new ItemBatch<>();
     private boolean hasChanges;
     private long records;
 
@@ -266,8 +268,8 @@ final class TableImport {
     }
 
     void flush() throws InterruptedException {
-      ItemBatch full = batch;
-      batch = new ItemBatch();
+      ItemBatch<ItemLine> full = batch;
+      batch = new ItemBatch<>();
       if (full.lines().isEmpty()) {
         return;
       }
@@ -286,7 +288,7 @@ final class TableImport {
       });
     }
 
-    private void put(ItemBatch full) throws IOException, InterruptedException {
+    private void put(ItemBatch<ItemLine> full) throws IOException, InterruptedException {
       try {
         client.sendAll("BatchWriteItem", full.request(table), ItemBatch::rest);
         progress.add(full.lines());

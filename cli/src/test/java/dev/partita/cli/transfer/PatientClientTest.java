@@ -9,6 +9,8 @@ import dev.partita.client.ApiClient;
 import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
+import dev.partita.client.bulk.ItemBatch;
+import dev.partita.client.bulk.PatientClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -24,6 +24,11 @@ public final class ApiException extends IOException {
 
   /** Whether the same request may succeed later: it was throttled, or the server failed. */
   public boolean isTransient() {
+    return isThrottling() || status >= 500;
+  }
+
+  /** Whether the request was throttled. */
+  public boolean isThrottling() {
     return switch (type) {
       case "LimitExceededException",
           "ProvisionedThroughputExceededException",
@@ -31,7 +36,7 @@ public final class ApiException extends IOException {
           "ThrottlingException",
           "Throttling" ->
           true;
-      default -> status >= 500 || status == 429;
+      default -> status == 429;
     };
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.partita.json.Nulls;
 import dev.partita.json.TreeReader;
 import dev.partita.json.TreeWriter;
@@ -23,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param value a map with string keys, a list, a boolean, a string, a BigDecimal or null
  */
 public record JsonTree(@Nullable Object value) {
-  private static final JsonFactory JSON = new JsonFactory();
+  /** An attribute's name may have 64 KB, which is more than Jackson's default. */
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .streamReadConstraints(StreamReadConstraints.builder().maxNameLength(1 << 20).build())
+          .build();
 
   private static final TreeReader READER =
       new TreeReader(Nulls.KEEP) {
@@ -82,6 +87,11 @@ public record JsonTree(@Nullable Object value) {
       }
     }
     return values;
+  }
+
+  /** A parser with the limits of {@link #parse}, for documents that are not read as one tree. */
+  public static JsonParser parser(byte[] text) throws IOException {
+    return JSON.createParser(text);
   }
 
   /** Reads the value at the parser's current token. */

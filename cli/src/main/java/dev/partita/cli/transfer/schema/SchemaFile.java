@@ -66,6 +66,11 @@ public final class SchemaFile {
    */
   public record Content(List<TableSchema> tables, Set<Path> included) {}
 
+  /** Reads the member {@code Table} of DescribeTable's response. */
+  public static TableSchema ofDescription(JsonTree table) throws IOException {
+    return settings(table, new JsonTree(null));
+  }
+
   /** Whether this is the main file of a service of the Serverless Framework. */
   public static boolean isServerless(Path file) throws IOException {
     String text = TextReader.readAll(file, null, CHARS_MAX);

@@ -1,4 +1,4 @@
-package dev.partita.cli.transfer;
+package dev.partita.client.bulk;
 
 import dev.partita.client.JsonTree;
 import java.io.ByteArrayOutputStream;
@@ -7,36 +7,38 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lines that are written with one BatchWriteItem. */
-final class ItemBatch {
+public final class ItemBatch<W extends ItemWrite> {
   /** The maximum number of items in AWS's BatchWriteItem. */
   private static final int LINES_MAX = 25;
 
   /** AWS accepts 16 MB. A single line may exceed this limit. */
   private static final int BYTES_MAX = 4 << 20;
 
-  private final List<ItemLine> lines = new ArrayList<>(LINES_MAX);
+  private final List<W> lines = new ArrayList<>(LINES_MAX);
   private int bytes;
 
   /** Whether this line must go into the next batch. */
-  boolean isFullFor(ItemLine line) {
+  public boolean isFullFor(W line) {
     return lines.size() == LINES_MAX || (bytes > 0 && bytes + line.item().length > BYTES_MAX);
   }
 
-  void add(ItemLine line) {
+  /** Adds a write. */
+  public void add(W line) {
     lines.add(line);
     bytes += line.item().length;
   }
 
-  List<ItemLine> lines() {
+  /** The writes, in order. */
+  public List<W> lines() {
     return lines;
   }
 
   /** The request that writes all lines. */
-  byte[] request(String table) {
+  public byte[] request(String table) {
     ByteArrayOutputStream body = new ByteArrayOutputStream(bytes + 64 + lines.size() * 32);
     write(body, "{\"RequestItems\":{" + new JsonTree(table).json() + ":[");
     String separator = "";
-    for (ItemLine line : lines) {
+    for (W line : lines) {
       write(
           body,
           separator
@@ -50,7 +52,7 @@ final class ItemBatch {
   }
 
   /** The request for the unprocessed items in a response; empty if there are none. */
-  static byte[] rest(JsonTree answer) {
+  public static byte[] rest(JsonTree answer) {
     JsonTree left = answer.get("UnprocessedItems");
     return left.members().isEmpty()
         ? new byte[0]
@@ -58,7 +60,7 @@ final class ItemBatch {
   }
 
   /** The request of PutItem or DeleteItem for a single line. */
-  static byte[] single(String table, ItemLine line) {
+  public static byte[] single(String table, ItemWrite line) {
     ByteArrayOutputStream body = new ByteArrayOutputStream(line.item().length + 64);
     write(
         body,

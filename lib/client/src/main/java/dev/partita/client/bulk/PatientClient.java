@@ -1,4 +1,4 @@
-package dev.partita.cli.transfer;
+package dev.partita.client.bulk;
 
 import dev.partita.base.RandomSource;
 import dev.partita.client.ApiAnswer;
@@ -12,32 +12,30 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Sends requests that may be repeated. Retries for about two minutes after throttling, server
- * failures and broken connections. Thread-safe.
- */
-final class PatientClient {
-  private static final int ATTEMPTS_MAX = 20;
+/** Sends requests that may be repeated, and retries them with backoff. Thread-safe. */
+public final class PatientClient {
   private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
 
   private final ApiClient client;
   private final RandomSource random;
+  private final RetryPolicy policy;
 
-  /**
-   * Whether the server has ever responded. If not, the address is probably wrong, and retries do
-   * not help.
-   */
-  private volatile boolean wasReached;
+  /** A client with {@link LimitedRetries}. */
+  public PatientClient(ApiClient client, RandomSource random) {
+    this(client, random, new LimitedRetries());
+  }
 
-  PatientClient(ApiClient client, RandomSource random) {
+  /** A client that retries as long as the policy allows. */
+  public PatientClient(ApiClient client, RandomSource random, RetryPolicy policy) {
     this.client = client;
     this.random = random;
+    this.policy = policy;
   }
 
   /** Finds what a response has left undone, which decides about the next request. */
   @FunctionalInterface
-  interface Rest {
+  public interface Rest {
     /**
      * Examines a response.
      *
@@ -52,17 +50,22 @@ final class PatientClient {
    * @throws ApiException if the server returns an error that retries do not solve
    * @throws IOException if the server does not respond or makes no progress
    */
-  void sendAll(String operation, byte[] body, Rest rest) throws IOException, InterruptedException {
+  public void sendAll(String operation, byte[] body, Rest rest)
+      throws IOException, InterruptedException {
     Backoff backoff = new Backoff(PAUSE_FIRST, PAUSE_MAX, random);
     byte[] next = body;
     while (next.length > 0) {
-      JsonTree answer = send(operation, next, backoff);
+      JsonTree answer = JsonTree.parse(send(operation, next, backoff));
       byte[] left = rest.after(answer);
       if (left.length > 0) {
         if (left.length < next.length) {
           backoff.reset();
-        } else if (backoff.attempts() >= ATTEMPTS_MAX) {
-          throw new IOException(operation + " makes no progress: the table is throttled");
+        } else {
+          IOException stuck =
+              new IOException(operation + " makes no progress: the table is throttled");
+          if (!policy.allows(stuck, backoff.attempts())) {
+            throw stuck;
+          }
         }
         pause(backoff);
       }
@@ -71,33 +74,39 @@ final class PatientClient {
   }
 
   /** The member {@code Table} of DescribeTable's response. */
-  JsonTree describe(String table) throws IOException, InterruptedException {
+  public JsonTree describe(String table) throws IOException, InterruptedException {
     return send("DescribeTable", new JsonTree(Map.of("TableName", table))).get("Table");
   }
 
-  JsonTree send(String operation, JsonTree request) throws IOException, InterruptedException {
+  /** Sends one request and returns its response. */
+  public JsonTree send(String operation, JsonTree request)
+      throws IOException, InterruptedException {
     return send(operation, request.json().getBytes(StandardCharsets.UTF_8));
   }
 
   /** Sends one request and returns its response. */
-  JsonTree send(String operation, byte[] body) throws IOException, InterruptedException {
+  public JsonTree send(String operation, byte[] body) throws IOException, InterruptedException {
+    return JsonTree.parse(sendRaw(operation, body));
+  }
+
+  /** Sends one request and returns the unparsed body of its response. */
+  public byte[] sendRaw(String operation, byte[] body) throws IOException, InterruptedException {
     return send(operation, body, new Backoff(PAUSE_FIRST, PAUSE_MAX, random));
   }
 
-  private JsonTree send(String operation, byte[] body, Backoff backoff)
+  private byte[] send(String operation, byte[] body, Backoff backoff)
       throws IOException, InterruptedException {
     while (true) {
       try {
         ApiAnswer answer = client.send(operation, body);
-        wasReached = true;
-        return answer.orThrow();
-      } catch (ApiException refused) {
-        if (!refused.isTransient() || backoff.attempts() >= ATTEMPTS_MAX) {
-          throw refused;
+        if (!answer.ok()) {
+          throw answer.error();
         }
-      } catch (IOException broken) {
-        if (!wasReached || backoff.attempts() >= ATTEMPTS_MAX) {
-          throw broken;
+        policy.succeeded();
+        return answer.body();
+      } catch (IOException failed) {
+        if (!policy.allows(failed, backoff.attempts())) {
+          throw failed;
         }
       }
       pause(backoff);

@@ -1,4 +1,4 @@
-package dev.partita.cli.transfer;
+package dev.partita.base.file;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,16 +11,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
 /** Replaces a file only when its new content is complete and on disk. */
-final class DurableFile {
+public final class DurableFile {
   private DurableFile() {}
 
   /** Writes the content of a file, and flushes any buffer of its own. */
   @FunctionalInterface
-  interface Content {
+  public interface Content {
     void writeTo(OutputStream out) throws IOException, InterruptedException;
   }
 
-  static void write(Path file, Content content) throws IOException, InterruptedException {
+  /** Writes a file. */
+  public static void write(Path file, Content content) throws IOException, InterruptedException {
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       // A pipe or a device, such as /dev/stdout, must not be replaced.
       try (OutputStream out = Files.newOutputStream(file)) {
@@ -51,7 +52,8 @@ final class DurableFile {
     }
   }
 
-  static Path directory(Path file) {
+  /** The directory that contains a file. */
+  public static Path directory(Path file) {
     return Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
   }
 }
