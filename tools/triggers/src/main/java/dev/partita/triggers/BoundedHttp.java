@@ -3,6 +3,7 @@ package dev.partita.triggers;
 import dev.partita.client.ServerTrust;
 import dev.partita.client.Unreachable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -11,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -44,11 +46,35 @@ final class BoundedHttp implements AutoCloseable {
    */
   HttpResponse<byte[]> send(HttpRequest request, Duration timeout, int answerBytesMax)
       throws IOException, InterruptedException {
-    // Not sendAsync: it needs a thread of the common pool, which other code may occupy.
-    FutureTask<HttpResponse<byte[]>> call =
-        new FutureTask<>(() ->
+    return timed(
+        request,
+        timeout,
+        () ->
             client.send(
                 request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), answerBytesMax)));
+  }
+
+  /** Like {@link #send}, but returns after the headers. The caller closes the body. */
+  HttpResponse<InputStream> open(HttpRequest request, Duration timeout, int answerBytesMax)
+      throws IOException, InterruptedException {
+    return timed(
+        request,
+        timeout,
+        () ->
+            client.send(
+                request, BodyHandlers.limiting(BodyHandlers.ofInputStream(), answerBytesMax)));
+  }
+
+  /** Reads the body of an opened response. */
+  static byte[] read(HttpResponse<InputStream> response, Duration timeout)
+      throws IOException, InterruptedException {
+    return timed(response.request(), timeout, response.body()::readAllBytes);
+  }
+
+  private static <T> T timed(HttpRequest request, Duration timeout, Callable<T> step)
+      throws IOException, InterruptedException {
+    // Not sendAsync: it needs a thread of the common pool, which other code may occupy.
+    FutureTask<T> call = new FutureTask<>(step);
     Thread.ofVirtual().name("http").start(call);
     try {
       return call.get(timeout.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,5 +1,7 @@
 package dev.partita.triggers;
 
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the work of a consumer since its start. Thread-safe. */
@@ -8,8 +10,31 @@ public final class Progress {
   private final LongAdder records = new LongAdder();
   private final LongAdder retries = new LongAdder();
   private final LongAdder givenUp = new LongAdder();
+  private final Watermark watermark = new Watermark();
+  private volatile Optional<String> failure = Optional.empty();
 
   Progress() {}
+
+  Watermark watermark() {
+    return watermark;
+  }
+
+  void failing(Optional<String> cause) {
+    failure = cause;
+  }
+
+  /**
+   * The moment, as of {@link System#nanoTime}, before which all changes were delivered; empty until
+   * every shard was read. It is an estimate: on AWS, empty pages can precede unread records.
+   */
+  public OptionalLong deliveredThroughNanos() {
+    return watermark.nanos();
+  }
+
+  /** Why requests to the stream are being retried; empty if the last one succeeded. */
+  public Optional<String> streamFailure() {
+    return failure;
+  }
 
   void delivered(int count) {
     batches.increment();

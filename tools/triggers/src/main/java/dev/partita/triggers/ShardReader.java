@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,13 +24,22 @@ final class ShardReader {
   /** How often to save the position while all new records are filtered out. */
   private static final Duration UNWANTED_SAVE_INTERVAL = Duration.ofSeconds(10);
 
+  /** For a gapless consumer, how far the clocks of the server's hosts may differ. */
+  private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
+
+  /** GetRecords returns at most 1 MB, so more records probably follow a page of this size. */
+  private static final long LARGE_PAGE_BYTES = 512 << 10;
+
   private final String streamArn;
   private final String shardId;
+  private final Optional<String> firstSequenceNumber;
+  private final ShardFreshness freshness = new ShardFreshness();
   private final Parts parts;
   private final TriggerSettings.Batching batching;
   private final BatchDelivery delivery;
   private final RecordBuffer buffer;
   private final Thread thread;
+  private final @Nullable PageRoom room;
 
   private Position start;
   private Optional<String> iterator;
@@ -52,16 +63,22 @@ final class ShardReader {
    * @param client for the stream
    * @param checkpoints the stored positions
    * @param memory for records
+   * @param pageMemory limits gapless consumers instead
    * @param clock for batching windows
    * @param pause between polls
+   * @param watermark of the stream
+   * @param isGapless whether records that expire unread are an error
    */
   record Parts(
       TriggerSettings settings,
       StreamsClient client,
       Checkpoints checkpoints,
       RecordMemory memory,
+      Semaphore pageMemory,
       Clock clock,
-      Pause pause) {}
+      Pause pause,
+      Watermark watermark,
+      boolean isGapless) {}
 
   /** Creates the delivery of a shard, which must use the given pause. */
   @FunctionalInterface
@@ -94,20 +111,22 @@ final class ShardReader {
    */
   ShardReader(
       String streamArn,
-      String shardId,
+      StreamDescription.Shard shard,
       Position start,
       Optional<String> iterator,
       Parts parts,
       DeliveryFactory deliveries,
       BiConsumer<String, End> ended) {
     this.streamArn = streamArn;
-    this.shardId = shardId;
+    this.shardId = shard.id();
+    this.firstSequenceNumber = shard.firstSequenceNumber();
     this.start = start;
     this.iterator = iterator;
     this.parts = parts;
     this.batching = parts.settings().batching();
     this.delivery = deliveries.create(this::pauseDelivery);
     this.buffer = new RecordBuffer(batching.recordsMax());
+    this.room = parts.isGapless() ? new PageRoom(parts.pageMemory()) : null;
     this.thread =
         Thread.ofVirtual().name(shardId).unstarted(() -> ended.accept(shardId, readToEnd()));
   }
@@ -150,6 +169,13 @@ final class ShardReader {
       return new End.Failed(e);
     } finally {
       parts.memory().release(buffer.clear());
+      releaseRoom();
+    }
+  }
+
+  private void releaseRoom() {
+    if (room != null) {
+      room.release();
     }
   }
 
@@ -159,13 +185,19 @@ final class ShardReader {
     boolean moreAtOnce = false;
     while (!atEnd && !buffer.isFull()) {
       if (buffer.isEmpty()) {
+        releaseRoom();
         parts.memory().awaitPage();
         since = parts.clock().monotonicNanos();
-      } else if ((!moreAtOnce && windowLeft(since).isZero()) || !parts.memory().tryPage()) {
+      } else if (room != null
+          || (!moreAtOnce && windowLeft(since).isZero())
+          || !parts.memory().tryPage()) {
         return;
       }
       int limit = Math.min(buffer.room(), StreamsClient.RECORDS_MAX);
-      moreAtOnce = readPage(limit) == limit;
+      List<StreamRecord> page = readPage(limit);
+      moreAtOnce =
+          page.size() == limit
+              || page.stream().mapToLong(record -> record.json().size()).sum() >= LARGE_PAGE_BYTES;
       if (!moreAtOnce && !atEnd) {
         Duration left = buffer.isEmpty() ? Duration.ofDays(1) : windowLeft(since);
         Duration poll = parts.settings().pace().pollInterval();
@@ -180,10 +212,11 @@ final class ShardReader {
     return left.isNegative() ? Duration.ZERO : left;
   }
 
-  /** Reads a page and returns its number of records. Room for the page must have been taken. */
-  private int readPage(int limit) throws IOException, InterruptedException {
+  /** Reads a page and returns its records. Room for the page must have been taken. */
+  private List<StreamRecord> readPage(int limit) throws IOException, InterruptedException {
     List<StreamRecord> wanted = List.of();
     try {
+      long sentNanos = parts.clock().monotonicNanos();
       RecordsPage page = nextPage(limit);
       iterator = page.nextIterator();
       atEnd = iterator.isEmpty();
@@ -193,17 +226,31 @@ final class ShardReader {
         readUpTo = Optional.of(page.records().getLast().sequenceNumber());
       }
       saveUnwanted();
-      return page.records().size();
+      if (!atEnd) {
+        Instant now = Instant.ofEpochMilli(parts.clock().wallMillis());
+        freshness.read(page, sentNanos, parts.client().serverTime().orElse(now));
+        advanceWatermark();
+      }
+      return page.records();
     } finally {
       parts.memory().pageRead(wanted);
     }
   }
 
+  private void advanceWatermark() {
+    if (buffer.isEmpty()) {
+      freshness.throughNanos().ifPresent(nanos -> parts.watermark().advance(shardId, nanos));
+    }
+  }
+
   private boolean isWanted(StreamRecord record) {
+    Duration margin = parts.isGapless() ? CLOCK_SKEW_MAX : Duration.ZERO;
     boolean early =
         filtersByTime
             && start instanceof Position.Latest(Instant since)
-            && record.createdAt().isBefore(since.truncatedTo(ChronoUnit.SECONDS));
+            && record.createdAt().isBefore(since.truncatedTo(ChronoUnit.SECONDS).minus(margin));
+    // Skipping a later change of a delivered item would leave it stale.
+    filtersByTime &= early;
     return !early && batching.events().contains(record.eventName());
   }
 
@@ -221,17 +268,21 @@ final class ShardReader {
       try {
         if (iterator.isEmpty()) {
           filtersByTime |= readUpTo.isEmpty();
-          iterator = parts.client().iterator(streamArn, shardId, iteratorStart());
+          iterator = newIterator();
           if (iterator.isEmpty()) {
             return RecordsPage.END;
           }
         }
-        return parts.client().records(streamArn, iterator.get(), limit);
+        return parts.client().records(streamArn, iterator.get(), limit, room);
       } catch (StreamsException e) {
+        releaseRoom();
         iterator = Optional.empty();
         switch (e.reaction()) {
           case NEW_ITERATOR -> LOGGER.info("{}: {}", shardId, e.getMessage());
           case TRIMMED -> {
+            if (parts.isGapless()) {
+              throw new StreamGapException("records expired before they were read");
+            }
             LOGGER.warn(
                 "{}: records were trimmed before they were read: {}", shardId, e.getMessage());
             start = new Position.TrimHorizon();
@@ -246,6 +297,26 @@ final class ShardReader {
         parts.pause().pause(parts.settings().pace().pollInterval());
       }
     }
+  }
+
+  private Optional<String> newIterator() throws IOException, InterruptedException {
+    IteratorStart from = iteratorStart();
+    if (parts.isGapless()
+        && from instanceof IteratorStart.TrimHorizon
+        && firstSequenceNumber.isPresent()) {
+      // TRIM_HORIZON would skip expired records silently.
+      try {
+        return parts
+            .client()
+            .iterator(streamArn, shardId, new IteratorStart.At(firstSequenceNumber.get()));
+      } catch (StreamsException e) {
+        // A shard that was closed empty has no such record.
+        if (!e.type().equals("ValidationException")) {
+          throw e;
+        }
+      }
+    }
+    return parts.client().iterator(streamArn, shardId, from);
   }
 
   private IteratorStart iteratorStart() {
@@ -265,6 +336,7 @@ final class ShardReader {
     try {
       deliveryBegins();
       delivery.deliver(batch, done -> doneUpTo(batch, done));
+      advanceWatermark();
       deliveryEnds();
     } finally {
       parts.memory().release(batch.records());

@@ -16,9 +16,11 @@ record StreamDescription(String status, List<Shard> shards) {
    *
    * @param id unique within the stream
    * @param parentId the shard with the changes before this one's; may be trimmed already
+   * @param firstSequenceNumber of its first record, which may be trimmed or not written yet
    * @param closed whether it will get no more records
    */
-  record Shard(String id, Optional<String> parentId, boolean closed) {}
+  record Shard(
+      String id, Optional<String> parentId, Optional<String> firstSequenceNumber, boolean closed) {}
 
   /** Whether the stream will get no more shards. */
   boolean disabled() {

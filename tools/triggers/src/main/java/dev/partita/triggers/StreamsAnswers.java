@@ -3,6 +3,7 @@ package dev.partita.triggers;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -93,6 +94,8 @@ final class StreamsAnswers {
                   end -> {
                     if (end.equals("EndingSequenceNumber")) {
                       range.value = text(parser);
+                    } else if (end.equals("StartingSequenceNumber")) {
+                      range.other = text(parser);
                     } else {
                       parser.skipChildren();
                     }
@@ -105,7 +108,8 @@ final class StreamsAnswers {
     if (id == null) {
       throw new JsonParseException(parser, "a shard without ShardId");
     }
-    return new StreamDescription.Shard(id, Optional.ofNullable(ids.other), range.value != null);
+    return new StreamDescription.Shard(
+        id, Optional.ofNullable(ids.other), Optional.ofNullable(range.other), range.value != null);
   }
 
   /** The shard iterator; empty if there is nothing to read. */
@@ -171,7 +175,7 @@ final class StreamsAnswers {
   }
 
   private static void read(byte[] body, TopField field) throws IOException {
-    try (JsonParser parser = JsonFields.FACTORY.createParser(body)) {
+    try (JsonParser parser = JsonTree.parser(body)) {
       parser.nextToken();
       JsonFields.object(parser, name -> field.read(parser, name));
     }

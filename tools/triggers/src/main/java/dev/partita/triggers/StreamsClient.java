@@ -3,9 +3,11 @@ package dev.partita.triggers;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.partita.base.RandomSource;
 import dev.partita.client.Backoff;
+import dev.partita.client.Credentials;
 import dev.partita.client.RequestSigner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,15 +46,21 @@ final class StreamsClient implements AutoCloseable {
   private static final Duration BACKOFF_FIRST = Duration.ofMillis(50);
   private static final Duration BACKOFF_MAX = Duration.ofSeconds(10);
   private static final int ATTEMPTS_PER_WARNING = 10;
+  private static final int QUIET_ATTEMPTS_MAX = 4;
 
   private final URI endpoint;
   private final RequestSigner signer;
   private final RandomSource random;
   private final Pause pause;
   private final BoundedHttp http;
+  private final Progress progress;
+  private final boolean renewsKeys;
   private volatile Optional<String> lastDate = Optional.empty();
 
-  StreamsClient(TriggerSettings.Source source, RandomSource random, Pause pause) {
+  StreamsClient(
+      TriggerSettings.Source source, RandomSource random, Pause pause, Progress progress) {
+    this.progress = progress;
+    this.renewsKeys = source.credentials().flatMap(Credentials::renewal).isPresent();
     this.endpoint = source.endpoint();
     this.signer = RequestSigner.of(source.api());
     this.http = new BoundedHttp(source.trust());
@@ -67,6 +76,9 @@ final class StreamsClient implements AutoCloseable {
 
     /** After the newest record. */
     record Latest() implements IteratorStart {}
+
+    /** At this record. */
+    record At(String sequenceNumber) implements IteratorStart {}
 
     /** After this record. */
     record After(String sequenceNumber) implements IteratorStart {}
@@ -128,6 +140,10 @@ final class StreamsClient implements AutoCloseable {
             case IteratorStart.TrimHorizon _ ->
                 json.writeStringField("ShardIteratorType", "TRIM_HORIZON");
             case IteratorStart.Latest _ -> json.writeStringField("ShardIteratorType", "LATEST");
+            case IteratorStart.At(String sequenceNumber) -> {
+              json.writeStringField("ShardIteratorType", "AT_SEQUENCE_NUMBER");
+              json.writeStringField("SequenceNumber", sequenceNumber);
+            }
             case IteratorStart.After(String sequenceNumber) -> {
               json.writeStringField("ShardIteratorType", "AFTER_SEQUENCE_NUMBER");
               json.writeStringField("SequenceNumber", sequenceNumber);
@@ -138,7 +154,7 @@ final class StreamsClient implements AutoCloseable {
   }
 
   /** The next records. {@code limit} must not exceed {@link #RECORDS_MAX}. */
-  RecordsPage records(String streamArn, String iterator, int limit)
+  RecordsPage records(String streamArn, String iterator, int limit, @Nullable PageRoom room)
       throws IOException, InterruptedException {
     return call(
         STREAMS + "GetRecords",
@@ -146,7 +162,8 @@ final class StreamsClient implements AutoCloseable {
           json.writeStringField("ShardIterator", iterator);
           json.writeNumberField("Limit", limit);
         },
-        body -> StreamsAnswers.records(body, streamArn));
+        body -> StreamsAnswers.records(body, streamArn),
+        room);
   }
 
   @FunctionalInterface
@@ -161,15 +178,23 @@ final class StreamsClient implements AutoCloseable {
 
   private <T> T call(String target, Members members, Answer<T> answer)
       throws IOException, InterruptedException {
+    return call(target, members, answer, null);
+  }
+
+  private <T> T call(String target, Members members, Answer<T> answer, @Nullable PageRoom room)
+      throws IOException, InterruptedException {
     byte[] body = body(members);
     Backoff backoff = new Backoff(BACKOFF_FIRST, BACKOFF_MAX, random);
     while (true) {
       IOException failure;
       boolean unreachable = true;
       try {
-        return answer.read(send(target, body));
+        T result = answer.read(send(target, body, room));
+        progress.failing(Optional.empty());
+        return result;
       } catch (StreamsException e) {
-        if (e.reaction() != StreamsException.Reaction.RETRY) {
+        boolean mayRenew = renewsKeys && e.type().equals("ExpiredTokenException");
+        if (e.reaction() != StreamsException.Reaction.RETRY && !mayRenew) {
           throw e;
         }
         failure = e;
@@ -179,7 +204,13 @@ final class StreamsClient implements AutoCloseable {
       } catch (UncheckedIOException noKeys) {
         failure = new IOException(noKeys.getMessage(), noKeys);
       }
+      if (room != null) {
+        room.release();
+      }
       Duration delay = backoff.next();
+      if (unreachable || backoff.attempts() > QUIET_ATTEMPTS_MAX) {
+        progress.failing(Optional.of(String.valueOf(failure.getMessage())));
+      }
       // Occasional throttling is normal, an unreachable endpoint is not: warn about it at once.
       if (backoff.attempts() % ATTEMPTS_PER_WARNING == (unreachable ? 1 : 0)) {
         LOGGER.warn("{} at {} failed, retrying: {}", target, endpoint, failure.getMessage());
@@ -198,7 +229,8 @@ final class StreamsClient implements AutoCloseable {
     return bytes.toByteArray();
   }
 
-  private byte[] send(String target, byte[] body) throws IOException, InterruptedException {
+  private byte[] send(String target, byte[] body, @Nullable PageRoom room)
+      throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(endpoint.resolve("/"))
             .POST(HttpRequest.BodyPublishers.ofByteArray(body));
@@ -208,12 +240,18 @@ final class StreamsClient implements AutoCloseable {
         header.getValue().forEach(value -> request.header(name, value));
       }
     }
-    HttpResponse<byte[]> response = http.send(request.build(), TIMEOUT, ANSWER_BYTES_MAX);
-    lastDate = response.headers().firstValue("Date");
-    if (response.statusCode() != 200) {
-      throw StreamsAnswers.error(response.statusCode(), response.body());
+    HttpResponse<InputStream> response = http.open(request.build(), TIMEOUT, ANSWER_BYTES_MAX);
+    try (InputStream _ = response.body()) {
+      lastDate = response.headers().firstValue("Date");
+      if (room != null) {
+        room.take(response.headers().firstValueAsLong("Content-Length").orElse(ANSWER_BYTES_MAX));
+      }
+      byte[] answer = BoundedHttp.read(response, TIMEOUT);
+      if (response.statusCode() != 200) {
+        throw StreamsAnswers.error(response.statusCode(), answer);
+      }
+      return answer;
     }
-    return response.body();
   }
 
   @Override

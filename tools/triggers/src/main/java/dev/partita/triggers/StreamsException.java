@@ -29,6 +29,10 @@ final class StreamsException extends IOException {
     this.type = type;
   }
 
+  String type() {
+    return type;
+  }
+
   Reaction reaction() {
     return switch (type) {
       case "ExpiredIteratorException" -> Reaction.NEW_ITERATOR;

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +40,8 @@ public final class TriggerConsumer {
   private static final Logger LOGGER = LoggerFactory.getLogger(TriggerConsumer.class);
   private static final Duration CHILD_MISSING_INTERVAL = Duration.ofSeconds(1);
   private static final Duration ABANDON_MAX = Duration.ofSeconds(15);
+  private static final long MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 4;
+  private static final Semaphore GAPLESS_MEMORY = PageRoom.limit(MEMORY_BYTES);
 
   private final TriggerSettings settings;
   private final TriggerHandler handler;
@@ -56,6 +58,7 @@ public final class TriggerConsumer {
   private final Object lifecycle = new Object();
   private @Nullable Thread runner;
   private boolean stopping;
+  private boolean isGapless;
 
   /** How a consumer has ended. */
   public enum End {
@@ -70,6 +73,16 @@ public final class TriggerConsumer {
   /** Creates a consumer that uses the system's clock. */
   public TriggerConsumer(TriggerSettings settings, TriggerHandler handler) {
     this(settings, handler, Clock.SYSTEM, RandomSource.SYSTEM, Pause.REAL);
+  }
+
+  /**
+   * Creates a consumer that {@linkplain TriggerException#isGap fails} if records expire unread. A
+   * batch has the records of one page, and all such consumers of a process share one memory limit.
+   */
+  public static TriggerConsumer gapless(TriggerSettings settings, TriggerHandler handler) {
+    TriggerConsumer consumer = new TriggerConsumer(settings, handler);
+    consumer.isGapless = true;
+    return consumer;
   }
 
   TriggerConsumer(
@@ -117,7 +130,7 @@ public final class TriggerConsumer {
       }
       runner = Thread.currentThread();
     }
-    try (StreamsClient client = new StreamsClient(settings.source(), random, pause)) {
+    try (StreamsClient client = new StreamsClient(settings.source(), random, pause, progress)) {
       return consume(client);
     } catch (StreamsException e) {
       throw new TriggerException("request rejected: " + e.getMessage(), e);
@@ -153,9 +166,12 @@ public final class TriggerConsumer {
               settings,
               client,
               checkpoints,
-              new RecordMemory(Runtime.getRuntime().maxMemory() / 4),
+              new RecordMemory(isGapless ? Long.MAX_VALUE : MEMORY_BYTES),
+              GAPLESS_MEMORY,
               clock,
-              pause);
+              pause,
+              progress.watermark(),
+              isGapless);
       try {
         return readShards(streamArn, parts);
       } finally {
@@ -197,18 +213,23 @@ public final class TriggerConsumer {
     }
     LOGGER.info("reading {}", streamArn);
     while (true) {
-      startReaders(streamArn, stream, parts);
-      if (running.isEmpty() && stream.disabled() && isFinished(stream, parts.checkpoints())) {
+      ShardLineage shards = new ShardLineage(stream, parts.checkpoints());
+      if (isGapless) {
+        shards.requireNoGap();
+      }
+      forgetTrimmed(shards);
+      progress.watermark().track(shards.pending());
+      startReaders(streamArn, shards, parts);
+      if (running.isEmpty() && stream.disabled() && shards.areAllFinished()) {
         LOGGER.info("{} is disabled and was read to its end", streamArn);
         return End.STREAM_ENDED;
       }
-      awaitEnds(discoveryInterval(stream, parts.checkpoints()));
+      awaitEnds(discoveryInterval(shards));
       Optional<StreamDescription> next = describe(streamArn, parts.client());
       if (next.isEmpty()) {
-        return streamGone(streamArn, stream, parts.checkpoints());
+        return streamGone(streamArn, shards);
       }
       stream = next.get();
-      forgetTrimmed(stream, parts.checkpoints());
     }
   }
 
@@ -224,9 +245,8 @@ public final class TriggerConsumer {
     }
   }
 
-  private static End streamGone(String streamArn, StreamDescription last, Checkpoints checkpoints)
-      throws TriggerException {
-    if (!isFinished(last, checkpoints)) {
+  private static End streamGone(String streamArn, ShardLineage last) throws TriggerException {
+    if (!last.areAllFinished()) {
       throw new TriggerException(streamArn + " was deleted before all of it was delivered");
     }
     LOGGER.info("{} does not exist any more and was read to its end", streamArn);
@@ -255,17 +275,17 @@ public final class TriggerConsumer {
     parts.checkpoints().saveAll(positions);
   }
 
-  private void startReaders(String streamArn, StreamDescription stream, ShardReader.Parts parts) {
+  private void startReaders(String streamArn, ShardLineage shards, ShardReader.Parts parts) {
     Checkpoints checkpoints = parts.checkpoints();
-    Set<String> listed = ids(stream);
-    for (StreamDescription.Shard shard : stream.shards()) {
+    Set<String> listed = shards.listed();
+    for (StreamDescription.Shard shard : shards.stream().shards()) {
       String id = shard.id();
       boolean parentDone =
           shard
               .parentId()
-              .filter(parent -> listed.contains(parent) && !isFinished(parent, checkpoints))
+              .filter(parent -> listed.contains(parent) && !shards.isFinished(parent))
               .isEmpty();
-      if (running.containsKey(id) || isFinished(id, checkpoints) || !parentDone) {
+      if (running.containsKey(id) || shards.isFinished(id) || !parentDone) {
         continue;
       }
       Position start = checkpoints.position(id).orElseGet(Position.TrimHorizon::new);
@@ -273,7 +293,7 @@ public final class TriggerConsumer {
       ShardReader reader =
           new ShardReader(
               streamArn,
-              id,
+              shard,
               start,
               Optional.ofNullable(firstIterators.remove(id)),
               parts,
@@ -320,42 +340,23 @@ public final class TriggerConsumer {
    * How soon to look for new shards. A closed shard of an enabled stream has children, or will have
    * them soon.
    */
-  private Duration discoveryInterval(StreamDescription stream, Checkpoints checkpoints) {
-    Set<String> parents =
-        stream.shards().stream()
-            .flatMap(shard -> shard.parentId().stream())
-            .collect(Collectors.toSet());
-    boolean childMissing =
-        stream.shards().stream()
-            .anyMatch(
-                shard -> isFinished(shard.id(), checkpoints) && !parents.contains(shard.id()));
+  private Duration discoveryInterval(ShardLineage shards) {
+    boolean childMissing = !shards.childless().isEmpty();
     Duration usual = settings.pace().discoveryInterval();
     return childMissing && usual.compareTo(CHILD_MISSING_INTERVAL) > 0
         ? CHILD_MISSING_INTERVAL
         : usual;
   }
 
-  private void forgetTrimmed(StreamDescription stream, Checkpoints checkpoints) {
-    Set<String> known = new HashSet<>(ids(stream));
+  private void forgetTrimmed(ShardLineage shards) {
+    Set<String> known = new HashSet<>(shards.listed());
     known.addAll(running.keySet());
-    for (String id : checkpoints.shardIds()) {
-      if (!known.contains(id) && !isFinished(id, checkpoints)) {
+    for (String id : shards.checkpoints().shardIds()) {
+      if (!known.contains(id) && !shards.isFinished(id)) {
         LOGGER.warn("shard {} was trimmed before all of it was delivered", id);
       }
     }
-    checkpoints.retain(known);
-  }
-
-  private static Set<String> ids(StreamDescription stream) {
-    return stream.shards().stream().map(StreamDescription.Shard::id).collect(Collectors.toSet());
-  }
-
-  private static boolean isFinished(StreamDescription stream, Checkpoints checkpoints) {
-    return ids(stream).stream().allMatch(id -> isFinished(id, checkpoints));
-  }
-
-  private static boolean isFinished(String shardId, Checkpoints checkpoints) {
-    return checkpoints.position(shardId).orElse(null) instanceof Position.Finished;
+    shards.checkpoints().retain(known);
   }
 
   /** Waits for deliveries in progress, and cancels them after a timeout. */

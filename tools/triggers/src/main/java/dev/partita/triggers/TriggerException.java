@@ -11,4 +11,9 @@ public final class TriggerException extends Exception {
   TriggerException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  /** Whether records expired before they were read, so that no retry can deliver them. */
+  public boolean isGap() {
+    return getCause() instanceof StreamGapException;
+  }
 }

@@ -281,7 +281,8 @@ final class FakeStreams implements AutoCloseable {
     switch (request.getOrDefault("ShardIteratorType", "")) {
       case "TRIM_HORIZON" -> {}
       case "LATEST" -> after = lastSequenceNumber;
-      case "AFTER_SEQUENCE_NUMBER" -> {
+      case "AT_SEQUENCE_NUMBER", "AFTER_SEQUENCE_NUMBER" -> {
+        // AT is only used with the starting number, which no record has.
         String number = request.getOrDefault("SequenceNumber", "");
         after = Long.parseLong(number.substring(0, 18)) - 100_000_000_000_000_000L;
         if (after < shard.trimmedUpTo) {

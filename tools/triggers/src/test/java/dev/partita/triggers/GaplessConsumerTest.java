@@ -1,0 +1,167 @@
+package dev.partita.triggers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.triggers.TriggerSettings.Start;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class GaplessConsumerTest extends TriggerConsumerFixture {
+  private final List<String> delivered = new CopyOnWriteArrayList<>();
+
+  @BeforeEach
+  void recordPositions() throws Exception {
+    streams.shard("a", null);
+    catchUp();
+  }
+
+  private RunningConsumer start() {
+    return RunningConsumer.start(
+        TriggerConsumer.gapless(
+            settings(Start.LATEST),
+            batch -> {
+              batch.records().forEach(record -> delivered.add(record.sequenceNumber()));
+              return new DeliveryOutcome.Delivered();
+            }));
+  }
+
+  private static void await(BooleanSupplier condition) throws InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!condition.getAsBoolean()) {
+      assertTrue(System.nanoTime() < deadline, "timed out");
+      Thread.sleep(5);
+    }
+  }
+
+  private static boolean isPast(RunningConsumer consumer, long nanos) {
+    return consumer.progress().deliveredThroughNanos().orElse(nanos - 1) >= nanos;
+  }
+
+  private void catchUp() throws InterruptedException {
+    long now = System.nanoTime();
+    try (RunningConsumer consumer = start()) {
+      await(() -> isPast(consumer, now));
+    }
+  }
+
+  private void assertGap() {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      try (RunningConsumer consumer = start()) {
+        TriggerException failure = assertThrows(TriggerException.class, consumer::end);
+        assertTrue(failure.isGap(), failure.getMessage());
+      }
+    }
+  }
+
+  @Test
+  void recordsTrimmedBeforeTheFirstDeliveryAreAGap() {
+    fill("a", 2);
+    streams.trim("a");
+    assertGap();
+  }
+
+  @Test
+  void recordsTrimmedAfterACheckpointAreAGap() throws Exception {
+    fill("a", 2);
+    catchUp();
+    fill("a", 1);
+    streams.trim("a");
+    assertGap();
+  }
+
+  @Test
+  void anUnfinishedShardThatExpiresIsAGap() {
+    streams.split("a", "b");
+    streams.removeShard("a");
+    assertGap();
+  }
+
+  @Test
+  void anUnseenGenerationThatExpiresIsAGap() throws Exception {
+    streams.closeShard("a");
+    try (RunningConsumer _ = start()) {
+      await(() -> checkpoint().toFile().exists() && text().contains("finished"));
+    }
+    streams.removeShard("a");
+    streams.shard("grandchild", null);
+    assertGap();
+  }
+
+  private String text() {
+    try {
+      return Files.readString(checkpoint());
+    } catch (IOException failed) {
+      throw new AssertionError(failed);
+    }
+  }
+
+  @Test
+  void aFinishedParentMayExpire() throws Exception {
+    streams.split("a", "b");
+    catchUp();
+    streams.removeShard("a");
+    List<String> written = fill("b", 2);
+    catchUp();
+    assertEquals(written, delivered);
+  }
+
+  @Test
+  void onlyRecordsBeforeTheFirstRecentOneAreSkippedByTime() throws Exception {
+    Instant old = Instant.now().minusSeconds(3_600);
+    streams.change("a", EventName.INSERT, "k", 1, old);
+    String recent = streams.insert("a", "k", 2);
+    String afterClockStep = streams.change("a", EventName.MODIFY, "k", 3, old);
+    catchUp();
+    assertEquals(List.of(recent, afterClockStep), delivered);
+  }
+
+  @Test
+  void theWatermarkWaitsForTheChildrenOfAClosedShard() throws Exception {
+    try (RunningConsumer consumer = start()) {
+      streams.closeShard("a");
+      long closed = System.nanoTime();
+      await(() -> System.nanoTime() - closed > 1_000_000_000L);
+      assertEquals(false, isPast(consumer, closed));
+      streams.shard("b", "a");
+      List<String> written = fill("b", 3);
+      await(() -> isPast(consumer, closed));
+      assertEquals(written, delivered);
+    }
+  }
+
+  @Test
+  void shardsThatAreRetryingHoldNoMemory() throws Exception {
+    try (FakeStreams failing = new FakeStreams()) {
+      int shards = (int) (Runtime.getRuntime().maxMemory() / 4 / (32 << 20)) + 1;
+      for (int shard = 0; shard < shards; shard++) {
+        failing.shard("failing" + shard, null);
+      }
+      failing.fail("GetRecords", 100_000, 500, "InternalServerError");
+      TriggerSettings.Source source =
+          new TriggerSettings.Source(
+              failing.endpoint(),
+              "us-east-1",
+              Optional.empty(),
+              new TriggerSettings.StreamName.Arn(FakeStreams.ARN),
+              Start.LATEST);
+      TriggerSettings settings = new TriggerSettings(source, directory.resolve("failing"));
+      try (RunningConsumer _ = RunningConsumer.start(TriggerConsumer.gapless(settings, handler))) {
+        await(() ->
+            failing.requests().stream().filter(name -> name.endsWith("GetRecords")).count()
+                > 2L * shards);
+        List<String> written = fill("a", 3);
+        catchUp();
+        assertEquals(written, delivered);
+      }
+    }
+  }
+}
