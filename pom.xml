@@ -42,6 +42,7 @@
     <module>server</module>
     <module>tools/bench</module>
     <module>tools/triggers</module>
+    <module>tools/migrate</module>
     <module>cli</module>
     <module>junit</module>
     <module>tests/testing</module>
@@ -120,6 +121,7 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-triggers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-migrate</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-itemfile</artifactId><version>${project.version}</version></dependency>

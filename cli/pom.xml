@@ -20,6 +20,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-triggers</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-migrate</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
@@ -39,6 +40,23 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
+    <!-- AWS profiles need these for single sign-on. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>sso</artifactId><scope>runtime</scope>
+      <exclusions>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>ssooidc</artifactId><scope>runtime</scope>
+      <exclusions>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <properties>

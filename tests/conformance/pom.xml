@@ -30,6 +30,8 @@
     <dependencies>
       <!-- Not available in the SDK version of these tests. -->
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws-sdk.shipped.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sso</artifactId><version>${aws-sdk.shipped.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ssooidc</artifactId><version>${aws-sdk.shipped.version}</version></dependency>
       <!-- The version that the server ships with; the KCL would select an older one. -->
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version></dependency>
     </dependencies>

@@ -6,6 +6,7 @@ import dev.partita.cli.backup.BackupCommand;
 import dev.partita.cli.bench.AccountRatesCommand;
 import dev.partita.cli.bench.CompareCommand;
 import dev.partita.cli.bench.EncryptionRatesCommand;
+import dev.partita.cli.bench.MigrationRatesCommand;
 import dev.partita.cli.bench.RestoreRatesCommand;
 import dev.partita.cli.bench.YcsbCommand;
 import dev.partita.cli.cert.CertCommand;
@@ -15,6 +16,7 @@ import dev.partita.cli.demo.DemoCommand;
 import dev.partita.cli.heat.HeatCommand;
 import dev.partita.cli.iam.IamCommand;
 import dev.partita.cli.logging.LogProvider;
+import dev.partita.cli.migrate.MigrateCommand;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.regions.RegionsCommand;
 import dev.partita.cli.sql.SqlCommand;
@@ -117,6 +119,7 @@ public final class PartitaCommand {
         "export",
         () ->
             new ExportCommand(environment, surroundings, new FileOutputStream(FileDescriptor.out)));
+    commands.put("migrate", () -> MigrateCommand.create(environment, stopSignal::onStop));
     commands.put("backup", () -> BackupCommand.create(environment, surroundings));
     commands.put("health", HealthCommand::usage);
     commands.put(
@@ -132,6 +135,7 @@ public final class PartitaCommand {
             new CommandLine(new BenchCommand(environment))
                 .addSubcommand(new CompareCommand(surroundings))
                 .addSubcommand(new AccountRatesCommand(surroundings))
+                .addSubcommand(new MigrationRatesCommand(surroundings))
                 .addSubcommand(new RestoreRatesCommand())
                 .addSubcommand(new EncryptionRatesCommand())
                 .addSubcommand(new YcsbCommand(environment)));

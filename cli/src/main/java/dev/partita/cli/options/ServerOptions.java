@@ -45,6 +45,22 @@ public final class ServerOptions {
     this.environment = environment;
   }
 
+  /** Creates options with these values. All but the address are empty for their defaults. */
+  public ServerOptions(
+      Map<String, String> environment,
+      String address,
+      String region,
+      String profile,
+      String credentials,
+      String caCertificate) {
+    this(environment);
+    this.address = address;
+    this.region = region.isEmpty() ? null : region;
+    this.profile = profile.isEmpty() ? null : profile;
+    this.credentials = credentials.isEmpty() ? null : Path.of(credentials);
+    this.caCertificate = caCertificate.isEmpty() ? null : Path.of(caCertificate);
+  }
+
   /**
    * Reads the options, the variables and the AWS profile.
    *

@@ -1,16 +1,13 @@
 package dev.partita.client;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
@@ -79,42 +76,27 @@ public final class AwsProfile {
       // Without a region, the SDK would ask the instance metadata service for one.
       System.getProperties().putIfAbsent("aws.region", region);
     }
-    try {
-      AwsCredentialsProvider provider =
-          ProfileCredentialsProvider.builder()
-              .profileFile(files)
-              .profileName(profile.name())
-              .build();
-      Credentials first = resolve(provider);
-      return new Credentials(
-          first.accessKeyId(),
-          first.secretAccessKey(),
-          first.sessionToken(),
-          Optional.of(() -> resolve(provider)));
-    } catch (UncheckedIOException failed) {
-      throw new IOException(failed.getMessage(), failed);
-    }
+    boolean sso = setting("sso_session").or(() -> setting("sso_start_url")).isPresent();
+    return SdkCredentials.renewing(
+        ProfileCredentialsProvider.builder().profileFile(files).profileName(profile.name()).build(),
+        failed ->
+            "failed to get the keys of AWS profile %s: %s%s"
+                .formatted(
+                    profile.name(),
+                    failed.getMessage(),
+                    sso ? "; run aws sso login --profile " + profile.name() : ""));
   }
 
-  private Credentials resolve(AwsCredentialsProvider provider) {
-    try {
-      AwsCredentials keys = provider.resolveCredentials();
-      return new Credentials(
-          keys.accessKeyId(),
-          keys.secretAccessKey(),
-          keys instanceof AwsSessionCredentials session
-              ? Optional.of(session.sessionToken())
-              : Optional.empty());
-    } catch (RuntimeException failed) {
-      boolean sso = setting("sso_session").or(() -> setting("sso_start_url")).isPresent();
-      String reason =
-          sso
-              ? "for single sign-on, use a profile with credential_process = aws configure"
-                  + " export-credentials --profile "
-                  + profile.name()
-              : failed.getMessage();
-      String message = "failed to get the keys of AWS profile " + profile.name() + ": " + reason;
-      throw new UncheckedIOException(message, new IOException(failed));
-    }
+  /**
+   * The keys of the SDK's default chain, which ends at the instance metadata service.
+   *
+   * @param region for STS, if a role is assumed
+   */
+  public static Credentials defaultChain(String region) throws IOException {
+    System.getProperties().putIfAbsent("aws.region", region);
+    return SdkCredentials.renewing(
+            DefaultCredentialsProvider.builder().build(),
+            failed -> "found no AWS keys: " + failed.getMessage())
+        .withSource("the default credential chain");
   }
 }

@@ -93,6 +93,8 @@ class ArchitectureTest {
           .definedBy("dev.partita.bench..")
           .layer("triggers")
           .definedBy("dev.partita.triggers..")
+          .layer("migrate")
+          .definedBy("dev.partita.migrate..")
           .layer("cli")
           .definedBy("dev.partita.cli..")
           .layer("testing")
@@ -143,6 +145,8 @@ class ArchitectureTest {
           .mayOnlyAccessLayers("client", "dax", "base")
           .whereLayer("triggers")
           .mayOnlyAccessLayers("client", "base")
+          .whereLayer("migrate")
+          .mayOnlyAccessLayers("triggers", "client", "json", "base")
           .whereLayer("testing")
           .mayNotAccessAnyLayer()
           .whereLayer("server")
@@ -223,6 +227,7 @@ class ArchitectureTest {
               "dev.partita.http..",
               "dev.partita.peer..",
               "dev.partita.server..",
+              "dev.partita.migrate..",
               "dev.partita.triggers..")
           .should()
           .callMethod(System.class, "currentTimeMillis")

@@ -1,0 +1,46 @@
+package dev.partita.cli.migrate;
+
+import dev.partita.migrate.Migration;
+import dev.partita.migrate.control.Job;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code partita migrate finish}. */
+@Command(
+    name = "finish",
+    description =
+        "Checks that the writers have stopped, drains and verifies,"
+            + " and enables time to live on the target.",
+    footer = {"", "Exit code: 0 if the applications can switch to the target, otherwise 1."})
+final class FinishCommand extends MigrateSubcommand {
+  @Option(names = "--state", paramLabel = "DIR", required = true, description = STATE_HELP)
+  private @Nullable Path state;
+
+  @Option(
+      names = "--reverse",
+      description =
+          "Afterwards, writes the target's changes to the source. If no start"
+              + " is running, this command continues as one.")
+  private boolean reverses;
+
+  @Option(
+      names = "--quiet-period",
+      paramLabel = "SECONDS",
+      description = "How long the source must be without writes. Default: 10.")
+  private long quietSeconds = 10;
+
+  FinishCommand(Map<String, String> environment, Consumer<Runnable> onStop) {
+    super(environment, onStop);
+  }
+
+  @Override
+  int run(Migration.Context context) throws IOException, InterruptedException {
+    return migration(state, context)
+        .perform(Job.finish(reverses, seconds("--quiet-period", quietSeconds)));
+  }
+}

@@ -1,0 +1,119 @@
+package dev.partita.migrate.plan;
+
+import dev.partita.client.ApiException;
+import dev.partita.client.JsonTree;
+import dev.partita.client.bulk.Tables;
+import dev.partita.migrate.remote.Remote;
+import dev.partita.migrate.remote.TableShape;
+import dev.partita.migrate.state.TablePair;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The changes that a migration makes to the definitions of tables. */
+public record TableSetup(Remote source, Remote target, Consumer<String> report) {
+  private static final String OWN_VIEW_TYPE = "NEW_IMAGE";
+
+  /** Creates the target table, and enables the source's stream if it is needed and missing. */
+  public TablePair prepare(TablePlan plan, boolean follows)
+      throws IOException, InterruptedException {
+    Tables tables = new Tables(target.client());
+    JsonTree create = plan.create();
+    if (create != null && !tables.create(create)) {
+      throw new IOException(
+          "someone else has just created the target table "
+              + plan.target()
+              + "; run the command again");
+    }
+    TableShape copy = new TableShape(tables.awaitActive(plan.target()));
+    new Probes(target).read(copy, false);
+    new Probes(target).write(copy);
+    TableShape table = plan.source();
+    boolean ownsStream = follows && table.streamArn().isEmpty();
+    if (ownsStream) {
+      table = enableStream(source, table, OWN_VIEW_TYPE);
+      new Probes(source).stream(table);
+    }
+    return new TablePair(
+        table.name(),
+        table.id(),
+        copy.name(),
+        copy.id(),
+        follows ? table.streamArn() : "",
+        ownsStream);
+  }
+
+  /**
+   * Gives the target the settings that were off during the copy. May be repeated.
+   *
+   * @param needsStream whether the target gets a stream even if the source had none
+   * @return the target afterwards
+   */
+  public TableShape complete(TablePair pair, boolean needsStream)
+      throws IOException, InterruptedException {
+    TableShape table = source.require(source.client(), pair.source(), pair.sourceId());
+    TableShape copy = target.require(target.client(), pair.target(), pair.targetId());
+    String viewType = pair.ownsStream() ? "" : table.streamViewType();
+    if (copy.streamArn().isEmpty() && (needsStream || !viewType.isEmpty())) {
+      copy = enableStream(target, copy, viewType.isEmpty() ? OWN_VIEW_TYPE : viewType);
+    } else if (!viewType.isEmpty() && !viewType.equals(copy.streamViewType())) {
+      warn(copy, "its stream stays " + copy.streamViewType() + "; the source's is " + viewType);
+    }
+    recover(table, copy);
+    String expiry = source.expiryAttribute(pair.source());
+    if (!expiry.isEmpty() && !expiry.equals(target.expiryAttribute(pair.target()))) {
+      Map<String, ?> setting = Map.of("Enabled", true, "AttributeName", expiry);
+      update(target, "UpdateTimeToLive", copy, "TimeToLiveSpecification", setting);
+      report.accept(copy.name() + ": enabled time to live on " + expiry);
+    }
+    return copy;
+  }
+
+  /** A server without an object store has no recovery, which must not block the cut-over. */
+  private void recover(TableShape table, TableShape copy) throws IOException, InterruptedException {
+    SourceSettings settings = new SourceSettings(source, table);
+    Map<String, Object> recovery = settings.recovery();
+    settings.notCarried().forEach(unknown -> warn(copy, "not carried over: " + unknown));
+    if (!recovery.isEmpty()) {
+      try {
+        update(
+            target, "UpdateContinuousBackups", copy, "PointInTimeRecoverySpecification", recovery);
+        report.accept(copy.name() + ": enabled point-in-time recovery");
+      } catch (IOException failed) {
+        if (!(failed.getCause() instanceof ApiException error)) {
+          throw failed;
+        }
+        warn(copy, "failed to enable point-in-time recovery: " + error.getMessage());
+      }
+    }
+  }
+
+  private void warn(TableShape copy, String text) {
+    report.accept(copy.name() + ": warning: " + text);
+  }
+
+  private TableShape enableStream(Remote remote, TableShape table, String viewType)
+      throws IOException, InterruptedException {
+    Map<String, ?> setting = Map.of("StreamEnabled", true, "StreamViewType", viewType);
+    update(remote, "UpdateTable", table, "StreamSpecification", setting);
+    report.accept(
+        "%s: enabled a %s stream on the %s".formatted(table.name(), viewType, remote.role()));
+    Tables tables = new Tables(remote.client());
+    // AWS's descriptions are eventually consistent.
+    for (int attempt = 0; attempt < 600; attempt++) {
+      TableShape updated = new TableShape(tables.awaitActive(table.name()));
+      if (!updated.streamArn().isEmpty()) {
+        return updated;
+      }
+      Thread.sleep(500);
+    }
+    throw new IOException("the new stream of " + table.name() + " does not appear");
+  }
+
+  private static void update(
+      Remote remote, String operation, TableShape table, String member, Map<String, ?> setting)
+      throws IOException, InterruptedException {
+    new Probes(remote)
+        .require(operation, table.name(), Map.of("TableName", table.name(), member, setting));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.partita.migrate.state;
+
+import static dev.partita.json.JsonType.FLAG;
+
+import dev.partita.json.JsonType;
+import dev.partita.json.RecordCodec;
+import java.util.List;
+
+/**
+ * What a state directory is about.
+ *
+ * @param from the side that the user named as the source, also after a reversal
+ * @param tables in the present direction
+ */
+public record MigrationState(
+    Side from,
+    Side to,
+    Pace pace,
+    Selection selection,
+    List<TablePair> tables,
+    boolean isReversed,
+    boolean isFinished) {
+  static final RecordCodec<MigrationState> CODEC =
+      new RecordCodec<>(json ->
+          new MigrationState(
+              json.member("From", Side.CODEC, MigrationState::from),
+              json.member("To", Side.CODEC, MigrationState::to),
+              json.member("Pace", Pace.CODEC, MigrationState::pace),
+              json.member("Selection", Selection.CODEC, MigrationState::selection),
+              json.member("Tables", JsonType.listOf(TablePair.CODEC), MigrationState::tables),
+              json.member("Reversed", FLAG, MigrationState::isReversed),
+              json.member("Finished", FLAG, MigrationState::isFinished)));
+
+  /** The side that is read. */
+  public Side source() {
+    return isReversed ? to : from;
+  }
+
+  /** The side that is written. */
+  public Side target() {
+    return isReversed ? from : to;
+  }
+
+  /** Whether changes are being carried. */
+  public boolean follows() {
+    return !selection.once() && !isFinished;
+  }
+
+  /** The state after the last change. */
+  public MigrationState finished() {
+    return new MigrationState(from, to, pace, selection, tables, isReversed, true);
+  }
+
+  /** The state in which changes flow back. */
+  public MigrationState reversed(List<TablePair> reversedTables) {
+    return new MigrationState(from, to, pace, selection, reversedTables, true, false);
+  }
+}

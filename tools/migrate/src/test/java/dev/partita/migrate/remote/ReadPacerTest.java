@@ -1,0 +1,56 @@
+package dev.partita.migrate.remote;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.partita.base.Clock;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class ReadPacerTest {
+  private long nanos;
+  private final ReadPacer pacer =
+      new ReadPacer(
+          100,
+          new Clock() {
+            @Override
+            public long wallMillis() {
+              return 0;
+            }
+
+            @Override
+            public long monotonicNanos() {
+              return nanos;
+            }
+          });
+
+  /** The units per second of requests that cost twice their estimate. */
+  private double rate(int seconds) {
+    double units = 0;
+    for (long end = nanos + TimeUnit.SECONDS.toNanos(seconds); nanos < end; ) {
+      long wait = pacer.tryAcquire(2);
+      nanos += wait;
+      if (wait == 0) {
+        pacer.settle(2, 4);
+        units += 4;
+      }
+    }
+    return units / seconds;
+  }
+
+  @Test
+  void staysWithinTheBudgetAlsoAfterAPause() {
+    assertEquals(100, rate(20), 1);
+    nanos += TimeUnit.HOURS.toNanos(1);
+    assertEquals(105, rate(10), 1);
+  }
+
+  @Test
+  void backsOffOnceForConcurrentThrottlesAndRecovers() {
+    pacer.throttled();
+    pacer.throttled();
+    assertEquals(25, pacer.requestUnits());
+    assertEquals(55, rate(2), 5);
+    rate(20);
+    assertEquals(100, rate(10), 1);
+  }
+}
