@@ -36,7 +36,7 @@ jobs:
           java-version: 25
       - if: runner.os == 'macOS'
         run: brew install shellcheck prometheus
-      # .ci/run installs SeaweedFS and DuckDB with the runner's conda, and kinesalite with its npm.
+      # .ci/run installs SeaweedFS, DuckDB and moto with the runner's conda, and kinesalite with its npm.
       - if: matrix.privileged
         run: sudo env "PATH=$PATH:$CONDA/condabin" "JAVA_HOME=$JAVA_HOME" "CHECK_ALL=$CHECK_ALL" .ci/run ${{ matrix.stages }}
       - if: ${{ !matrix.privileged }}

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 public record CommandRun(int exitCode, String output) {
   private static final Pattern CLIENT_COMMAND =
       Pattern.compile(
-          "(accounts|cert|demo|heat|backup|regions|iam|admin(?! salvage)|cluster(?! (start|adopt))) .*");
+          "(accounts|cert|demo|heat|backup|regions|iam|migrate|admin(?! salvage)"
+              + "|cluster(?! (start|adopt))) .*");
 
   /** Runs {@code partita} with these arguments. */
   public static CommandRun of(String... words) throws IOException, InterruptedException {
@@ -69,7 +70,7 @@ public record CommandRun(int exitCode, String output) {
   }
 
   /** The command line for {@code partita}, without arguments. */
-  static List<String> command() {
+  public static List<String> command() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Xmx128m");

@@ -128,6 +128,15 @@ public final class LoopbackServer implements AutoCloseable {
     return server;
   }
 
+  /** Starts moto's server. */
+  public static LoopbackServer moto(Path directory) throws IOException, InterruptedException {
+    int port = freePorts(1).getFirst();
+    LoopbackServer server =
+        new LoopbackServer(List.of("moto_server", "-H", HOST, "-p", "" + port), directory, port);
+    server.awaitPort(port);
+    return server;
+  }
+
   private static List<Integer> freePorts(int count) throws IOException {
     if (count == 0) {
       return new ArrayList<>();
