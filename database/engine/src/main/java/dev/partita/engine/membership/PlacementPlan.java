@@ -24,9 +24,15 @@ public final class PlacementPlan {
   /** The groups that may change: a founding group keeps the nodes that were asked to found it. */
   private final List<Integer> groups = new ArrayList<>(List.of(0));
 
+  /** A new metadata leader abandons a founding group, so that leader must not move for balance. */
+  private final boolean isFounding;
+
   private PlacementPlan(Membership membership, int initial, List<NodeId> available) {
     this.membership = membership;
     this.layout = new Layout(membership, available);
+    this.isFounding =
+        membership.groups(initial).stream()
+            .anyMatch(group -> membership.state(group) == GroupStatus.State.FOUNDING);
     membership.groups(initial).stream().filter(this::isMovable).forEach(groups::add);
   }
 
@@ -69,7 +75,7 @@ public final class PlacementPlan {
   }
 
   private boolean isMovable(int group) {
-    return membership.state(group) != GroupStatus.State.FOUNDING;
+    return group == 0 ? !isFounding : membership.state(group) != GroupStatus.State.FOUNDING;
   }
 
   private boolean isAvailable(NodeId node) {
@@ -217,7 +223,7 @@ public final class PlacementPlan {
     }
     if (fewest != null
         && (!isAvailable(nodes.getFirst())
-            || layout.leaderCountChange(nodes.getFirst(), fewest.id()) < 0)) {
+            || (isMovable(group) && layout.leaderCountChange(nodes.getFirst(), fewest.id()) < 0))) {
       layout.moveLeader(group, fewest.id());
     }
   }

@@ -1,6 +1,7 @@
 package dev.partita.engine.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
@@ -129,6 +130,23 @@ class PlacementPlanTest {
     Membership founding = nodes(9).with(2, GroupStatus.NEW).with(2, founders).with(1, founders);
     Membership plan = PlacementPlan.next(founding, 1, Set.of(new NodeId("a1")));
     assertEquals(founders, placement(plan, 2));
+  }
+
+  @Test
+  void aFoundingGroupDoesNotDisplaceTheMetadataLeaderThatFoundsIt() {
+    for (int count = 3; count <= 9; count++) {
+      for (int groups = 1; groups <= 6; groups++) {
+        Membership settled = PlacementPlan.next(nodes(count), groups, Set.of());
+        Placement metadata = placement(settled, 0);
+        Membership founding =
+            settled
+                .with(groups + 1, GroupStatus.NEW)
+                .with(groups + 1, new Placement(metadata.nodes().subList(0, 3)));
+        assertEquals(metadata, placement(PlacementPlan.next(founding, groups, Set.of()), 0));
+        Membership repaired = PlacementPlan.next(founding, groups, Set.of(metadata.first()));
+        assertNotEquals(metadata.first(), placement(repaired, 0).first());
+      }
+    }
   }
 
   @Test
