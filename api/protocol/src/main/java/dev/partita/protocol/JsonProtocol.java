@@ -216,6 +216,11 @@ public final class JsonProtocol implements WireHandler {
       return callback.isAbandoned();
     }
 
+    @Override
+    public boolean reserve(long bytes) {
+      return callback.charge(bytes);
+    }
+
     /** Only the first response counts. A second one means that the database is broken. */
     private boolean isFirst() {
       boolean first = answered.compareAndSet(false, true);

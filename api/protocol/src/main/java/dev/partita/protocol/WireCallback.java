@@ -13,7 +13,7 @@ public interface WireCallback extends MemoryBudget {
     return false;
   }
 
-  /** Reserves the memory that reading a request takes beyond the length of its body. */
+  /** Reserves memory for a parsed request beyond the length of its body, or for a response. */
   @Override
   default boolean charge(long bytes) {
     return true;

@@ -39,6 +39,11 @@ public record FullMemoryErrors(Database database, AccountLimits limits) implemen
     }
 
     @Override
+    public boolean reserve(long bytes) {
+      return callback.reserve(bytes);
+    }
+
+    @Override
     public boolean needsAllTables() {
       return callback.needsAllTables();
     }

@@ -20,6 +20,16 @@ public interface ApiCallback {
   boolean isAbandoned();
 
   /**
+   * Reserves memory for a large response while it is built, until the response is set. Calls may
+   * come from any thread, but not concurrently.
+   *
+   * @return false, with nothing reserved, if there is not enough
+   */
+  default boolean reserve(long bytes) {
+    return true;
+  }
+
+  /**
    * Whether a batch of statements must fail as a whole, with nothing done, if this node does not
    * know one of its tables. In a cluster it may have old news.
    */

@@ -5,9 +5,13 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.Buffer;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +34,14 @@ final class JsonWriter {
   private static final long BACKSLASHES = 0x5C5C_5C5C_5C5C_5C5CL;
 
   private static final int SPILL_BYTES = 64 << 10;
+  private static final int CHUNK_BYTES = 1 << 20;
 
   private byte[] bytes;
   private int size;
+
+  /** The text before {@link #bytes}, if it is long: doubling one array would waste memory. */
+  private @Nullable List<ByteBuffer> chunks;
+
   private @Nullable OutputStream spill;
 
   JsonWriter(int capacity) {
@@ -41,7 +50,12 @@ final class JsonWriter {
 
   /** A copy of the text so far. */
   byte[] toBytes() {
-    return Arrays.copyOf(bytes, size);
+    if (chunks == null) {
+      return Arrays.copyOf(bytes, size);
+    }
+    ByteBuffer all = ByteBuffer.allocate(size + chunks.stream().mapToInt(Buffer::remaining).sum());
+    chunks.forEach(chunk -> all.put(chunk.duplicate()));
+    return all.put(bytes, 0, size).array();
   }
 
   /** Until {@link #drainTo}, long text goes to {@code out} instead of growing the array. */
@@ -52,6 +66,11 @@ final class JsonWriter {
   /** Writes the text so far to {@code out} and starts again. */
   void drainTo(OutputStream out) throws IOException {
     spill = null;
+    if (chunks != null) {
+      bytes = toBytes();
+      size = bytes.length;
+      chunks = null;
+    }
     int length = size;
     size = 0;
     out.write(bytes, 0, length);
@@ -303,6 +322,12 @@ final class JsonWriter {
         throw new UncheckedIOException(e);
       }
       bytes[0] = bytes[length];
+      size = 1;
+    }
+    if (spill == null && size >= CHUNK_BYTES) {
+      chunks = chunks == null ? new ArrayList<>() : chunks;
+      chunks.add(ByteBuffer.wrap(bytes, 0, size - 1));
+      bytes = Arrays.copyOfRange(bytes, size - 1, size + Math.max(more, 2 * CHUNK_BYTES));
       size = 1;
     }
     if (bytes.length - size < more) {

@@ -103,6 +103,11 @@ public final class TableNews implements Database {
           }
 
           @Override
+          public boolean reserve(long bytes) {
+            return callback.reserve(bytes);
+          }
+
+          @Override
           public boolean needsAllTables() {
             return true;
           }

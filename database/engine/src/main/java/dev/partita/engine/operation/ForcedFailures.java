@@ -83,6 +83,11 @@ public final class ForcedFailures {
     }
 
     @Override
+    public boolean reserve(long bytes) {
+      return callback.reserve(bytes);
+    }
+
+    @Override
     public boolean needsAllTables() {
       return callback.needsAllTables();
     }

@@ -101,5 +101,10 @@ public final class RequestCounter implements Database {
     public boolean isAbandoned() {
       return callback.isAbandoned();
     }
+
+    @Override
+    public boolean reserve(long bytes) {
+      return callback.reserve(bytes);
+    }
   }
 }

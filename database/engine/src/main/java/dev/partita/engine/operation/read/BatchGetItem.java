@@ -22,6 +22,7 @@ import dev.partita.model.api.BatchGetItemRequest;
 import dev.partita.model.api.BatchGetItemResponse;
 import dev.partita.model.api.ConsumedCapacity;
 import dev.partita.model.api.KeysAndAttributes;
+import dev.partita.model.api.ResponseMemory;
 import dev.partita.model.api.ReturnConsumedCapacity;
 import dev.partita.model.expression.Projection;
 import java.util.ArrayDeque;
@@ -37,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * BatchGetItem: up to 100 keys over several tables. A key is returned in UnprocessedKeys when the
- * answer has 16 MB, when 1 MB was read of its partition, or when throughput is lacking; if nothing
- * could be read for that reason, the request fails.
+ * answer has 16 MB, when 1 MB was read of its partition, or when memory or throughput is lacking;
+ * if nothing could be read for lack of throughput, the request fails.
  */
 public final class BatchGetItem {
   private static final long RESPONSE_BYTES_MAX = 16L << 20;
@@ -87,7 +88,7 @@ public final class BatchGetItem {
         ReadFlow.items(plans.getFirst().table()),
         callback,
         steps -> {
-          Answer answer = new Answer(plans);
+          Answer answer = new Answer(plans, new ResponseMemory(callback::reserve));
           return steps
               .each(answer::next)
               .thenApply(_ -> answer.response(request.returnConsumedCapacity()));
@@ -130,10 +131,12 @@ public final class BatchGetItem {
   /** Reads the keys of all tables one table after the other, until the answer is full. */
   private final class Answer {
     private final List<TableRead> reads = new ArrayList<>();
+    private final ResponseMemory memory;
     private int place;
     private long responseBytes;
 
-    Answer(List<TablePlan> plans) {
+    Answer(List<TablePlan> plans, ResponseMemory memory) {
+      this.memory = memory;
       plans.forEach(plan -> reads.add(new TableRead(plan)));
     }
 
@@ -250,7 +253,8 @@ public final class BatchGetItem {
       PartitionId partition = router.partition(plan.table, plan.keys.get(index));
       long partitionBytes = bytesByPartition.getOrDefault(partition, 0L);
       if (answer.responseBytes + size > RESPONSE_BYTES_MAX
-          || partitionBytes > PARTITION_BYTES_MAX) {
+          || partitionBytes > PARTITION_BYTES_MAX
+          || !answer.memory.grow(size)) {
         unprocessed.add(plan.asked.keys().get(index));
         return;
       }

@@ -25,6 +25,7 @@ import dev.partita.model.api.BatchExecuteStatementResponse;
 import dev.partita.model.api.BatchStatementRequest;
 import dev.partita.model.api.BatchStatementResponse;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.ResponseMemory;
 import dev.partita.model.api.ReturnConsumedCapacity;
 import dev.partita.model.api.ReturnValuesOnConditionCheckFailure;
 import dev.partita.model.expression.ExpressionException;
@@ -118,7 +119,10 @@ public final class BatchExecuteStatement {
     }
     checkDistinct(members);
     if (members.stream().anyMatch(Member.Read.class::isInstance)) {
-      reads.run(ReadFlow.STATEMENTS, callback, steps -> read(request, members, steps));
+      reads.run(
+          ReadFlow.STATEMENTS,
+          callback,
+          steps -> read(request, members, steps, new ResponseMemory(callback::reserve)));
     } else {
       new BatchedStatementWrites(request, members, writer).run(callback);
     }
@@ -217,11 +221,14 @@ public final class BatchExecuteStatement {
   }
 
   private CompletableFuture<BatchExecuteStatementResponse> read(
-      BatchExecuteStatementRequest request, List<Member> members, ReadSteps steps) {
+      BatchExecuteStatementRequest request,
+      List<Member> members,
+      ReadSteps steps,
+      ResponseMemory memory) {
     @Nullable StoredItem[] found = new StoredItem[members.size()];
     Iterator<Together> reading = together(members).iterator();
     return steps
-        .each(() -> reading.hasNext() ? find(reading.next(), members, found) : null)
+        .each(() -> reading.hasNext() ? find(reading.next(), members, found, memory) : null)
         .thenApply(_ -> answer(request, members, found));
   }
 
@@ -272,7 +279,7 @@ public final class BatchExecuteStatement {
   }
 
   private CompletableFuture<?> find(
-      Together some, List<Member> members, @Nullable StoredItem[] found) {
+      Together some, List<Member> members, @Nullable StoredItem[] found, ResponseMemory memory) {
     List<byte[]> keys = new ArrayList<>(some.indices.size());
     for (int index : some.indices) {
       keys.add(((Member.Read) members.get(index)).key);
@@ -281,6 +288,9 @@ public final class BatchExecuteStatement {
         .read(some.from.table, keys, some.from.consistent)
         .thenAccept(items -> {
           for (int place = 0; place < items.size(); place++) {
+            if (!memory.grow(StoredItem.sizeOf(items.get(place)))) {
+              throw new ApiException(ApiError.overloaded());
+            }
             found[some.indices.get(place)] = items.get(place);
           }
         });
