@@ -36,6 +36,7 @@
     <module>services/access</module>
     <module>services/backup</module>
     <module>services/global</module>
+    <module>services/vector</module>
     <module>services/monitoring</module>
     <module>services/dax</module>
     <module>services/console</module>
@@ -57,11 +58,11 @@
     <aircompressor.version>2.0.3</aircompressor.version>
     <api-model.version>1.0.14</api-model.version>
     <archunit.version>1.5.0</archunit.version>
-    <aws-sdk.shipped.version>2.59.7</aws-sdk.shipped.version>
-    <aws-sdk.version>${aws-sdk.shipped.version}</aws-sdk.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <bson.version>5.15.0</bson.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <lucene.version>10.6.1</lucene.version>
     <commonmark.version>0.33.0</commonmark.version>
     <datasketches.version>9.1.0</datasketches.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -130,6 +131,7 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-iam</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-access</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-global</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-vector</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.amazon.ion</groupId><artifactId>ion-java</artifactId><version>${ion.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
@@ -143,6 +145,7 @@
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
       <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>

@@ -50,6 +50,18 @@ interface Index {
   ProvisionedThroughput?: Throughput;
 }
 
+interface VectorIndex {
+  IndexName: string;
+  VectorAttribute: { AttributeName: string };
+  Dimensions: number;
+  DistanceFunction: string;
+  SearchSchema?: { AttributeName: string; SearchSchemaElementType: string }[];
+  IndexStatus: string;
+  Backfilling?: boolean;
+  ItemCount?: number;
+  IndexSizeBytes?: number;
+}
+
 interface Table {
   TableName: string;
   TableArn: string;
@@ -64,6 +76,7 @@ interface Table {
   OnDemandThroughput?: { MaxReadRequestUnits?: number; MaxWriteRequestUnits?: number };
   GlobalSecondaryIndexes?: Index[];
   LocalSecondaryIndexes?: Index[];
+  VectorIndexes?: VectorIndex[];
   StreamSpecification?: { StreamEnabled: boolean; StreamViewType?: string };
   LatestStreamArn?: string;
   DeletionProtectionEnabled?: boolean;
@@ -116,6 +129,7 @@ interface Alarm {
 interface Responses {
   ListTables: { TableNames: string[]; LastEvaluatedTableName?: string };
   DescribeTable: { Table: Table };
+  SearchVectors: { SearchResults: { Item: Item; Score: number }[] };
   CreateTable: unknown;
   UpdateTable: unknown;
   DeleteTable: unknown;

@@ -17,8 +17,6 @@
     <test.forks>2</test.forks>
     <!-- Clients mostly wait, so the optimizing compiler would only take processor time from the servers. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <!-- The newest version that has all the artifacts used here: later ones lack dynamodb-enhanced. -->
-    <aws-sdk.version>2.42.0</aws-sdk.version>
     <aws-sdk-v1.version>1.12.780</aws-sdk-v1.version>
     <!-- The newest of 2.x that Maven Central serves, with the Kinesis Client Library it is made for. -->
     <streams-adapter.version>2.0.1</streams-adapter.version>
@@ -28,10 +26,6 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Not available in the SDK version of these tests. -->
-      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws-sdk.shipped.version}</version></dependency>
-      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sso</artifactId><version>${aws-sdk.shipped.version}</version></dependency>
-      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ssooidc</artifactId><version>${aws-sdk.shipped.version}</version></dependency>
       <!-- The version that the server ships with; the KCL would select an older one. -->
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version></dependency>
     </dependencies>
@@ -67,7 +61,7 @@
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>com.amazonaws</groupId><artifactId>dynamodb-streams-kinesis-adapter</artifactId><version>${streams-adapter.version}</version><scope>test</scope>
       <exclusions>
@@ -98,6 +92,7 @@
       <groupId>software.amazon.dax</groupId><artifactId>amazon-dax-client</artifactId><version>2.0.10</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>1.22.1</version><scope>test</scope></dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId><version>2.38.5</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

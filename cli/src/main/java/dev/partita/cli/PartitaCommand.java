@@ -8,6 +8,7 @@ import dev.partita.cli.bench.CompareCommand;
 import dev.partita.cli.bench.EncryptionRatesCommand;
 import dev.partita.cli.bench.MigrationRatesCommand;
 import dev.partita.cli.bench.RestoreRatesCommand;
+import dev.partita.cli.bench.VectorsCommand;
 import dev.partita.cli.bench.YcsbCommand;
 import dev.partita.cli.cert.CertCommand;
 import dev.partita.cli.cluster.ClusterCommand;
@@ -136,6 +137,7 @@ public final class PartitaCommand {
                 .addSubcommand(new CompareCommand(surroundings))
                 .addSubcommand(new AccountRatesCommand(surroundings))
                 .addSubcommand(new MigrationRatesCommand(surroundings))
+                .addSubcommand(new VectorsCommand(surroundings))
                 .addSubcommand(new RestoreRatesCommand())
                 .addSubcommand(new EncryptionRatesCommand())
                 .addSubcommand(new YcsbCommand(environment)));

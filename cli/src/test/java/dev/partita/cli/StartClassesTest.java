@@ -68,6 +68,7 @@ class StartClassesTest {
                     || line.contains(" software.amazon.")
                     || line.contains(" com.amazon.ion.")
                     || line.contains(" io.airlift.")
+                    || line.contains(" org.apache.lucene.")
                     || line.contains(" de.siegmar.")
                     || line.contains(" org.bouncycastle.")
                     || line.contains(" picocli."))

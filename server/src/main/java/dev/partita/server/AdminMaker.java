@@ -19,6 +19,7 @@ import dev.partita.server.dax.DaxNode;
 import dev.partita.server.heat.TableHeat;
 import dev.partita.server.region.NodeLinks;
 import dev.partita.server.region.RegionSettings;
+import dev.partita.vector.VectorService;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.OptionalLong;
@@ -37,6 +38,7 @@ record AdminMaker(
     RequestCounter requests,
     RecentScaling scaling,
     BackupWiring backups,
+    VectorService vectors,
     @Nullable DaxNode dax,
     @Nullable GlobalWiring global,
     long started) {
@@ -125,6 +127,7 @@ record AdminMaker(
         region.basics().account() == null ? null : region.basics().identity().accountId());
     commands.addOverloadMetrics(parts.groups(), region.reads()::refusals, shared.refusedRequests());
     commands.add(new SecurityMetrics(shared.tls(), shared.audit()));
+    commands.add(vectors);
     if (global != null) {
       commands.add(new ReplicationRoutes(global.replication()));
       commands.add(new RemoveRegionCommand(global.control()));

@@ -52,6 +52,10 @@ final class RegionReads implements ReadPool, AutoCloseable {
     reads.shortRequested();
   }
 
+  boolean expectsShort() {
+    return reads.expectsShort();
+  }
+
   long refusals() {
     return reads.refusals();
   }

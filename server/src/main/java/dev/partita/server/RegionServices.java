@@ -21,6 +21,7 @@ import dev.partita.server.dax.DaxNode;
 import dev.partita.server.page.PageHandler;
 import dev.partita.server.region.ForeignArns;
 import dev.partita.server.region.NodeLinks;
+import dev.partita.vector.VectorService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,10 +63,9 @@ final class RegionServices {
     NodeLinks links = shared.links();
     GlobalWiring global =
         links == null ? null : GlobalWiring.start(parts, region, links, owners, points);
+    VectorService vectors = parts.open(VectorWiring.start(region));
     this.operations =
-        access.operations(
-            backups.operations(
-                Stream.concat(engine.operations().stream(), monitoring.operations().stream())));
+        access.operations(backups.operations(operations(engine, monitoring, vectors)));
     AccountStorage account = basics.account();
     Database guarded = account == null ? access.guard(engine) : guardAccount(region, access);
     Database database = link == null ? guarded : link.catchingUp(guarded, catalog);
@@ -94,6 +94,7 @@ final class RegionServices {
                 requests,
                 monitoring.recentScaling(),
                 backups,
+                vectors,
                 dax,
                 global,
                 basics.clock().wallMillis()));
@@ -105,6 +106,15 @@ final class RegionServices {
             admin,
             pages(region),
             otherServices(monitoring, access, points, dax));
+  }
+
+  private static Stream<Operation<?>> operations(
+      Engine engine, Monitoring monitoring, VectorService vectors) {
+    return Stream.of(
+            engine.operations(),
+            monitoring.operations(),
+            List.<Operation<?>>of(vectors.operation()))
+        .flatMap(List::stream);
   }
 
   private static Database guardAccount(Region region, TableAccess access) {

@@ -224,6 +224,34 @@ class FinalizationTest {
   }
 
   @Test
+  void vectorIndexesNeedTheirFormat() throws Exception {
+    NodeConfiguration old =
+        NodeConfiguration.builder()
+            .port(0)
+            .dataDirectory(directory)
+            .formats(new Formats(2, 9))
+            .build();
+    try (Node node = Node.start(old)) {
+      String table =
+          """
+          {"TableName":"table","BillingMode":"PAY_PER_REQUEST",
+           "KeySchema":[{"AttributeName":"p","KeyType":"HASH"}],
+           "AttributeDefinitions":[{"AttributeName":"p","AttributeType":"S"}],
+           "VectorIndexes":[{"IndexName":"near","VectorAttribute":{"AttributeName":"e"},
+            "Dimensions":2,"DistanceFunction":"COSINE","Projection":{"ProjectionType":"ALL"}}]}
+          """;
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.address().getPort()))
+              .header("X-Amz-Target", "DynamoDB_20120810.CreateTable")
+              .header("Content-Type", "application/x-amz-json-1.0")
+              .POST(HttpRequest.BodyPublishers.ofString(table))
+              .build();
+      String refusal = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+      assertTrue(refusal.contains("Vector indexes need data format 10"), refusal);
+    }
+  }
+
+  @Test
   void aNewServerPartitionsIndexesAtOnce() throws IOException {
     Node.start(NodeConfiguration.builder().port(0).dataDirectory(directory.resolve("new")).build())
         .close();

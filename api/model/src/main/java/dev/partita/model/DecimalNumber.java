@@ -99,6 +99,36 @@ public final class DecimalNumber implements Comparable<DecimalNumber> {
   }
 
   /**
+   * Parses the ASCII from {@code start} to {@code end} if it is an optional minus and digits with
+   * at most one point between them, of which up to 18 follow the leading zeros; otherwise returns
+   * null.
+   */
+  public static @Nullable DecimalNumber parsePlain(byte[] text, int start, int end) {
+    int first = start < end && text[start] == '-' ? start + 1 : start;
+    int point = end;
+    long unscaled = 0;
+    for (int position = first; position < end; position++) {
+      int digit = text[position] - '0';
+      if (digit >= 0 && digit <= 9 && unscaled < SMALL_BOUND / 10) {
+        unscaled = unscaled * 10 + digit;
+      } else if (text[position] == '.' && point == end && position > first && position < end - 1) {
+        point = position;
+      } else {
+        return null;
+      }
+    }
+    int scale = Math.max(0, end - point - 1);
+    if (first == end || scale > -EXPONENT_MIN) {
+      return null;
+    }
+    for (; scale > 0 && unscaled % 10 == 0; scale--) {
+      unscaled /= 10;
+    }
+    long signed = first > start ? -unscaled : unscaled;
+    return scale == 0 ? of(signed) : ofUnscaled(signed, scale);
+  }
+
+  /**
    * A zero that was written with an exponent, which must be in the range allowed for other numbers.
    */
   static DecimalNumber ofZero(long exponent) {
@@ -224,6 +254,15 @@ public final class DecimalNumber implements Comparable<DecimalNumber> {
   /** Converts this number to a {@link BigDecimal}. */
   public BigDecimal toBigDecimal() {
     return big == null ? BigDecimal.valueOf(small) : big;
+  }
+
+  /** The nearest 32-bit float, as {@link Item#floats} gives it; infinite if out of range. */
+  public float toFloat() {
+    if (big == null && Math.abs(small) <= Integer.MAX_VALUE) {
+      return (float) small;
+    }
+    byte[] ordered = new byte[OrderedNumber.SIZE_MAX];
+    return OrderedFloats.read(ordered, 0, OrderedNumber.write(this, ordered, 0));
   }
 
   /** -1, 0 or 1. */

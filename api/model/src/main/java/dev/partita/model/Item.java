@@ -4,6 +4,7 @@ import dev.partita.base.Bytes;
 import dev.partita.base.Invariant;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,12 @@ public final class Item {
 
   private @Nullable Body body;
   private int size;
+
+  /** The last result of {@link #floats}: a write needs its vector several times. */
+  private @Nullable Floats floats;
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Floats(String name, float[] values) {}
 
   private record Body(byte[] bytes, int offset, int length) {
     ItemDecoder decoder() {
@@ -118,6 +125,31 @@ public final class Item {
         : ofEncoded(encoded(), 0, encoded().length, bytes);
   }
 
+  /** A new, modifiable map of the other attributes. The value of {@code name} is not decoded. */
+  public Map<String, AttributeValue> attributesExcept(String name) {
+    Map<String, AttributeValue> known = attributes;
+    if (known == null) {
+      return body().decoder().attributesExcept(name);
+    }
+    Map<String, AttributeValue> others = new LinkedHashMap<>(known);
+    others.remove(name);
+    return others;
+  }
+
+  /**
+   * The attribute {@code name} as 32-bit floats, of which those out of range are infinite; null
+   * unless it is a list of numbers. The caller must not change the array.
+   */
+  public float @Nullable [] floats(String name) {
+    Floats known = floats;
+    if (known != null && known.name.equals(name)) {
+      return known.values;
+    }
+    float[] values = body().decoder().floats(name);
+    floats = values == null ? null : new Floats(name, values);
+    return values;
+  }
+
   /** Whether there are no attributes. */
   public boolean isEmpty() {
     Map<String, AttributeValue> known = attributes;
@@ -181,7 +213,9 @@ public final class Item {
   public int heapBytes() {
     Map<String, AttributeValue> decoded = attributes;
     Body encoded = body;
+    Floats vector = floats;
     return HEAP_BYTES
+        + (vector == null ? 0 : vector.values.length * Float.BYTES)
         + (decoded == null ? 0 : HeapSizes.of(decoded))
         + (encoded == null ? 0 : BODY_HEAP_BYTES + encoded.length);
   }

@@ -46,6 +46,38 @@ final class ItemDecoder {
     return seek(name) ? value(limit) : null;
   }
 
+  /** All attributes but {@code name}, in a modifiable map. */
+  Map<String, AttributeValue> attributesExcept(String name) {
+    Map<String, AttributeValue> others = new LinkedHashMap<>();
+    for (int left = count(limit, 2); left > 0; left--) {
+      String next = text(limit);
+      if (next.equals(name)) {
+        skip(limit);
+      } else {
+        others.put(next, value(limit));
+      }
+    }
+    return others;
+  }
+
+  /** The attribute {@code name}; null unless it is a list of numbers. */
+  float @Nullable [] floats(String name) {
+    if (!seek(name) || tag(limit) != ItemEncoder.LIST) {
+      return null;
+    }
+    int inner = enter(limit);
+    float[] floats = new float[count(inner, 1)];
+    for (int i = 0; i < floats.length; i++) {
+      if (tag(inner) != ItemEncoder.NUMBER) {
+        return null;
+      }
+      int length = OrderedNumber.length(source, position, inner);
+      floats[i] = OrderedFloats.read(source, position, length);
+      position += length;
+    }
+    return floats;
+  }
+
   /** Whether there are no attributes. */
   boolean isEmpty() {
     return count(limit, 2) == 0;

@@ -338,7 +338,8 @@ public final class InitDirectory {
             "KeySchema",
             "AttributeDefinitions",
             "LocalSecondaryIndexes",
-            "GlobalSecondaryIndexes")) {
+            "GlobalSecondaryIndexes",
+            "VectorIndexes")) {
       for (JsonTree part : table.get(list).elements()) {
         shape.add(
             Stream.of("AttributeName", "KeyType", "AttributeType", "IndexName")

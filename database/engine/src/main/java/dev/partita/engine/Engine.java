@@ -209,6 +209,11 @@ public final class Engine implements Database {
     return replicas;
   }
 
+  /** Runs the reads of operations of other modules. */
+  public ReadRunner reads() {
+    return reads;
+  }
+
   /** Describes tables for operations of other modules. */
   public TableDescriptions descriptions() {
     return descriptions;

@@ -135,6 +135,22 @@ public final class WriteSet {
     }
   }
 
+  /** Calls {@code visitor} with a copy of each key that is put or deleted alone in a family. */
+  public void forEachChangedKey(ColumnFamily family, Consumer<byte[]> visitor) {
+    RecordReader reader = new RecordReader(buffer, size);
+    while (reader.hasNext()) {
+      int kind = reader.nextByte();
+      if (reader.nextByte() == family.id() && kind != KIND_DELETE_RANGE) {
+        visitor.accept(reader.nextBytes());
+      } else {
+        reader.skipBytes();
+      }
+      if (kind != KIND_DELETE) {
+        reader.skipBytes();
+      }
+    }
+  }
+
   /** Calls {@code visitor} with a copy of each key that is put in a family. */
   public void forEachPutKey(ColumnFamily family, Consumer<byte[]> visitor) {
     RecordReader reader = new RecordReader(buffer, size);

@@ -8,6 +8,7 @@ import dev.partita.peer.PeerNetwork;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.cluster.NodeControl;
 import dev.partita.server.dax.DaxNode;
+import dev.partita.vector.VectorService;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -160,6 +161,11 @@ public final class AdminCommands implements AutoCloseable {
   /** Adds the metrics of TLS and the audit log. */
   public void add(SecurityMetrics security) {
     metrics.add(security::write);
+  }
+
+  /** Adds the state of the graphs of vector indexes to the metrics. */
+  public void add(VectorService vectors) {
+    metrics.add(text -> VectorMetrics.write(text, vectors.statuses()));
   }
 
   /** Adds the counts of refused commands, reads and requests to the metrics. */

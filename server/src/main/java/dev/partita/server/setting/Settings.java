@@ -161,6 +161,34 @@ public final class Settings {
               "how many seconds a [step of the clock](../operate/deploy.md#clocks) must last, at"
                   + " most, before data expires by the new time; 0 does not wait");
 
+  public static final Setting<Long> VECTOR_GRAPH_MIN =
+      define(
+              "vector-graph-min",
+              Parser.number("[1-9][0-9]{0,11}", "is not a positive number"),
+              "1000")
+          .option(
+              "ITEMS",
+              "A vector index with fewer items in a group is scanned exactly, without a graph."
+                  + " Default: {default}.")
+          .reference(
+              "a [vector index](../use/vectors.md#exact-and-approximate-search)"
+                  + " gets a graph in each"
+                  + " group where it has this many items");
+
+  public static final Setting<Long> VECTOR_CANDIDATES =
+      define(
+              "vector-candidates",
+              Parser.number("[1-9][0-9]{0,3}", "is not a number from 1 to 9999"),
+              "40")
+          .option(
+              "N",
+              "Candidates beyond TopK that a vector search takes from a graph. Default: {default}.")
+          .reference(
+              "candidates beyond TopK that a [vector"
+                  + " search](../use/vectors.md#exact-and-approximate-search)"
+                  + " takes from a graph; more"
+                  + " raise the recall and the latency");
+
   public static final Setting<String> AUTH =
       define("auth", Parser.text("(?i)open|warn|required|", "is not open, warn or required"), "")
           .combined()

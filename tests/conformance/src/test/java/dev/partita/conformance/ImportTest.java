@@ -126,4 +126,32 @@ class ImportTest {
     assertThrows(
         ResourceNotFoundException.class, () -> jobs.sdk().describeTable(r -> r.tableName(table)));
   }
+
+  @Test
+  void vectorsAreIndexedAndWrongOnesCounted() throws IOException {
+    jobs.write(
+        table,
+        "{'Item':{'p':{'S':'a'},'e':{'L':[{'N':'3'},"
+            + "{'N':'4'}]}}}\n{'Item':{'p':{'S':'b'},'e':{'L':[]}}}\n");
+    String request =
+        """
+        {'S3BucketSource':{'S3Bucket':'lake','S3KeyPrefix':'@T'},'InputFormat':'DYNAMODB_JSON',
+        'TableCreationParameters':{'TableName':'@T','BillingMode':'PAY_PER_REQUEST',
+        'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
+        'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],
+        'VectorIndexes':[{'IndexName':'near','VectorAttribute':{'AttributeName':'e'},'Dimensions':2,
+        'DistanceFunction':'EUCLIDEAN','Projection':{'ProjectionType':'ALL'}}]}}
+        """
+            .replace("@T", table);
+    JsonTree started = jobs.call("ImportTable", request).get("ImportTableDescription");
+    assertEquals(
+        json(request).get("TableCreationParameters"), started.get("TableCreationParameters"));
+    assertEquals("FAILED 2 1 1", outcome(jobs.awaitImport(started.get("ImportArn").text())));
+    String search =
+        "{'TableName':'%s','IndexName':'near','TopK':5,'SearchVector':[{'N':'0'},{'N':'0'}]}"
+            .formatted(table);
+    assertEquals(
+        json("{'SearchResults':[{'Item':{'p':{'S':'a'}},'Score':5.0}]}"),
+        jobs.call("SearchVectors", search));
+  }
 }

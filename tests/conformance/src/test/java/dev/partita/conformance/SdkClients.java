@@ -3,6 +3,7 @@ package dev.partita.conformance;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntPredicate;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -10,7 +11,7 @@ import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.retries.StandardRetryStrategy;
@@ -37,6 +38,10 @@ public final class SdkClients {
    * happen at any time. Status 503 means that nothing was carried out.
    */
   static DynamoDbClient ofCluster(URI address) {
+    return retrying(address, status -> status == UNAVAILABLE);
+  }
+
+  private static DynamoDbClient retrying(URI address, IntPredicate isRetried) {
     return configured(DynamoDbClient.builder(), address, "us-east-1")
         .overrideConfiguration(configuration ->
             configuration.retryStrategy(
@@ -44,12 +49,17 @@ public final class SdkClients {
                     .useClientDefaults(false)
                     .retryOnException(failed ->
                         failed instanceof SdkServiceException answer
-                            && answer.statusCode() == UNAVAILABLE)
+                            && isRetried.test(answer.statusCode()))
                     .maxAttempts(ATTEMPTS_MAX)
                     .circuitBreakerEnabled(false)
                     .backoffStrategy(BackoffStrategy.fixedDelay(PAUSE))
                     .build()))
         .build();
+  }
+
+  /** A client for idempotent requests, which it repeats after any error of the server. */
+  public static DynamoDbClient retrying(URI address) {
+    return retrying(address, status -> status >= 500);
   }
 
   /** A client without retries that signs with a key. */
@@ -83,7 +93,7 @@ public final class SdkClients {
   /** A client with the retries and limits of time that an SDK has by itself. */
   static DynamoDbClient asShipped(URI address, ExecutionInterceptor... interceptors) {
     return addressed(DynamoDbClient.builder(), address, "us-east-1")
-        .httpClientBuilder(ApacheHttpClient.builder())
+        .httpClientBuilder(Apache5HttpClient.builder())
         .overrideConfiguration(settings -> settings.executionInterceptors(List.of(interceptors)))
         .build();
   }
@@ -101,7 +111,7 @@ public final class SdkClients {
       B builder, URI address, String region) {
     return addressed(builder, address, region)
         .httpClientBuilder(
-            ApacheHttpClient.builder()
+            Apache5HttpClient.builder()
                 .maxConnections(64)
                 .socketTimeout(Patience.MAX)
                 .connectionTimeout(Patience.MAX))

@@ -81,6 +81,8 @@ class ArchitectureTest {
           .definedBy("dev.partita.access..")
           .layer("global")
           .definedBy("dev.partita.global..")
+          .layer("vector")
+          .definedBy("dev.partita.vector..")
           .layer("console")
           .definedBy("dev.partita.console..")
           .layer("cluster")
@@ -132,6 +134,8 @@ class ArchitectureTest {
               "iam", "engine", "http", "protocol", "model", "storage", "json", "base")
           .whereLayer("global")
           .mayOnlyAccessLayers("engine", "peer", "protocol", "model", "storage", "base")
+          .whereLayer("vector")
+          .mayOnlyAccessLayers("engine", "model", "storage", "base")
           .whereLayer("console")
           .mayOnlyAccessLayers("http", "base")
           .whereLayer("cluster")
@@ -164,6 +168,15 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.rocksdb..");
+
+  @ArchTest
+  static final ArchRule LUCENE_STAYS_IN_ITS_PACKAGE =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("dev.partita.vector.lucene..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.apache.lucene..");
 
   @ArchTest
   static final ArchRule RATIS_STAYS_IN_ITS_PACKAGE =

@@ -16,7 +16,28 @@ public record ConsumedCapacity(
     @Nullable Double writeCapacityUnits,
     @Nullable Capacity table,
     @Nullable Map<String, Capacity> localSecondaryIndexes,
-    @Nullable Map<String, Capacity> globalSecondaryIndexes) {
+    @Nullable Map<String, Capacity> globalSecondaryIndexes,
+    @Nullable Map<String, Double> vectorWriteRequestBytes) {
+
+  /** Capacity of an operation that changed no vector index. */
+  public ConsumedCapacity(
+      String tableName,
+      double capacityUnits,
+      @Nullable Double readCapacityUnits,
+      @Nullable Double writeCapacityUnits,
+      @Nullable Capacity table,
+      @Nullable Map<String, Capacity> localSecondaryIndexes,
+      @Nullable Map<String, Capacity> globalSecondaryIndexes) {
+    this(
+        tableName,
+        capacityUnits,
+        readCapacityUnits,
+        writeCapacityUnits,
+        table,
+        localSecondaryIndexes,
+        globalSecondaryIndexes,
+        null);
+  }
 
   /** Capacity of an operation that used no index, without the read and write parts. */
   public ConsumedCapacity(String tableName, double capacityUnits, @Nullable Capacity table) {

@@ -21,6 +21,11 @@ public interface Operation<R> {
     return false;
   }
 
+  /** Whether it reads items, and so has the metrics and the injected faults of other reads. */
+  default boolean readsItems() {
+    return false;
+  }
+
   /**
    * Declares which members of its requests the operation uses or refuses. Called once, when the
    * server starts.

@@ -32,6 +32,12 @@ public final class ExpressionBinding {
     return KeyCondition.ofExpression(condition(ExpressionKind.KEY_CONDITION, text));
   }
 
+  /** Binds a SearchConditionExpression. */
+  public SearchCondition searchCondition(String text) {
+    return new SearchConditionBinder(placeholders)
+        .bind(compiler.condition(ExpressionKind.SEARCH_CONDITION, text));
+  }
+
   private Condition condition(ExpressionKind kind, String text) {
     return new ConditionBinder(kind, placeholders).bind(compiler.condition(kind, text));
   }

@@ -1,13 +1,14 @@
 package dev.partita.model.expression;
 
 /**
- * The places of an expression: five request parameters, UpdateExpression a second time for
+ * The places of an expression: six request parameters, UpdateExpression a second time for
  * transactions, and PartiQL statements.
  */
 enum ExpressionKind {
   CONDITION("ConditionExpression"),
   FILTER("FilterExpression"),
   KEY_CONDITION("KeyConditionExpression"),
+  SEARCH_CONDITION("SearchConditionExpression"),
   PROJECTION("ProjectionExpression"),
   UPDATE("UpdateExpression"),
   TRANSACTED_UPDATE("UpdateExpression"),

@@ -77,7 +77,7 @@ final class PathParser {
   /** Words of the grammar itself are never names. */
   private boolean isKeyword(Token token) {
     return switch (tokens.kind()) {
-      case CONDITION, FILTER, KEY_CONDITION ->
+      case CONDITION, FILTER, KEY_CONDITION, SEARCH_CONDITION ->
           token.isWord("AND")
               || token.isWord("OR")
               || token.isWord("NOT")

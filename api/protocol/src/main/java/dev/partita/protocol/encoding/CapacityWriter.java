@@ -64,6 +64,13 @@ final class CapacityWriter {
     }
     byIndex("LocalSecondaryIndexes", capacity.localSecondaryIndexes());
     byIndex("GlobalSecondaryIndexes", capacity.globalSecondaryIndexes());
+    Map<String, Double> vectors = capacity.vectorWriteRequestBytes();
+    if (vectors != null) {
+      json.name("VectorIndexes").startObject();
+      vectors.forEach((index, bytes) ->
+          json.name(index).startObject().member("VectorWriteRequestBytes", bytes).endObject());
+      json.endObject();
+    }
     json.endObject();
   }
 

@@ -29,6 +29,7 @@ import dev.partita.model.api.TransactGetItemsResponse;
 import dev.partita.model.api.TransactWriteItemsResponse;
 import dev.partita.model.api.UpdateItemResponse;
 import dev.partita.model.api.WriteRequest;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,14 +58,32 @@ public final class RetainedBytes {
       case GetRecordsResponse got -> ofRecords(got.records());
       case BatchWriteItemResponse batch ->
           batch.unprocessedItems().values().stream().mapToLong(RetainedBytes::ofWrites).sum();
-      case AnswerMembers _,
-          EmptyResponse _,
+      case AnswerMembers members -> ofMembers(members);
+      case EmptyResponse _,
           TransactWriteItemsResponse _,
           ListStreamsResponse _,
           DescribeStreamResponse _,
           GetShardIteratorResponse _ ->
           0;
     };
+  }
+
+  private static long ofMembers(AnswerMembers members) {
+    return ofValues(members.values().values());
+  }
+
+  private static long ofValues(Collection<AnswerMembers.Value> values) {
+    long bytes = 0;
+    for (AnswerMembers.Value value : values) {
+      bytes +=
+          switch (value) {
+            case AnswerMembers.Value.Attributes(Item item) -> of(item);
+            case AnswerMembers.Value.Structure(AnswerMembers inner) -> ofMembers(inner);
+            case AnswerMembers.Value.Listing(var elements) -> ofValues(elements);
+            default -> 0;
+          };
+    }
+    return bytes;
   }
 
   private static long ofWrites(List<WriteRequest> writes) {

@@ -251,17 +251,37 @@ final class AttributeValueReader {
 
   private AttributeValue readList(int level) throws IOException {
     requireArray();
-    if (parser.nextToken() == JsonToken.END_ARRAY) {
+    AttributeValue next = nextElement(level);
+    if (next == null) {
       return AttributeValue.ListValue.EMPTY;
     }
     memory.add(HeapSizes.LIST);
     ArrayList<AttributeValue> values = new ArrayList<>();
-    do {
+    for (; next != null; next = nextElement(level)) {
       memory.add(HeapSizes.LIST_ELEMENT);
-      values.add(read(level, true));
-    } while (parser.nextToken() != JsonToken.END_ARRAY);
+      values.add(next);
+    }
     values.trimToSize();
     return new AttributeValue.ListValue(values);
+  }
+
+  /** Reads the next value of the current array; null at its end. */
+  private @Nullable AttributeValue nextElement(int level) throws IOException {
+    AttributeValue number = level > levelsMax ? null : nextPlainNumber();
+    if (number != null) {
+      return number;
+    }
+    return parser.nextToken() == JsonToken.END_ARRAY ? null : read(level, true);
+  }
+
+  /** Reads the next value of the current array if it is a plain number; otherwise returns null. */
+  @Nullable AttributeValue nextPlainNumber() {
+    DecimalNumber number = parser instanceof BodyParser body ? body.nextNumberElement() : null;
+    if (number == null) {
+      return null;
+    }
+    memory.add(HeapSizes.ofNumberValue(number));
+    return AttributeValue.NumberValue.of(number);
   }
 
   private AttributeValue readStringSet() throws IOException {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.IOContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -59,6 +60,21 @@ final class Parsers {
       super(settings(KEPT_NAME_LENGTH_MAX, true));
     }
 
+    NameKeeper(StreamReadConstraints constraints) {
+      super(settings(KEPT_NAME_LENGTH_MAX, true).streamReadConstraints(constraints));
+    }
+
+    @Override
+    protected JsonParser _createParser(byte[] body, int offset, int length, IOContext context) {
+      return new BodyParser(
+          context,
+          _parserFeatures,
+          _byteSymbolCanonicalizer.makeChildOrPlaceholder(_factoryFeatures),
+          body,
+          offset,
+          length);
+    }
+
     int count() {
       return _byteSymbolCanonicalizer.size();
     }
@@ -99,10 +115,7 @@ final class Parsers {
    */
   JsonParser keepingNames(byte[] body) throws IOException {
     if (body.length > NEW_NAME_BYTES_MAX) {
-      return settings(KEPT_NAME_LENGTH_MAX, true)
-          .streamReadConstraints(new NameBudget())
-          .build()
-          .createParser(body);
+      return new NameKeeper(new NameBudget()).createParser(body);
     }
     NameKeeper known = names;
     if (known.count() > KEPT_NAMES_MAX) {

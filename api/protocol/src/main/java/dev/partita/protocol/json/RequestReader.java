@@ -3,6 +3,7 @@ package dev.partita.protocol.json;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.partita.model.AttributeValue;
 import dev.partita.model.HeapSizes;
 import dev.partita.model.api.ApiException;
 import dev.partita.protocol.shape.Shape;
@@ -211,14 +212,18 @@ public final class RequestReader {
       }
       memory.add(HeapSizes.LIST);
       List<@Nullable Object> elements = new ArrayList<>();
-      while (parser.nextToken() != JsonToken.END_ARRAY) {
+      boolean ofValues = list.element() instanceof Shape.Attribute;
+      while (true) {
+        AttributeValue number = ofValues ? attributeValues.nextPlainNumber() : null;
+        if (number == null && parser.nextToken() == JsonToken.END_ARRAY) {
+          return elements;
+        }
         memory.add(MEMBER_BYTES);
         if (ofRequest) {
           problems.enterElement();
         }
-        elements.add(read(list.element(), true));
+        elements.add(number == null ? read(list.element(), true) : number);
       }
-      return elements;
     }
 
     private @Nullable Map<String, ?> readMap(

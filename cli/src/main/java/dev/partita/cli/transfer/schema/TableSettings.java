@@ -41,7 +41,16 @@ final class TableSettings {
 
   /** Without these it would be another table, so they cannot be skipped. */
   private static final Set<String> ESSENTIAL =
-      Set.of("TableName", "KeySchema", "AttributeDefinitions", "IndexName", "Projection");
+      Set.of(
+          "TableName",
+          "KeySchema",
+          "AttributeDefinitions",
+          "IndexName",
+          "Projection",
+          "VectorAttribute",
+          "Dimensions",
+          "DistanceFunction",
+          "SearchSchema");
 
   private static final BigDecimal WARM_READS_ON_DEMAND = BigDecimal.valueOf(12_000);
   private static final BigDecimal WARM_WRITES_ON_DEMAND = BigDecimal.valueOf(4_000);
@@ -98,7 +107,7 @@ final class TableSettings {
     for (Map.Entry<String, JsonTree> member : object.members().entrySet()) {
       String key = member.getKey();
       JsonTree value = member.getValue();
-      boolean indexes = key.endsWith("SecondaryIndexes");
+      boolean indexes = key.endsWith("SecondaryIndexes") || key.equals("VectorIndexes");
       // The members of each index are checked when it is read.
       Optional<Unresolved> open =
           indexes && value.value() instanceof List<?> ? Optional.empty() : Unresolved.in(value);
@@ -135,7 +144,8 @@ final class TableSettings {
           request.put(member, value);
       case "TableClassSummary" -> request.put("TableClass", value.get("TableClass"));
       case "DeletionProtectionEnabled" -> request.put(member, truth(member, value));
-      case "LocalSecondaryIndexes", "GlobalSecondaryIndexes" -> indexes(member, value);
+      case "LocalSecondaryIndexes", "GlobalSecondaryIndexes", "VectorIndexes" ->
+          indexes(member, value);
       case "StreamSpecification" -> stream(known(member, value, "StreamEnabled", "StreamViewType"));
       case "SSESpecification" ->
           encryption(known(member, value, "Enabled", "SSEEnabled", "SSEType", "KMSMasterKeyId"));
@@ -209,7 +219,9 @@ final class TableSettings {
       String path = described.get("IndexName").text() + ".";
       Map<String, Object> index = new LinkedHashMap<>();
       for (String member : resolved(path, described).keySet()) {
-        if (ESSENTIAL.contains(member)) {
+        if (member.equals("Dimensions")) {
+          index.put(member, number(path + member, described.get(member)));
+        } else if (ESSENTIAL.contains(member)) {
           index.put(member, described.get(member));
         } else if (kind.startsWith("Global")) {
           capacity(path, member, described, index);

@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.engine.capacity.AccessSamples.Sample;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.capacity.Throttle.Limit;
+import dev.partita.model.CapacityUnits;
 import dev.partita.model.Item;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,13 @@ public final class PartitionMeter {
 
   /** Bounds the memory of a meter and the comparisons of an access. */
   private static final int ASSUMED_SPLITS_DEPTH_MAX = 8;
+
+  /**
+   * A partition of a vector index gives AWS's quotas of one HASH value: 10 MB and 1 GB a second.
+   */
+  private static final double VECTOR_BYTES_PER_WRITE_UNIT = 1e7 / 1_000;
+
+  private static final double VECTOR_BYTES_PER_READ_UNIT = 1e9 / 3_000;
 
   private final Clock clock;
   private final int tableId;
@@ -249,10 +257,38 @@ public final class PartitionMeter {
     charge(Access.WRITE, units, units, key, nowNanos);
   }
 
+  /** The size by which the write of an item of {@code itemSize} bytes is charged. */
+  public int writtenSize(Item item, int itemSize) {
+    return resource.writtenSize(item, itemSize);
+  }
+
+  /** A row of a global or vector index was written or deleted. */
+  public void chargeRow(int size, boolean isBackfill, byte[] key) {
+    double units = CapacityUnits.write(size);
+    VectorUse vector = resource.vectorUse();
+    double ofPartition =
+        vector == null ? units : vector.add(Access.WRITE, size) / VECTOR_BYTES_PER_WRITE_UNIT;
+    if (isBackfill) {
+      chargeBackfill(units, ofPartition, nanos());
+    } else {
+      charge(Access.WRITE, units, ofPartition, key, nanos());
+    }
+  }
+
+  /** This partition of a vector index was searched. */
+  public void chargeSearch(long bytes, byte[] key) {
+    double units = CapacityUnits.read(bytes, /* consistent= */ false);
+    charge(Access.READ, units, bytes / VECTOR_BYTES_PER_READ_UNIT, key, nanos());
+  }
+
   /** A row of an index was written while the index is being filled. */
   public void chargeBackfill(double units, long nowNanos) {
+    chargeBackfill(units, units, nowNanos);
+  }
+
+  private void chargeBackfill(double units, double ofPartition, long nowNanos) {
     resource.countBackfill(units);
-    take(Access.WRITE, units, units, nowNanos);
+    take(Access.WRITE, units, ofPartition, nowNanos);
   }
 
   private void charge(Access access, double units, double ofPartition, byte[] key, long nowNanos) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,9 @@ public final class ResourceMeter {
 
   /** The global indexes of a table. */
   private volatile List<FedIndex> indexes = List.of();
+
+  private volatile @Nullable ToIntFunction<Item> writtenSize;
+  private volatile @Nullable VectorUse vectorUse;
 
   private volatile boolean isEnforced;
   private volatile @Nullable KeyAccesses keyAccesses;
@@ -59,6 +63,28 @@ public final class ResourceMeter {
   /** Writes to the table need throughput of these global indexes, too. */
   public void feed(List<FedIndex> fed) {
     indexes = List.copyOf(fed);
+  }
+
+  /** Sets the size by which a table's writes are charged; null for the size of the item. */
+  public void chargeWritesBy(@Nullable ToIntFunction<Item> size) {
+    writtenSize = size;
+  }
+
+  int writtenSize(Item item, int itemSize) {
+    ToIntFunction<Item> size = writtenSize;
+    return size == null ? itemSize : size.applyAsInt(item);
+  }
+
+  /** Makes this the meter of a vector index, which is charged in bytes. */
+  public synchronized void chargeInBytes(int bytesMin) {
+    if (vectorUse == null) {
+      vectorUse = new VectorUse(bytesMin);
+    }
+  }
+
+  /** Null unless this is the meter of a vector index. */
+  public @Nullable VectorUse vectorUse() {
+    return vectorUse;
   }
 
   /** Whether what exceeds a limit is refused, or only counted. */

@@ -96,4 +96,9 @@ record AnyReplica(RemoteGroup leader, ReplicaSelector selector) implements Group
       PartitionId partition, KeyRange range, long bytesMax) {
     return leader.readVersions(partition, range, bytesMax);
   }
+
+  @Override
+  public CompletableFuture<byte[]> search(int indexNumber, byte[] query) {
+    return leader.search(indexNumber, query);
+  }
 }

@@ -197,6 +197,10 @@ final class FoundFormat {
     return new VersionsPart(in.list(() -> VersionedWriteFormat.read(in)), in.flag());
   }
 
+  static void searched(MessageWriter out, byte[] result) {
+    out.tag(FOUND).bytes(result);
+  }
+
   static void tooLong(MessageWriter out, int bytes) {
     out.tag(TOO_LONG).number(bytes);
   }

@@ -245,56 +245,7 @@ public final class PeerRequests {
 
   private void answer(ReplicationGroup group, Read read, ReadAnswer answer) {
     try {
-      switch (read) {
-        case Read.Items(List<PlacedKey> keys, boolean consistent) -> {
-          List<@Nullable StoredItem> items =
-              answer.isHedged() && !consistent
-                  ? group.reads().readUncharged(keys)
-                  : items(group, keys, consistent);
-          answer.send(out -> FoundFormat.items(out, items));
-        }
-        case Read.Observe(List<PlacedKey> keys, boolean withItems) -> {
-          List<ObservedItem> items = group.observe(keys, withItems).resultNow();
-          long bytes = items.stream().mapToLong(item -> StoredItem.sizeOf(item.item())).sum();
-          // Whoever asks refuses to return more than that, and needs only the sizes.
-          boolean areSent = withItems && !TransactionSize.isExceeded(bytes);
-          answer.send(out -> FoundFormat.observed(out, items, areSent));
-        }
-        case Read.Page page -> {
-          PagePart part = page(group, page.request());
-          answer.send(out -> FoundFormat.page(out, part));
-        }
-        case Read.Figures(List<PartitionId> partitions, boolean consistent) -> {
-          var figures = group.figures(partitions, consistent).resultNow();
-          answer.send(out -> FoundFormat.figures(out, figures));
-        }
-        case Read.Changes(PartitionId partition, long first, int recordsMax, long bytesMax) -> {
-          var part = group.readChanges(partition, first, recordsMax, bytesMax).resultNow();
-          answer.send(out -> FoundFormat.changes(out, part));
-        }
-        case Read.Expiring expiring -> {
-          var page =
-              group
-                  .readExpiring(
-                      expiring.partition(),
-                      expiring.firstSecond(),
-                      expiring.lastSecond(),
-                      expiring.itemsMax())
-                  .resultNow();
-          answer.send(out -> FoundFormat.expiring(out, page));
-        }
-        case Read.Versions(PartitionId partition, KeyRange range, long bytesMax) -> {
-          var part = group.readVersions(partition, range, bytesMax).resultNow();
-          answer.send(out -> FoundFormat.versions(out, part));
-        }
-        case Read.Keys keys -> {
-          var part =
-              group
-                  .readKeys(keys.partition(), keys.range(), keys.itemsMax(), keys.bytesMax())
-                  .resultNow();
-          answer.send(out -> FoundFormat.keys(out, part));
-        }
-      }
+      read(group, read, answer);
     } catch (WrongPartitionException
         | NotLeadingException
         | ThrottledException
@@ -310,6 +261,63 @@ public final class PeerRequests {
     } catch (RuntimeException defect) {
       LOGGER.error("A read for another node failed", defect);
       answer.fail(new UnreachableException(FAILED), null);
+    }
+  }
+
+  private void read(ReplicationGroup group, Read read, ReadAnswer answer) {
+    switch (read) {
+      case Read.Items(List<PlacedKey> keys, boolean consistent) -> {
+        List<@Nullable StoredItem> items =
+            answer.isHedged() && !consistent
+                ? group.reads().readUncharged(keys)
+                : items(group, keys, consistent);
+        answer.send(out -> FoundFormat.items(out, items));
+      }
+      case Read.Observe(List<PlacedKey> keys, boolean withItems) -> {
+        List<ObservedItem> items = group.observe(keys, withItems).resultNow();
+        long bytes = items.stream().mapToLong(item -> StoredItem.sizeOf(item.item())).sum();
+        // Whoever asks refuses to return more than that, and needs only the sizes.
+        boolean areSent = withItems && !TransactionSize.isExceeded(bytes);
+        answer.send(out -> FoundFormat.observed(out, items, areSent));
+      }
+      case Read.Page page -> {
+        PagePart part = page(group, page.request());
+        answer.send(out -> FoundFormat.page(out, part));
+      }
+      case Read.Search search -> {
+        byte[] result = groups.searcher().search(group, search.query());
+        answer.send(out -> FoundFormat.searched(out, result));
+      }
+      case Read.Figures(List<PartitionId> partitions, boolean consistent) -> {
+        var figures = group.figures(partitions, consistent).resultNow();
+        answer.send(out -> FoundFormat.figures(out, figures));
+      }
+      case Read.Changes(PartitionId partition, long first, int recordsMax, long bytesMax) -> {
+        var part = group.readChanges(partition, first, recordsMax, bytesMax).resultNow();
+        answer.send(out -> FoundFormat.changes(out, part));
+      }
+      case Read.Expiring expiring -> {
+        var page =
+            group
+                .readExpiring(
+                    expiring.partition(),
+                    expiring.firstSecond(),
+                    expiring.lastSecond(),
+                    expiring.itemsMax())
+                .resultNow();
+        answer.send(out -> FoundFormat.expiring(out, page));
+      }
+      case Read.Versions(PartitionId partition, KeyRange range, long bytesMax) -> {
+        var part = group.readVersions(partition, range, bytesMax).resultNow();
+        answer.send(out -> FoundFormat.versions(out, part));
+      }
+      case Read.Keys keys -> {
+        var part =
+            group
+                .readKeys(keys.partition(), keys.range(), keys.itemsMax(), keys.bytesMax())
+                .resultNow();
+        answer.send(out -> FoundFormat.keys(out, part));
+      }
     }
   }
 
@@ -341,6 +349,7 @@ public final class PeerRequests {
       case Read.Page page -> ReadFlow.of(page.request().range());
       case Read.Figures _, Read.Expiring _ -> ReadFlow.FIGURES;
       case Read.Changes _ -> ReadFlow.STREAMS;
+      case Read.Search search -> new ReadFlow(search.indexNumber(), ReadFlow.Kind.SCAN);
       case Read.Keys keys -> ReadFlow.of(keys.range());
       case Read.Versions versions -> ReadFlow.of(versions.range());
     };

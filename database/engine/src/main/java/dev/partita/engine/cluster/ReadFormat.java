@@ -20,6 +20,7 @@ final class ReadFormat {
   private static final int KEYS = 6;
   private static final int EXPIRING = 7;
   private static final int VERSIONS = 8;
+  private static final int SEARCH = 9;
 
   private ReadFormat() {}
 
@@ -31,6 +32,7 @@ final class ReadFormat {
         case Items items -> !items.consistent();
         case Page page -> !page.request().consistent();
         case Figures figures -> !figures.consistent();
+        case Search _ -> true;
         case Observe _, Changes _, Keys _, Expiring _, Versions _ -> false;
       };
     }
@@ -40,6 +42,8 @@ final class ReadFormat {
     record Observe(List<PlacedKey> keys, boolean withItems) implements Read {}
 
     record Page(PageRequest request) implements Read {}
+
+    record Search(int indexNumber, byte[] query) implements Read {}
 
     record Figures(List<PartitionId> partitions, boolean consistent) implements Read {}
 
@@ -62,6 +66,7 @@ final class ReadFormat {
       case Read.Observe(List<PlacedKey> keys, boolean withItems) ->
           keys(out.tag(OBSERVE), keys).flag(withItems);
       case Read.Page(PageRequest request) -> page(out.tag(PAGE), request);
+      case Read.Search(int index, byte[] query) -> out.tag(SEARCH).number(index).bytes(query);
       case Read.Figures(List<PartitionId> partitions, boolean consistent) ->
           out.tag(FIGURES)
               .list(partitions, partition -> out.number(partition.value()))
@@ -132,6 +137,7 @@ final class ReadFormat {
       case ITEMS -> new Read.Items(keys(in), in.flag());
       case OBSERVE -> new Read.Observe(keys(in), in.flag());
       case PAGE -> new Read.Page(page(in));
+      case SEARCH -> new Read.Search(in.count(), in.bytes());
       case FIGURES -> new Read.Figures(in.list(() -> new PartitionId(in.number())), in.flag());
       case CHANGES ->
           new Read.Changes(new PartitionId(in.number()), in.number(), in.count(), in.number());

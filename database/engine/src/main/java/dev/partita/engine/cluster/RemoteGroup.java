@@ -280,6 +280,11 @@ final class RemoteGroup implements Group {
         in -> FoundFormat.versions(in));
   }
 
+  @Override
+  public CompletableFuture<byte[]> search(int indexNumber, byte[] query) {
+    return ask(new Read.Search(indexNumber, query), PAGE_BYTES_MAX, MessageReader::bytes);
+  }
+
   private static int bytesMax(List<PlacedKey> keys) {
     return keys.size() == 1 ? ITEM_BYTES_MAX : PAGE_BYTES_MAX;
   }

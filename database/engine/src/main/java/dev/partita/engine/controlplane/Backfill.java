@@ -8,6 +8,7 @@ import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.format.DamagedValueException;
@@ -138,6 +139,10 @@ final class Backfill {
 
   boolean fillsIndex() {
     return purpose != BackfillPosition.TIME_TO_LIVE;
+  }
+
+  boolean fillsVectorIndex() {
+    return table.derived().propagatedIndex(purpose) instanceof VectorIndex;
   }
 
   /** Stops it; what is on its way may still arrive, which harms nothing. */

@@ -4,12 +4,10 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.controlplane.TableTurns.Turn;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.DerivedData;
-import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TableStatus;
-import dev.partita.model.api.TimeToLiveStatus;
 import dev.partita.replication.FatalErrorHandler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -193,7 +191,9 @@ final class TableJobs implements Backfill.Listener {
     TableDescriptor active = table.withDerived(derived).withStatus(TableStatus.ACTIVE);
     // The items of a restored table still need their marks of expiry.
     Consumer<StepOutcome> stored =
-        isAtRest(active) ? end : StepOutcome.then(() -> finishChange(turn, active, true, end), end);
+        TableStatuses.isAtRest(active)
+            ? end
+            : StepOutcome.then(() -> finishChange(turn, active, true, end), end);
     bring(turn, table, StepOutcome.then(() -> store(turn, active, stored), end));
   }
 
@@ -220,7 +220,7 @@ final class TableJobs implements Backfill.Listener {
   /** The groups learn of indexes, streams and time to live before their statuses settle. */
   private void finishChange(
       Turn turn, TableDescriptor table, boolean maySettle, Consumer<StepOutcome> end) {
-    TableDescriptor next = maySettle ? settled(table) : table;
+    TableDescriptor next = maySettle ? TableStatuses.settled(table) : table;
     TimeToLive timeToLive = table.derived().timeToLive();
     Runnable brought =
         timeToLive == null || !timeToLive.isChanging()
@@ -233,7 +233,8 @@ final class TableJobs implements Backfill.Listener {
                         follow(
                             turn,
                             table,
-                            withTimeToLive(next, timeToLive, installed.itemCount(table)),
+                            TableStatuses.withTimeToLive(
+                                next, timeToLive, installed.itemCount(table)),
                             end),
                     end);
     bring(turn, table, StepOutcome.then(brought, end));
@@ -264,23 +265,6 @@ final class TableJobs implements Backfill.Listener {
     }
   }
 
-  private static TableDescriptor settled(TableDescriptor table) {
-    return table.withDerived(table.derived().settled()).withStatus(TableStatus.ACTIVE);
-  }
-
-  private static TableDescriptor withTimeToLive(
-      TableDescriptor table, TimeToLive timeToLive, long itemCount) {
-    TimeToLiveStatus status =
-        switch (timeToLive.status()) {
-          // Items that come now are marked as they are written; a backfill marks those that are
-          // there.
-          case ENABLING -> itemCount == 0 ? TimeToLiveStatus.ENABLED : TimeToLiveStatus.ENABLING;
-          case DISABLING -> TimeToLiveStatus.DISABLED;
-          case ENABLED, DISABLED -> timeToLive.status();
-        };
-    return table.withDerived(table.derived().withTimeToLive(timeToLive.withStatus(status)));
-  }
-
   @Override
   public void advanced(Backfill backfill) {
     turns.add(
@@ -307,6 +291,16 @@ final class TableJobs implements Backfill.Listener {
   /** An index that holds all rows is ACTIVE, time to live that has marked all items is ENABLED. */
   @Override
   public void finished(Backfill backfill) {
+    Duration delay = transitions.of(backfill.tableName());
+    if (backfill.fillsVectorIndex() && !delay.isZero()) {
+      // In DynamoDB the backfill of a vector index is visible even if the table is empty.
+      scheduler.schedule(() -> complete(backfill), delay.toMillis());
+    } else {
+      complete(backfill);
+    }
+  }
+
+  private void complete(Backfill backfill) {
     turns.add(
         backfill.tableName(),
         turn -> {
@@ -317,27 +311,16 @@ final class TableJobs implements Backfill.Listener {
           }
           store(
               turn,
-              table.withDerived(finished(table.derived(), backfill)),
+              table.withDerived(TableStatuses.finished(table.derived(), backfill)),
               outcome -> {
                 switch (outcome) {
                   case StepOutcome.Done _ -> backfills.forget(backfill);
                   case StepOutcome.Unavailable _ ->
-                      scheduler.schedule(() -> finished(backfill), RETRY_MILLIS);
+                      scheduler.schedule(() -> complete(backfill), RETRY_MILLIS);
                 }
                 turn.end();
               });
         });
-  }
-
-  private static DerivedData finished(DerivedData derived, Backfill backfill) {
-    PropagatedIndex index = derived.propagatedIndex(backfill.purpose());
-    TimeToLive timeToLive = derived.timeToLive();
-    if (index != null) {
-      return derived.withIndex(index.withStatus(IndexStatus.ACTIVE, false));
-    }
-    return backfill.fillsIndex() || timeToLive == null
-        ? derived
-        : derived.withTimeToLive(timeToLive.withStatus(TimeToLiveStatus.ENABLED));
   }
 
   /** The table of a backfill; null if the backfill is no longer needed. */
@@ -362,7 +345,7 @@ final class TableJobs implements Backfill.Listener {
   void takeUp(List<TableDescriptor> tables, CatalogWriter writer, boolean maySufferLoss) {
     Deque<TableDescriptor> atRest = new ArrayDeque<>();
     for (TableDescriptor table : tables) {
-      if (isAtRest(table)) {
+      if (TableStatuses.isAtRest(table)) {
         atRest.add(table);
       } else {
         takeUp(table, maySufferLoss);
@@ -418,21 +401,8 @@ final class TableJobs implements Backfill.Listener {
   /** Whether the groups have carried out a split or a deletion that the catalog does not know. */
   private boolean hasLostChanges(TableDescriptor table) {
     return !installer.lostSplits().recover(table, 0).equals(table)
-        || ((table.servesItems() || isNew(table)) && !installer.emptiedHere(table).isEmpty());
-  }
-
-  private static boolean isNew(TableDescriptor table) {
-    return table.status() == TableStatus.CREATING && !table.derived().isFilling();
-  }
-
-  private static boolean isAtRest(TableDescriptor table) {
-    TimeToLive timeToLive = table.derived().timeToLive();
-    return table.status() == TableStatus.ACTIVE
-        && !PartitionSplits.isUnfinished(table)
-        && !MovePlans.hasMoves(table)
-        && (timeToLive == null || !timeToLive.isChanging())
-        && table.derived().propagatedIndexes().stream()
-            .allMatch(index -> index.status() == IndexStatus.ACTIVE);
+        || ((table.servesItems() || TableStatuses.isNew(table))
+            && !installer.emptiedHere(table).isEmpty());
   }
 
   /**
@@ -458,7 +428,7 @@ final class TableJobs implements Backfill.Listener {
 
   private void repair(Turn turn, TableDescriptor table, boolean isComplete) {
     TableDescriptor recovered = installer.lostSplits().recover(table, turn.writer().wallMillis());
-    if (isNew(recovered)) {
+    if (TableStatuses.isNew(recovered)) {
       // Its groups show that it was in use, so its indexes need a backfill.
       recovered = recovered.withStatus(TableStatus.UPDATING);
     }

@@ -18,6 +18,9 @@ import dev.partita.engine.metadata.PropagatedIndexDraft;
 import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.StreamLabels;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
+import dev.partita.engine.metadata.VectorIndexDraft;
+import dev.partita.model.api.ApiException;
 import dev.partita.model.api.StreamViewType;
 import dev.partita.model.api.TableStatus;
 import dev.partita.storage.format.HashSpace;
@@ -82,6 +85,12 @@ public final class TableMaker {
    * written by the same writer.
    */
   private PropagatedIndex index(PropagatedIndexDraft draft, PartitionMap tableMap) {
+    if (draft instanceof VectorIndexDraft && catalog.format() < VectorIndex.FORMAT) {
+      throw ApiException.validation(
+          "Vector indexes need data format "
+              + VectorIndex.FORMAT
+              + ". Upgrade all nodes, then run 'partita cluster finalize'");
+    }
     int number = catalog.takeTableId();
     List<ReplicationGroupId> ready = readyGroups();
     int firstGroup = number % ready.size();

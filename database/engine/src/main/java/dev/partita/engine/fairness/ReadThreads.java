@@ -159,11 +159,15 @@ public final class ReadThreads<K> {
   }
 
   private int scansMax(long nanos) {
+    return expectsShort(nanos) ? scansBesideShortMax : threadCount;
+  }
+
+  private boolean expectsShort(long nanos) {
     if (hasSeenShort) {
       hasSeenShort = false;
       shortExpectedUntilNanos = nanos + SHORT_EXPECTED_NANOS;
     }
-    return shortExpectedUntilNanos - nanos > 0 ? scansBesideShortMax : threadCount;
+    return shortExpectedUntilNanos - nanos > 0;
   }
 
   private void ended(TurnQueue.Flow<K, Runnable> flow, long beganNanos, long nanos) {
@@ -188,6 +192,16 @@ public final class ReadThreads<K> {
     lock.lock();
     try {
       return refusals;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether there were short requests lately, for which background work should leave room. */
+  public boolean expectsShort() {
+    lock.lock();
+    try {
+      return expectsShort(clock.monotonicNanos());
     } finally {
       lock.unlock();
     }

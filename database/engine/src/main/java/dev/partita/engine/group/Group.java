@@ -85,4 +85,14 @@ public interface Group {
    */
   CompletableFuture<VersionsPart> readVersions(
       PartitionId partition, KeyRange range, long bytesMax);
+
+  /**
+   * Sends a query to the {@link RowSearcher} of the node that answers for this group. A replica of
+   * this node is searched directly instead, so by default no partition is found.
+   *
+   * @param indexNumber the index that is searched
+   */
+  default CompletableFuture<byte[]> search(int indexNumber, byte[] query) {
+    return CompletableFuture.failedFuture(new WrongPartitionException());
+  }
 }

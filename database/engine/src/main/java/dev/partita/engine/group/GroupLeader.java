@@ -58,6 +58,16 @@ final class GroupLeader {
     heldAnswers.releaseAll();
   }
 
+  /** See {@link ReplicationGroup#indexed}. */
+  void indexed(PartitionId partition, long throughSequence, long recordBytes) {
+    PartitionState found = state.find(partition);
+    if (found != null) {
+      found.indexed(throughSequence);
+      found.indexBacklogBytes.updateAndGet(bytes -> Math.max(0, bytes - recordBytes));
+    }
+    heldAnswers.release(partition, throughSequence);
+  }
+
   List<PartitionId> takeChanged() {
     List<PartitionId> taken = new ArrayList<>();
     for (PartitionId partition : List.copyOf(changed)) {

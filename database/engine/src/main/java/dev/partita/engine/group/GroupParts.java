@@ -7,8 +7,10 @@ import dev.partita.engine.fairness.Prefetcher;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.storage.KeyValueStore;
+import dev.partita.storage.WriteSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** What all leaders of a group on this node share, for as long as the node runs. */
@@ -22,6 +24,7 @@ record GroupParts(
     GroupLimits limits,
     ChangeListener changeListener,
     Set<IntConsumer> watchers,
+    Set<Consumer<WriteSet>> observers,
     WriterCounts counts,
     Capacities capacities,
     Prefetcher prefetcher) {
@@ -38,8 +41,16 @@ record GroupParts(
         limits,
         changeListener,
         watchers,
+        observers,
         counts,
         capacities,
         prefetcher);
+  }
+
+  /** Tells the observers that the store has a write set. */
+  void applied(WriteSet writeSet) {
+    if (!observers.isEmpty()) {
+      observers.forEach(observer -> observer.accept(writeSet));
+    }
   }
 }

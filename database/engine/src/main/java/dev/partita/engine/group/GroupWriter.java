@@ -12,6 +12,7 @@ import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreClosedException;
+import dev.partita.storage.WriteSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,6 +68,7 @@ final class GroupWriter {
   private final WriterCounts counts;
   private final KeyValueStore store;
   private final Prefetcher prefetcher;
+  private final Consumer<WriteSet> observers;
 
   /** Taken from the queue but too much for the previous batch. Used by the writer's steps only. */
   private final ArrayDeque<CommandQueue.Taken> pending = new ArrayDeque<>();
@@ -106,6 +109,7 @@ final class GroupWriter {
         new CommandQueue(parts.limits().queueBytesMax(), parts.limits().queues(), parts.clock());
     this.store = parts.store();
     this.prefetcher = parts.prefetcher();
+    this.observers = parts::applied;
     this.changeListener = changeListener;
     this.heldAnswers = heldAnswers;
     this.turnedAway = turnedAway;
@@ -278,6 +282,7 @@ final class GroupWriter {
             case AppendOutcome.Applied _ -> {
               counts.logged(batch.answers().size(), bytes, roundNanos);
               counts.wasBusy(queue.isBacklogged() || !isWholeTake ? roundNanos : 0);
+              observers.accept(batch.writeSet);
               batch.apply();
               answer(batch);
               reportChanges(batch);

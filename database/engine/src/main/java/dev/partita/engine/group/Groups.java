@@ -32,6 +32,11 @@ public class Groups {
 
   private final List<SideFlow> sideFlows = new ArrayList<>();
 
+  private volatile RowSearcher searcher =
+      (_, _) -> {
+        throw new NotLeadingException(); // The node is starting, and the caller retries.
+      };
+
   /** The groups of a node that has a replica of each, group 1 first. */
   public Groups(List<ReplicationGroup> groups) {
     this(groups.size(), groups);
@@ -110,6 +115,16 @@ public class Groups {
   /** Whether a replica of this node may answer reads that may be behind. */
   public boolean isFresh(ReplicationGroup replica) {
     return true;
+  }
+
+  /** Sets who answers the searches of other nodes. */
+  public final void searchWith(RowSearcher next) {
+    searcher = next;
+  }
+
+  /** Who answers the searches of other nodes. */
+  public final RowSearcher searcher() {
+    return searcher;
   }
 
   /** Whether another node can serve data that is damaged here. */

@@ -1,9 +1,7 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.HybridLogicalClock;
-import dev.partita.engine.capacity.PartitionMeter;
 import dev.partita.engine.group.GroupCommand.ApplyIndexRows;
-import dev.partita.model.CapacityUnits;
 import dev.partita.model.Item;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.DamagedFileException;
@@ -118,12 +116,8 @@ final class IndexRowEvaluator {
   }
 
   private static void charge(PartitionState partition, IndexRowWrite write, int size) {
-    PartitionMeter meter = partition.meter();
-    double units = CapacityUnits.write(size);
-    switch (write.cost()) {
-      case WRITE -> meter.chargeWrite(units, write.key(), meter.nanos());
-      case BACKFILL -> meter.chargeBackfill(units, meter.nanos());
-      case NOTHING -> {}
+    if (write.cost() != IndexRowWrite.Cost.NOTHING) {
+      partition.meter().chargeRow(size, write.cost() == IndexRowWrite.Cost.BACKFILL, write.key());
     }
   }
 }

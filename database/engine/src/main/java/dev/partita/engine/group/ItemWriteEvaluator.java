@@ -99,7 +99,7 @@ final class ItemWriteEvaluator {
 
   private static void chargeExisting(
       WriteItem write, PartitionState partition, @Nullable StoredItem item, long now) {
-    double units = CapacityUnits.write(StoredItem.sizeOf(item));
+    double units = CapacityUnits.write(WrittenSize.of(partition.meter(), item, null));
     partition.meter().chargeWrite(units, write.key(), now);
   }
 
@@ -126,7 +126,8 @@ final class ItemWriteEvaluator {
     partition
         .meter()
         .chargeWrite(
-            CapacityUnits.write(Math.max(change.oldSize(), change.newSize())) + prepared.rowUnits(),
+            CapacityUnits.write(WrittenSize.of(partition.meter(), before, after))
+                + prepared.rowUnits(),
             write.key(),
             now);
     return effects.apply(batch, prepared);

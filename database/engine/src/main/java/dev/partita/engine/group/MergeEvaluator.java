@@ -146,7 +146,7 @@ final class MergeEvaluator {
             partition, key, before, after, ChangeRecord.Kind.CHANGE, clock.next(), 0);
     ItemEffects.Prepared prepared = effects.prepare(batch, change);
     if (isMetered) {
-      double units = CapacityUnits.write(Math.max(change.oldSize(), change.newSize()));
+      double units = CapacityUnits.write(WrittenSize.of(meter, before, after));
       meter.chargeWrite(units + prepared.rowUnits(), key, now);
     }
     effects.apply(batch, prepared, write.version(), ItemEffects.Origin.OTHER_REGION);

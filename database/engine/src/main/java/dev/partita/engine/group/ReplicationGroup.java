@@ -9,7 +9,6 @@ import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.replication.StoreChecksum;
-import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WriteSet;
@@ -24,6 +23,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +92,7 @@ public final class ReplicationGroup implements Group {
             limits,
             changeListener,
             new CopyOnWriteArraySet<>(),
+            new CopyOnWriteArraySet<>(),
             new WriterCounts(),
             capacities,
             new Prefetcher(clock));
@@ -113,6 +114,7 @@ public final class ReplicationGroup implements Group {
           @Override
           public void applied(WriteSet writeSet) {
             RemovedPartitions.reclaim(ReplicationGroup.this.store, writeSet);
+            parts.applied(writeSet);
           }
 
           @Override
@@ -347,10 +349,7 @@ public final class ReplicationGroup implements Group {
 
   /** Estimates the bytes of a partition's change records after a sequence. */
   public long changeBytesAfter(PartitionId partition, long sequence) {
-    byte[] start = GroupKeys.change(partition, sequence + 1);
-    byte[] end = GroupKeys.afterPartition(partition);
-    return stored.read(
-        present -> present.approximateSize(ColumnFamily.CHANGES, start, end).bytes());
+    return stored.changeBytesAfter(partition, sequence);
   }
 
   /** Whether the disk is so full that the group rejects writes. */
@@ -375,12 +374,7 @@ public final class ReplicationGroup implements Group {
    * room for more. Not stored: see {@link GroupCommand.AdvanceChangeLog}.
    */
   public void indexed(PartitionId partition, long throughSequence, long recordBytes) {
-    PartitionState found = leader.state.find(partition);
-    if (found != null) {
-      found.indexed(throughSequence);
-      found.indexBacklogBytes.updateAndGet(bytes -> Math.max(0, bytes - recordBytes));
-    }
-    leader.heldAnswers.release(partition, throughSequence);
+    leader.indexed(partition, throughSequence, recordBytes);
   }
 
   /**
@@ -469,6 +463,11 @@ public final class ReplicationGroup implements Group {
   /** Its elements get the ids of replicated tables that change here. They must not block. */
   public Set<IntConsumer> watchers() {
     return parts.watchers();
+  }
+
+  /** Its elements get each write set that this replica has applied. They must not block. */
+  public Set<Consumer<WriteSet>> observers() {
+    return parts.observers();
   }
 
   /** Reads items of a past state of the group. */

@@ -66,6 +66,12 @@ final class StoredPartitions {
         (_, value) -> PartitionDescriptor.decode(value));
   }
 
+  long changeBytesAfter(PartitionId partition, long sequence) {
+    byte[] start = GroupKeys.change(partition, sequence + 1);
+    byte[] end = GroupKeys.afterPartition(partition);
+    return read(present -> present.approximateSize(ColumnFamily.CHANGES, start, end).bytes());
+  }
+
   /** The transactions that have prepared here and are not finished. */
   List<PendingTransaction> pendingTransactions() {
     return all(

@@ -260,8 +260,8 @@ final class TransactionEvaluator {
 
   /** The item costs double, its rows in local indexes do not. */
   private static void charge(PartitionState partition, PreparedItem item, double rowUnits) {
-    int size = Math.max(StoredItem.sizeOf(item.before()), StoredItem.sizeOf(item.after()));
     PartitionMeter meter = partition.meter();
+    int size = WrittenSize.of(meter, item.before(), item.after());
     meter.chargeWrite(CapacityUnits.writeTransactional(size) + rowUnits, item.key(), meter.nanos());
   }
 }

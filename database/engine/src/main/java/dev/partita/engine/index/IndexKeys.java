@@ -38,6 +38,7 @@ public final class IndexKeys {
   /** Checks an item that is to be put. */
   public static void check(List<IndexDefinition> indexes, Item item) {
     refuse(first(indexes, index -> problem(index, item)));
+    refuse(first(indexes, index -> VectorValues.problem(index, Item.EMPTY, item)));
   }
 
   /** Checks what an update alone shows: key attributes are scalars and of their types. */
@@ -67,7 +68,10 @@ public final class IndexKeys {
    */
   public static @Nullable String updateProblem(
       List<IndexDefinition> indexes, Item before, Item after) {
-    return first(indexes, index -> updateProblem(index, before, after));
+    String problem = first(indexes, index -> updateProblem(index, before, after));
+    return problem == null
+        ? first(indexes, index -> VectorValues.problem(index, before, after))
+        : problem;
   }
 
   private static void refuse(@Nullable String problem) {

@@ -4,6 +4,7 @@ import dev.partita.model.AttributeType;
 import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import dev.partita.model.KeyType;
+import dev.partita.model.api.DistanceFunction;
 import dev.partita.model.api.ProjectionType;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
@@ -20,6 +21,12 @@ public final class SchemaFormat {
   private static final int INDEX_KEY = 3;
   private static final int INDEX_PROJECTION = 4;
   private static final int INDEX_NON_KEY_ATTRIBUTE = 5;
+  private static final int INDEX_VECTOR = 6;
+
+  private static final int VECTOR_ATTRIBUTE = 1;
+  private static final int VECTOR_DIMENSIONS = 2;
+  private static final int VECTOR_DISTANCE = 3;
+  private static final int VECTOR_SEARCH_ATTRIBUTE = 4;
 
   private SchemaFormat() {}
 
@@ -57,7 +64,38 @@ public final class SchemaFormat {
     for (String name : index.projection().nonKeyAttributes()) {
       fields.text(INDEX_NON_KEY_ATTRIBUTE, name);
     }
+    return index.vector() == null ? fields : fields.nested(INDEX_VECTOR, encode(index.vector()));
+  }
+
+  private static FieldWriter encode(VectorSchema vector) {
+    FieldWriter fields =
+        new FieldWriter()
+            .text(VECTOR_ATTRIBUTE, vector.attribute())
+            .integer(VECTOR_DIMENSIONS, vector.dimensions())
+            .text(VECTOR_DISTANCE, vector.distance().name());
+    for (VectorSchema.SearchAttribute attribute : vector.searchAttributes()) {
+      fields.nested(
+          VECTOR_SEARCH_ATTRIBUTE,
+          new FieldWriter()
+              .text(ATTRIBUTE_NAME, attribute.name())
+              .integer(ATTRIBUTE_ROLE, attribute.isHash() ? 1 : 0)
+              .text(ATTRIBUTE_TYPE, attribute.type().name()));
+    }
     return fields;
+  }
+
+  private static VectorSchema vector(FieldReader fields) {
+    return new VectorSchema(
+        fields.text(VECTOR_ATTRIBUTE),
+        (int) fields.integer(VECTOR_DIMENSIONS, 0),
+        DistanceFunction.valueOf(fields.text(VECTOR_DISTANCE)),
+        fields.nested(VECTOR_SEARCH_ATTRIBUTE).stream()
+            .map(attribute ->
+                new VectorSchema.SearchAttribute(
+                    attribute.text(ATTRIBUTE_NAME),
+                    AttributeType.valueOf(attribute.text(ATTRIBUTE_TYPE)),
+                    attribute.integer(ATTRIBUTE_ROLE, 0) == 1))
+            .toList());
   }
 
   /** Reads what {@link #encode} made. */
@@ -68,6 +106,7 @@ public final class SchemaFormat {
         key(fields, INDEX_KEY),
         new ProjectedAttributes(
             ProjectionType.valueOf(fields.text(INDEX_PROJECTION)),
-            fields.texts(INDEX_NON_KEY_ATTRIBUTE)));
+            fields.texts(INDEX_NON_KEY_ATTRIBUTE)),
+        fields.has(INDEX_VECTOR) ? vector(fields.nested(INDEX_VECTOR).getFirst()) : null);
   }
 }

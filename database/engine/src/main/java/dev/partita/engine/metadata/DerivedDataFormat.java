@@ -9,6 +9,7 @@ import dev.partita.model.api.WarmThroughput;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Indexes, streams and time to live in the record of a table; see docs/internals/formats.md. */
@@ -20,6 +21,7 @@ final class DerivedDataFormat {
   private static final int SUBSCRIPTION = 20;
   private static final int LOAD = 21;
   private static final int REPLICATION = 22;
+  private static final int VECTOR_INDEX = 24;
 
   private DerivedDataFormat() {}
 
@@ -29,6 +31,7 @@ final class DerivedDataFormat {
         case LocalIndex local ->
             fields.nested(LOCAL_INDEX, SchemaFormat.encode(local.definition()));
         case GlobalIndex global -> fields.nested(GLOBAL_INDEX, encode(global));
+        case VectorIndex vector -> fields.nested(VECTOR_INDEX, withStatus(vector));
       }
     }
     for (StreamDescriptor stream : derived.streams()) {
@@ -60,11 +63,15 @@ final class DerivedDataFormat {
     }
   }
 
+  private static FieldWriter withStatus(PropagatedIndex index) {
+    return SchemaFormat.encode(index.definition())
+        .text(10, index.status().name())
+        .integer(11, index.backfilling() ? 1 : 0);
+  }
+
   private static FieldWriter encode(GlobalIndex index) {
     FieldWriter fields =
-        SchemaFormat.encode(index.definition())
-            .text(10, index.status().name())
-            .integer(11, index.backfilling() ? 1 : 0)
+        withStatus(index)
             .integer(12, index.readCapacityUnits())
             .integer(13, index.writeCapacityUnits())
             .integer(14, index.changes().lastIncrease())
@@ -95,6 +102,18 @@ final class DerivedDataFormat {
     for (FieldReader index : fields.nested(GLOBAL_INDEX)) {
       indexes.add(globalIndex(index, others));
     }
+    for (FieldReader index : fields.nested(VECTOR_INDEX)) {
+      var definition = SchemaFormat.decode(index);
+      indexes.add(
+          new VectorIndex(
+              definition,
+              IndexStatus.valueOf(index.text(10)),
+              index.integer(11, 0) == 1,
+              others.partitionMap(definition.number())));
+    }
+    // The order of creation, which the order of the fields does not show across kinds.
+    indexes.sort(
+        Comparator.comparingInt(index -> index instanceof PropagatedIndex own ? own.number() : 0));
     return new DerivedData(
         List.copyOf(indexes),
         fields.nested(STREAM).stream()

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * An index with partitions of its own, which are updated from the table's change log. It can be
  * added to an existing table and deleted; a backfill creates the rows of older items.
  */
-public sealed interface PropagatedIndex extends Index permits GlobalIndex {
+public sealed interface PropagatedIndex extends Index permits GlobalIndex, VectorIndex {
 
   /** Where its rows lie; the table id of the map is the number of the index. */
   PartitionMap partitionMap();

@@ -22,6 +22,9 @@ public final class ReplicationFormat {
 
   private static final int VERSION = 1;
 
+  /** An older region must refuse such a table: it would take a vector index for a global one. */
+  private static final int VERSION_WITH_VECTORS = 2;
+
   private ReplicationFormat() {}
 
   static FieldWriter encode(ReplicationRecord replication) {
@@ -35,9 +38,11 @@ public final class ReplicationFormat {
 
   /** The fields of a global table. */
   public static FieldWriter encode(GlobalTable global) {
+    boolean hasVectors =
+        global.settings().globalIndexes().stream().anyMatch(index -> index.vector() != null);
     FieldWriter fields =
         new FieldWriter()
-            .integer(1, VERSION)
+            .integer(1, hasVectors ? VERSION_WITH_VECTORS : VERSION)
             .text(2, global.id())
             .integer(3, global.term())
             .integer(4, global.epoch())
@@ -122,7 +127,7 @@ public final class ReplicationFormat {
    * @throws IllegalArgumentException if it has a version that this build cannot read
    */
   public static GlobalTable globalTable(FieldReader fields) {
-    if (fields.integer(1, 0) != VERSION) {
+    if (fields.integer(1, 0) != VERSION && fields.integer(1, 0) != VERSION_WITH_VECTORS) {
       throw new IllegalArgumentException(
           "the record of a global table has the unknown version " + fields.integer(1, 0));
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * What all replicas of a global table have in common, unless {@link ReplicaOverrides} say
  * otherwise.
  *
- * @param globalIndexes ordered by name, and with the number 0, because each region numbers them
- *     itself
+ * @param globalIndexes including vector indexes; ordered by name, and with the number 0, because
+ *     each region numbers them itself
  * @param capacities by the name of the global index, and {@link #TABLE}
  * @param timeToLiveAttribute null if items do not expire
  */
@@ -78,6 +78,8 @@ public record SharedSettings(
       } else if (index instanceof GlobalIndex own && own.followsChanges()) {
         global.add(definition(own));
         capacities.put(own.name(), units(Throughput.of(own)));
+      } else if (index instanceof VectorIndex own && own.followsChanges()) {
+        global.add(definition(own));
       }
     }
     global.sort(Comparator.comparing(IndexDefinition::name));
@@ -97,7 +99,13 @@ public record SharedSettings(
 
   /** The definition of an index without its regional number. */
   public static IndexDefinition definition(GlobalIndex index) {
-    return new IndexDefinition(index.name(), 0, index.key(), index.projection());
+    return definition((PropagatedIndex) index);
+  }
+
+  /** The same for a global or vector index. */
+  public static IndexDefinition definition(PropagatedIndex index) {
+    return new IndexDefinition(
+        index.name(), 0, index.key(), index.projection(), index.definition().vector());
   }
 
   private static Units units(Throughput of) {

@@ -7,10 +7,13 @@ import dev.partita.engine.capacity.ResourceMeter;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.capacity.Throttle.Limit;
 import dev.partita.engine.index.RowChange;
+import dev.partita.engine.index.VectorSchema;
 import dev.partita.engine.metadata.GlobalIndex;
+import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.Throughput;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.model.Item;
 import dev.partita.model.api.BillingMode;
 import dev.partita.model.api.OnDemandThroughput;
@@ -58,7 +61,18 @@ public final class TableLimits {
         fed.add(new Fed(capacities, table, index, meter));
       }
     }
-    capacities.resource(table.tableId()).feed(fed);
+    for (VectorIndex index : VectorIndex.allOf(table)) {
+      ResourceMeter meter = capacities.resource(index.number());
+      meter.enforce(isEnforced);
+      meter.chargeInBytes(VectorSchema.CHARGED_BYTES_MIN);
+      if (index.followsChanges()) {
+        fed.add(new Fed(capacities, table, index, meter));
+      }
+    }
+    List<VectorSchema> vectors = VectorIndex.vectorsOf(table);
+    ResourceMeter own = capacities.resource(table.tableId());
+    own.feed(fed);
+    own.chargeWritesBy(vectors.isEmpty() ? null : item -> VectorSchema.writtenSize(vectors, item));
   }
 
   private void allow(ResourceMeter meter, BillingMode billing, Throughput throughput) {
@@ -84,9 +98,9 @@ public final class TableLimits {
     }
   }
 
-  /** A global index whose rows follow from the items of {@code table}. */
+  /** An index whose rows follow from the items of {@code table}. */
   private record Fed(
-      Capacities capacities, TableDescriptor table, GlobalIndex index, ResourceMeter meter)
+      Capacities capacities, TableDescriptor table, PropagatedIndex index, ResourceMeter meter)
       implements FedIndex {
 
     @Override

@@ -3,10 +3,13 @@ package dev.partita.engine.operation;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.group.TransactionSize;
+import dev.partita.engine.index.RowChange;
+import dev.partita.engine.index.VectorSchema;
 import dev.partita.engine.metadata.GlobalIndex;
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.LocalIndex;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.model.CapacityUnits;
 import dev.partita.model.api.Capacity;
 import dev.partita.model.api.ConsumedCapacity;
@@ -14,8 +17,10 @@ import dev.partita.model.api.ReturnConsumedCapacity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.DoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** ConsumedCapacity as the request asked for it. */
@@ -26,6 +31,7 @@ public final class ConsumedCapacities {
     private double table;
     private double failed;
     private final Map<String, OfIndex> indexes = new TreeMap<>();
+    private final Map<String, Double> vectorBytes = new TreeMap<>();
 
     private record OfIndex(Index index, double units) {
       static OfIndex sum(OfIndex one, OfIndex other) {
@@ -47,9 +53,7 @@ public final class ConsumedCapacities {
     public static Usage ofWrite(TableDescriptor table, byte[] key, Outcome.Applied applied) {
       StoredItem before = applied.before();
       StoredItem after = applied.after();
-      Usage usage =
-          ofTable(
-              CapacityUnits.write(Math.max(StoredItem.sizeOf(before), StoredItem.sizeOf(after))));
+      Usage usage = ofTable(CapacityUnits.write(writtenSize(table, applied)));
       usage.addIndexWrites(table, key, before, after);
       return usage;
     }
@@ -59,9 +63,21 @@ public final class ConsumedCapacities {
      * index the same as outside a transaction, as others have observed on AWS.
      */
     public static Usage ofTransaction(TableDescriptor table, byte[] key, Outcome.Applied applied) {
-      Usage usage = ofTable(CapacityUnits.writeTransactional(TransactionSize.of(applied)));
+      Usage usage = ofTable(CapacityUnits.writeTransactional(writtenSize(table, applied)));
       usage.addIndexWrites(table, key, applied.before(), applied.after());
       return usage;
+    }
+
+    private static int writtenSize(TableDescriptor table, Outcome.Applied applied) {
+      List<VectorSchema> vectors = VectorIndex.vectorsOf(table);
+      if (vectors.isEmpty()) {
+        return TransactionSize.of(applied);
+      }
+      return Stream.of(applied.before(), applied.after())
+          .filter(Objects::nonNull)
+          .mapToInt(stored -> VectorSchema.writtenSize(vectors, stored.item()))
+          .max()
+          .orElse(0);
     }
 
     /** Adds what the rows of all indexes cost when an item changes. */
@@ -71,12 +87,16 @@ public final class ConsumedCapacities {
         @Nullable StoredItem before,
         @Nullable StoredItem after) {
       for (Index index : table.indexes()) {
-        double units =
-            index
-                .change(table.keySchema(), key, StoredItem.itemOf(before), StoredItem.itemOf(after))
-                .writeUnits();
-        if (units > 0) {
-          add(index, units);
+        RowChange row =
+            index.change(
+                table.keySchema(), key, StoredItem.itemOf(before), StoredItem.itemOf(after));
+        if (row.isNothing()) {
+          continue;
+        }
+        if (index instanceof VectorIndex) {
+          vectorBytes.merge(index.name(), (double) VectorIndex.writtenBytes(row), Double::sum);
+        } else {
+          add(index, row.writeUnits());
         }
       }
     }
@@ -90,6 +110,7 @@ public final class ConsumedCapacities {
     public void add(Usage other) {
       table += other.table;
       failed += other.failed;
+      other.vectorBytes.forEach((name, bytes) -> vectorBytes.merge(name, bytes, Double::sum));
       other.indexes.forEach((name, used) -> indexes.merge(name, used, OfIndex::sum));
     }
 
@@ -115,6 +136,7 @@ public final class ConsumedCapacities {
             switch (used.index) {
               case LocalIndex _ -> local;
               case GlobalIndex _ -> global;
+              case VectorIndex _ -> throw new IllegalStateException("a vector index has no units");
             };
         ofKind.put(name, new Capacity(used.units));
       });
@@ -125,7 +147,8 @@ public final class ConsumedCapacities {
           null,
           new Capacity(table),
           local.isEmpty() ? null : local,
-          global.isEmpty() ? null : global);
+          global.isEmpty() ? null : global,
+          vectorBytes.isEmpty() ? null : vectorBytes);
     }
   }
 
@@ -200,7 +223,8 @@ public final class ConsumedCapacities {
         total.writeCapacityUnits(),
         capacity.table() == null ? null : units.apply(capacity.table().capacityUnits()),
         withUnits(capacity.localSecondaryIndexes(), units),
-        withUnits(capacity.globalSecondaryIndexes(), units));
+        withUnits(capacity.globalSecondaryIndexes(), units),
+        capacity.vectorWriteRequestBytes());
   }
 
   private static @Nullable Map<String, Capacity> withUnits(

@@ -52,7 +52,8 @@ public record RequestTarget(
           "BatchGetItem",
           "BatchWriteItem",
           "TransactWriteItems",
-          "TransactGetItems");
+          "TransactGetItems",
+          "SearchVectors");
 
   /** Those of {@link #OPERATIONS} that fail when they meet an item that a transaction holds. */
   public static final List<String> CONFLICTING_OPERATIONS =
@@ -175,7 +176,11 @@ public record RequestTarget(
           stream("GetShardIterator", Kind.STREAM_METADATA, StreamArn.parse(get.streamArn()));
       case GetRecordsRequest get ->
           stream("GetRecords", Kind.STREAM_READ, lookup.streamOf(get.shardIterator()));
-      case OperationRequest<?> other -> of(other.operation().name(), Kind.CONTROL, other.tables());
+      case OperationRequest<?> other ->
+          of(
+              other.operation().name(),
+              other.operation().readsItems() ? Kind.READ : Kind.CONTROL,
+              other.tables());
     };
   }
 

@@ -52,6 +52,7 @@ final class ControlChecks {
           "DescribeTableReplicaAutoScaling",
           "DescribeTimeToLive",
           "DisableKinesisStreamingDestination",
+          "SearchVectors",
           "UpdateContinuousBackups",
           "UpdateContributorInsights",
           "UpdateKinesisStreamingDestination",

@@ -7,6 +7,8 @@ import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableSettings;
 import dev.partita.engine.metadata.TimeToLive;
+import dev.partita.engine.metadata.VectorIndex;
+import dev.partita.engine.operation.table.VectorIndexMembers;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.KeySchema;
@@ -20,6 +22,7 @@ import dev.partita.model.api.ProvisionedThroughput;
 import dev.partita.model.api.SseSpecification;
 import dev.partita.model.api.StreamSpecification;
 import dev.partita.model.api.Tag;
+import dev.partita.model.api.VectorIndexSpecification;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -93,6 +96,7 @@ public record ArchivedTable(
     List<KeySchemaElement> key = key(table.keySchema(), attributes);
     List<LocalSecondaryIndex> locals = new ArrayList<>();
     List<GlobalSecondaryIndex> globals = new ArrayList<>();
+    List<VectorIndexSpecification> vectors = new ArrayList<>();
     for (Index index : table.indexes()) {
       List<String> included = index.projection().nonKeyAttributes();
       IndexProjection projection =
@@ -101,6 +105,15 @@ public record ArchivedTable(
         case LocalIndex local ->
             locals.add(
                 new LocalSecondaryIndex(local.name(), key(local.key(), attributes), projection));
+        case VectorIndex vector -> {
+          if (vector.followsChanges()) {
+            vectors.add(VectorIndexMembers.specificationOf(vector));
+            vector
+                .schema()
+                .searchAttributes()
+                .forEach(each -> attributes.add(new AttributeDefinition(each.name(), each.type())));
+          }
+        }
         case GlobalIndex global -> {
           if (global.followsChanges()) {
             globals.add(
@@ -133,7 +146,9 @@ public record ArchivedTable(
         settings.tableClass(),
         settings.deletionProtectionEnabled(),
         null,
-        bounds(settings.onDemandThroughput()));
+        bounds(settings.onDemandThroughput()),
+        null,
+        vectors.isEmpty() ? null : vectors);
   }
 
   private static List<KeySchemaElement> key(KeySchema key, Set<AttributeDefinition> attributes) {

@@ -55,7 +55,9 @@ public final class RestoredSettings {
         target.tableClass(),
         target.deletionProtectionEnabled(),
         warm(details, TableDetails.TABLE, target.provisionedThroughput()),
-        target.onDemandThroughput());
+        target.onDemandThroughput(),
+        null,
+        target.vectorIndexes());
   }
 
   /** At least what the throughput gives anyway, which the request may have overridden. */

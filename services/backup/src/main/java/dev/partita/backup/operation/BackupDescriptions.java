@@ -6,6 +6,7 @@ import dev.partita.backup.archive.ArchivedTable;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.operation.table.TableDescriptions;
+import dev.partita.engine.operation.table.VectorIndexMembers;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.IndexProjection;
@@ -106,6 +107,8 @@ record BackupDescriptions(Manifest backup, String arn, ShiftableClock clock) {
                             .add(
                                 "OnDemandThroughput",
                                 TableDescriptions.onDemand(global.onDemandThroughput()))));
+    features.addStructures(
+        "VectorIndexes", each(definition.vectorIndexes(), VectorIndexMembers::describe));
     StreamSpecification stream = definition.streamSpecification();
     if (stream != null) {
       features.add(

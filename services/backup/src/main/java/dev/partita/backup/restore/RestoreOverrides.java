@@ -2,6 +2,7 @@ package dev.partita.backup.restore;
 
 import dev.partita.engine.operation.table.IndexMembers;
 import dev.partita.engine.operation.table.TableMembers;
+import dev.partita.engine.operation.table.VectorIndexMembers;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.BillingMode;
@@ -12,11 +13,13 @@ import dev.partita.model.api.LocalSecondaryIndex;
 import dev.partita.model.api.OnDemandThroughput;
 import dev.partita.model.api.ProvisionedThroughput;
 import dev.partita.model.api.SseSpecification;
+import dev.partita.model.api.VectorIndexSpecification;
 import dev.partita.model.member.Slot;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -30,7 +33,21 @@ public record RestoreOverrides(
     @Nullable OnDemandThroughput onDemand,
     @Nullable SseSpecification encryption,
     @Nullable List<GlobalSecondaryIndex> globals,
-    @Nullable List<LocalSecondaryIndex> locals) {
+    @Nullable List<LocalSecondaryIndex> locals,
+    @Nullable List<VectorIndexSpecification> vectors) {
+
+  /** Overrides that keep all vector indexes. */
+  public RestoreOverrides(
+      String target,
+      @Nullable BillingMode billingMode,
+      @Nullable ProvisionedThroughput provisioned,
+      @Nullable OnDemandThroughput onDemand,
+      @Nullable SseSpecification encryption,
+      @Nullable List<GlobalSecondaryIndex> globals,
+      @Nullable List<LocalSecondaryIndex> locals) {
+    this(target, billingMode, provisioned, onDemand, encryption, globals, locals, null);
+  }
+
   /** Claims these members. */
   public static StructureBinding<RestoreOverrides> bind(Slots slots) {
     Slot<String> target = slots.string("TargetTableName");
@@ -45,7 +62,7 @@ public record RestoreOverrides(
         slots.list("GlobalSecondaryIndexOverride", IndexMembers::global);
     Slot<List<LocalSecondaryIndex>> locals =
         slots.list("LocalSecondaryIndexOverride", IndexMembers::local);
-    slots.refuse("VectorIndexOverride");
+    var vectors = slots.list("VectorIndexOverride", VectorIndexMembers::specification);
     return input ->
         new RestoreOverrides(
             target.require(input),
@@ -54,7 +71,8 @@ public record RestoreOverrides(
             onDemand.get(input),
             encryption.get(input),
             globals.get(input),
-            locals.get(input));
+            locals.get(input),
+            vectors.get(input));
   }
 
   /**
@@ -80,11 +98,14 @@ public record RestoreOverrides(
     List<KeySchemaElement> keys = new ArrayList<>(orEmpty(source.keySchema()));
     newGlobals.forEach(index -> keys.addAll(index.keySchema()));
     newLocals.forEach(index -> keys.addAll(index.keySchema()));
+    List<VectorIndexSpecification> newVectors = vectorIndexes(orEmpty(source.vectorIndexes()));
+    Set<String> used = new HashSet<>();
+    keys.forEach(key -> used.add(key.attributeName()));
+    newVectors.forEach(index -> index.elements().forEach(each -> used.add(each.attributeName())));
     return new CreateTableRequest(
         target,
         orEmpty(source.attributeDefinitions()).stream()
-            .filter(each ->
-                keys.stream().anyMatch(key -> key.attributeName().equals(each.attributeName())))
+            .filter(each -> used.contains(each.attributeName()))
             .toList(),
         source.keySchema(),
         newLocals.isEmpty() ? null : newLocals,
@@ -97,7 +118,26 @@ public record RestoreOverrides(
         allSettings ? source.tableClass() : null,
         allSettings ? source.deletionProtectionEnabled() : null,
         null,
-        onDemand == null && !isProvisioned ? source.onDemandThroughput() : onDemand);
+        onDemand == null && !isProvisioned ? source.onDemandThroughput() : onDemand,
+        null,
+        newVectors.isEmpty() ? null : newVectors);
+  }
+
+  private List<VectorIndexSpecification> vectorIndexes(List<VectorIndexSpecification> source) {
+    for (VectorIndexSpecification index : orEmpty(vectors)) {
+      if (source.stream().noneMatch(each -> same(each, index))) {
+        throw unknownIndex(index.indexName());
+      }
+    }
+    return vectors != null ? vectors : source;
+  }
+
+  private static boolean same(VectorIndexSpecification left, VectorIndexSpecification right) {
+    return left.vectorAttribute().equals(right.vectorAttribute())
+        && left.dimensions() == right.dimensions()
+        && left.distanceFunction() == right.distanceFunction()
+        && Set.copyOf(left.elements()).equals(Set.copyOf(right.elements()))
+        && same(left.projection(), right.projection());
   }
 
   private List<LocalSecondaryIndex> localIndexes(List<LocalSecondaryIndex> source) {

@@ -11,6 +11,8 @@ import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.IndexDraft;
 import dev.partita.engine.metadata.LocalIndex;
 import dev.partita.engine.metadata.Member;
+import dev.partita.engine.metadata.PropagatedIndex;
+import dev.partita.engine.metadata.PropagatedIndexDraft;
 import dev.partita.engine.metadata.ReplicaOverrides;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.SharedSettings;
@@ -19,6 +21,7 @@ import dev.partita.engine.metadata.TableSettings;
 import dev.partita.engine.metadata.Throughput;
 import dev.partita.engine.metadata.ThroughputChanges;
 import dev.partita.engine.metadata.TimeToLive;
+import dev.partita.engine.metadata.VectorIndexDraft;
 import dev.partita.engine.operation.table.schema.StreamRules;
 import dev.partita.engine.operation.table.schema.TableSettingsRules;
 import dev.partita.model.api.BillingMode;
@@ -136,8 +139,8 @@ final class DesiredTables {
     List<Index> indexes = new ArrayList<>();
     for (Index index : table.indexes()) {
       indexes.add(
-          index instanceof GlobalIndex global && global.followsChanges()
-              ? index(global, shared, self)
+          index instanceof PropagatedIndex own && own.followsChanges()
+              ? index(own, shared, self)
               : index);
     }
     for (IndexDefinition wanted : shared.globalIndexes()) {
@@ -148,9 +151,12 @@ final class DesiredTables {
     return indexes;
   }
 
-  private GlobalIndex index(GlobalIndex present, SharedSettings shared, Member self) {
-    if (!shared.globalIndexes().contains(SharedSettings.definition(present))) {
-      return present.withStatus(IndexStatus.DELETING, false);
+  private PropagatedIndex index(PropagatedIndex index, SharedSettings shared, Member self) {
+    if (!shared.globalIndexes().contains(SharedSettings.definition(index))) {
+      return index.withStatus(IndexStatus.DELETING, false);
+    }
+    if (!(index instanceof GlobalIndex present)) {
+      return index;
     }
     SharedSettings.Units units = shared.units(present.name(), self.overrides());
     return present.withThroughput(
@@ -161,7 +167,10 @@ final class DesiredTables {
         units.warm());
   }
 
-  private GlobalIndexDraft draft(IndexDefinition index, SharedSettings shared, Member self) {
+  private PropagatedIndexDraft draft(IndexDefinition index, SharedSettings shared, Member self) {
+    if (index.vector() != null) {
+      return new VectorIndexDraft(index.name(), index.key(), index.projection(), index.vector());
+    }
     SharedSettings.Units units = shared.units(index.name(), self.overrides());
     return new GlobalIndexDraft(
             index.name(),

@@ -6,11 +6,13 @@ import dev.partita.engine.capacity.ResourceMeter;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.capacity.Throttle.Limit;
 import dev.partita.engine.capacity.UnitRange;
+import dev.partita.engine.capacity.VectorUse;
 import dev.partita.engine.controlplane.BackfillProgress;
 import dev.partita.engine.metadata.GlobalIndex;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.Throughput;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.monitoring.metric.Metric;
 import dev.partita.monitoring.metric.MetricKey;
 import dev.partita.monitoring.metric.MetricPoint;
@@ -242,6 +244,21 @@ public final class MetricRecorder {
       ResourceMeter meter = capacities.resources().get(id);
       if (meter != null) {
         collect(id, meter, table, throughput, points, drains);
+      }
+    }
+    for (VectorIndex index : VectorIndex.allOf(table)) {
+      VectorUse use = capacities.resource(index.number()).vectorUse();
+      for (Access access : Access.values()) {
+        VectorUse.Bytes bytes = use == null ? null : use.recent(access, drains);
+        if (bytes != null) {
+          Metric metric =
+              access == Access.READ ? Metric.VECTOR_SEARCH_BYTES : Metric.VECTOR_WRITE_BYTES;
+          points
+              .computeIfAbsent(table.name(), _ -> new TablePoints())
+              .add(
+                  new MetricKey(metric, index.name()),
+                  new MetricPoint(bytes.sum(), bytes.count(), bytes.least(), bytes.most()));
+        }
       }
     }
   }

@@ -49,6 +49,8 @@ public enum Metric {
   TABLE_READ_SHARE(35, "MaxProvisionedTableReadCapacityUtilization", Of.ACCOUNT),
   TABLE_WRITE_SHARE(36, "MaxProvisionedTableWriteCapacityUtilization", Of.ACCOUNT),
   REPLICATION_LATENCY(37, "ReplicationLatency", Of.REPLICA),
+  VECTOR_SEARCH_BYTES(38, "VectorSearchRequestBytes", Of.VECTOR_INDEX),
+  VECTOR_WRITE_BYTES(39, "VectorWriteRequestBytes", Of.VECTOR_INDEX),
   DAX_ITEM_CACHE_HITS(101, "ItemCacheHits", Of.DAX),
   DAX_ITEM_CACHE_MISSES(102, "ItemCacheMisses", Of.DAX),
   DAX_QUERY_CACHE_HITS(103, "QueryCacheHits", Of.DAX),
@@ -99,7 +101,9 @@ public enum Metric {
     /** Not even a table. */
     ACCOUNT,
     /** The region that receives the writes of a global table. */
-    REPLICA
+    REPLICA,
+    /** A vector index. */
+    VECTOR_INDEX
   }
 
   Metric(int code, String awsName, Of of) {
@@ -137,7 +141,12 @@ public enum Metric {
   public String unit() {
     return switch (this) {
       case LATENCY, REPLICATION_LATENCY -> "Milliseconds";
-      case STREAM_BYTES, DAX_EVICTED_BYTES, DAX_CACHED_BYTES -> "Bytes";
+      case STREAM_BYTES,
+          VECTOR_SEARCH_BYTES,
+          VECTOR_WRITE_BYTES,
+          DAX_EVICTED_BYTES,
+          DAX_CACHED_BYTES ->
+          "Bytes";
       case INDEX_PROGRESS,
           ACCOUNT_READ_SHARE,
           ACCOUNT_WRITE_SHARE,

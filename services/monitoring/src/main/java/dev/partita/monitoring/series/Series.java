@@ -26,6 +26,7 @@ public record Series(String table, MetricKey key) {
   private static final String NODE = "NodeId";
   private static final String TABLE = "TableName";
   private static final String INDEX = "GlobalSecondaryIndexName";
+  private static final String VECTOR_INDEX = "VectorIndexName";
   private static final String OPERATION = "Operation";
   private static final String STREAM = "StreamLabel";
   private static final String RECEIVING_REGION = "ReceivingRegion";
@@ -58,6 +59,7 @@ public record Series(String table, MetricKey key) {
         switch (named.of()) {
           case RESOURCE -> dimensions.isEmpty() ? "" : dimensions.remove(INDEX);
           case INDEX -> dimensions.remove(INDEX);
+          case VECTOR_INDEX -> dimensions.remove(VECTOR_INDEX);
           case OPERATION -> dimensions.remove(OPERATION);
           case STREAM ->
               GET_RECORDS.equals(dimensions.remove(OPERATION)) ? dimensions.remove(STREAM) : null;
@@ -100,6 +102,7 @@ public record Series(String table, MetricKey key) {
     }
     if (!key.detail().isEmpty()) {
       switch (key.metric().of()) {
+        case VECTOR_INDEX -> dimensions.put(VECTOR_INDEX, key.detail());
         case OPERATION -> dimensions.put(OPERATION, key.detail());
         case REPLICA -> dimensions.put(RECEIVING_REGION, key.detail());
         case STREAM -> {

@@ -25,7 +25,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -168,7 +168,7 @@ public final class ClosedServer implements AutoCloseable {
             .endpointOverride(endpoint())
             .region(Region.US_EAST_1)
             .credentialsProvider(credentials)
-            .httpClientBuilder(ApacheHttpClient.builder().socketTimeout(Patience.MAX))
+            .httpClientBuilder(Apache5HttpClient.builder().socketTimeout(Patience.MAX))
             .overrideConfiguration(
                 configuration -> configuration.retryStrategy(DefaultRetryStrategy.doNotRetry()))
             .build();

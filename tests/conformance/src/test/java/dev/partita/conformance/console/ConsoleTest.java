@@ -156,6 +156,11 @@ class ConsoleTest {
   }
 
   @Test
+  void findsSimilarItems() {
+    new ItemScreens(open(), "Songs").findSimilar();
+  }
+
+  @Test
   void tailsAStreamAcrossASplit() {
     String table = "{'TableName':'Parcels'}";
     new ItemScreens(open(), "Parcels")

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.partita.conformance.Patience;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
@@ -298,5 +299,31 @@ final class ItemScreens {
     assertEquals("packed", page.evaluate("document.querySelector('.removed').innerText").asText());
     assertEquals("delivered", page.evaluate("document.querySelector('.added').innerText").asText());
     page.click("From the oldest record").see("before the tail");
+  }
+
+  void findSimilar() {
+    call(
+        "UpdateTable",
+        """
+        'AttributeDefinitions':[{'AttributeName':'pk','AttributeType':'S'}],
+        'VectorIndexUpdates':[{'Create':{'IndexName':'bySound','Dimensions':2,
+          'VectorAttribute':{'AttributeName':'e'},'DistanceFunction':'EUCLIDEAN',
+          'SearchSchema':[{'AttributeName':'pk','SearchSchemaElementType':'HASH'}],
+          'Projection':{'ProjectionType':'ALL'}}}]
+        """);
+    set("a", "1", "e", "{'L':[{'N':'0'},{'N':'0'}]}");
+    set("a", "2", "e", "{'L':[{'N':'3'},{'N':'4'}]}");
+    set("a", "2", "title", "{'S':'" + MARKUP + "'}");
+    Patience.await(
+        "the index is active",
+        () ->
+            page.call("DescribeTable", "{'TableName':'" + table + "'}")
+                .at("/Table/VectorIndexes/0/IndexStatus")
+                .asText()
+                .equals("ACTIVE"));
+    page.go("/tables/" + table + "/indexes").see("bySound").see("e (2)").see("pk (HASH)");
+    page.go("/tables/" + table + "?read=strong").click("Select row 1").click("Find similar");
+    page.see("Items similar to a · 1").see("5.00000").see(MARKUP).inspect("similar-items");
+    page.click("Close").gone("Items similar to");
   }
 }

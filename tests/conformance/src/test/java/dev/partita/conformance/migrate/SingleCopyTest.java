@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.conformance.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,29 @@ class SingleCopyTest extends MigrationFixture {
     }
     Files.writeString(Files.createDirectory(migrator.state).resolve("thesis.tex"), "");
     assertContains(migrator.run(1, "start", options("abc")), "has other files");
+  }
+
+  @Test
+  void vectorIndexesAreCopied() {
+    String table = source.create("");
+    source.call(
+        "UpdateTable",
+        "{'TableName':'%s','AttributeDefinitions':[{'AttributeName':'t','AttributeType':'S'}],"
+            + "'VectorIndexUpdates':[{'Create':{'IndexName':'near','Dimensions':1,"
+            + "'VectorAttribute':{'AttributeName':'e'},'DistanceFunction':'DOT_PRODUCT',"
+            + "'SearchSchema':[{'AttributeName':'t','SearchSchemaElementType':'INLINE_FILTER'}],"
+            + "'Projection':{'ProjectionType':'ALL'}}}]}",
+        table);
+    Patience.await(
+        "the index is active",
+        () -> source.describe(table).get("VectorIndexes").json().contains("ACTIVE"));
+    source.call(
+        "PutItem",
+        "{'TableName':'%s','Item':{'p':{'S':'a'},'s':{'N':'1'},'e':{'L':[{'N':'3'}]}}}",
+        table);
+    migrator.run(0, "start", options("--once", table));
+    String search = "{'TableName':'%s','IndexName':'near','TopK':1,'SearchVector':[{'N':'2'}]}";
+    assertContains(target.call("SearchVectors", search, table).json(), "\"Score\":6");
   }
 
   @Test

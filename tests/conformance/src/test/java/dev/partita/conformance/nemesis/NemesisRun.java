@@ -78,6 +78,7 @@ final class NemesisRun {
                 "--replication-groups",
                 HAS_DEFAULTS ? "1" : NODES > 2 * Surroundings.ZONES ? "3" : "2",
                 "--auth=required",
+                "--vector-graph-min=1",
                 "--test-controls")) {
       try {
         cluster.signAsAdministrator();
@@ -117,6 +118,7 @@ final class NemesisRun {
     try (LargeWrites large = new LargeWrites(cluster, seed, length);
         RestoredBackups backups = new RestoredBackups(cluster, history);
         ExpiringItems expiring = new ExpiringItems(cluster, history);
+        VectorSearches vectors = new VectorSearches(cluster, seed);
         Truthfulness truthfulness = Truthfulness.of(cluster, liveness, directory);
         RandomMoves moves = HAS_DEFAULTS ? null : new RandomMoves(cluster, seed)) {
       long lastThird = System.nanoTime() + length.toNanos() / 3 * 2;
@@ -140,6 +142,7 @@ final class NemesisRun {
           () ->
               backups.hasFailed()
                   || expiring.hasFailed()
+                  || vectors.hasFailed()
                   || truthfulness.hasFailed()
                   || workloads.haveFailed()
                   || !errors(cluster, storage).isEmpty());
@@ -153,6 +156,7 @@ final class NemesisRun {
           () -> System.out.println(large.judge()),
           () -> System.out.println(backups.judge()),
           () -> System.out.println(expiring.judge()),
+          () -> System.out.println(vectors.judge()),
           () -> System.out.println(workloads.judge("seed " + seed)),
           () -> new Aftermath(cluster, "seed " + seed).check(),
           () -> assertEquals(List.of(), errors(cluster, storage)));

@@ -44,7 +44,20 @@ record DatabaseDump(JsonClient client) {
         client.call(
             "ListTagsOfResource", "{'ResourceArn':%s}".formatted(description.get("TableArn"))));
     table.set("Items", items(name));
-    for (String index : description.findValuesAsText("IndexName")) {
+    List<String> scanned = new ArrayList<>(description.findValuesAsText("IndexName"));
+    for (String index : description.path("VectorIndexes").findValuesAsText("IndexName")) {
+      scanned.remove(index);
+      String search =
+          """
+          {'TableName':'%s','IndexName':'%s','TopK':5,'SearchVector':[{'N':'7'},{'N':'1'}],
+           'SearchConditionExpression':'odd = :n','ExpressionAttributeValues':{':n':{'N':'1'}}}
+          """
+              .formatted(name, index);
+      table
+          .putObject(index)
+          .set("Items", client.call("SearchVectors", search).required("SearchResults"));
+    }
+    for (String index : scanned) {
       table
           .putObject(index)
           .set("Items", scan("'TableName':'%s','IndexName':'%s'".formatted(name, index)));

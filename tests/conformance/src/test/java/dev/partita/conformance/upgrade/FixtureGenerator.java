@@ -56,6 +56,9 @@ class FixtureGenerator {
     try (Deployment nodes = fixture.deployment(root)) {
       nodes.start(program);
       new SampleData(nodes.client(0)).write();
+      if (fixture.format() >= 10) {
+        new SampleData(nodes.client(0)).writeVectors();
+      }
       if (fixture.hasArchives()) {
         new SampleData(nodes.client(0)).archive();
       }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -121,7 +121,7 @@ record RegionsFixture(int format) {
         .endpointOverride(server.address())
         .region(region)
         .credentialsProvider(StaticCredentialsProvider.create(credentials))
-        .httpClientBuilder(ApacheHttpClient.builder().socketTimeout(Patience.MAX))
+        .httpClientBuilder(Apache5HttpClient.builder().socketTimeout(Patience.MAX))
         .build();
   }
 

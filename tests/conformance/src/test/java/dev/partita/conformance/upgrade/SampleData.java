@@ -202,4 +202,30 @@ record SampleData(JsonClient client) {
         "the transaction is prepared",
         () -> client.get("test-controls").required("HeldTransactions").asInt() == 1);
   }
+
+  /** From format 10 on: a vector index that is large enough for a graph. */
+  void writeVectors() {
+    create(
+        "vectors",
+        """
+        'BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
+        'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'N'},
+          {'AttributeName':'odd','AttributeType':'N'}],
+        'VectorIndexes':[{'IndexName':'near','VectorAttribute':{'AttributeName':'e'},'Dimensions':2,
+          'SearchSchema':[{'AttributeName':'odd','SearchSchemaElementType':'INLINE_FILTER'}],
+          'DistanceFunction':'EUCLIDEAN','Projection':{'ProjectionType':'KEYS_ONLY'}}]
+        """);
+    for (int first = 0; first < 1_100; first += 25) {
+      String puts =
+          IntStream.range(first, first + 25)
+              .mapToObj(id ->
+                  "{'PutRequest':{'Item':{'p':{'N':'%d'},'odd':{'N':'%d'},'e':{'L':[{'N':'%d.1'},"
+                          .formatted(id, id % 2, id)
+                      + "{'N':'-0.3'}]}}}}")
+              .collect(Collectors.joining(","));
+      JsonNode response =
+          client.call("BatchWriteItem", "{'RequestItems':{'vectors':[" + puts + "]}}");
+      assertTrue(response.required("UnprocessedItems").isEmpty());
+    }
+  }
 }

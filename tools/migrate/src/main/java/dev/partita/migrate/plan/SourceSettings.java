@@ -16,8 +16,7 @@ final class SourceSettings {
   private static final Map<String, String> NAMES =
       Map.of(
           "SSEDescription", "the KMS key",
-          "Replicas", "replicas in other regions",
-          "VectorIndexes", "vector indexes");
+          "Replicas", "replicas in other regions");
 
   private final Remote source;
   private final TableShape table;

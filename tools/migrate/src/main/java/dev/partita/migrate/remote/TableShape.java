@@ -84,9 +84,9 @@ public record TableShape(JsonTree description) {
     return description.get(setting).get(member).number().doubleValue();
   }
 
-  /** The descriptions of the local and global indexes. */
+  /** The descriptions of the local, global and vector indexes. */
   public List<JsonTree> indexes() {
-    return Stream.of("LocalSecondaryIndexes", "GlobalSecondaryIndexes")
+    return Stream.of("LocalSecondaryIndexes", "GlobalSecondaryIndexes", "VectorIndexes")
         .flatMap(kind -> description.get(kind).elements().stream())
         .toList();
   }
@@ -129,8 +129,23 @@ public record TableShape(JsonTree description) {
     return "%s %s %s%s"
         .formatted(
             index.get("IndexName").text(),
-            keys(index),
+            index.get("VectorAttribute").isThere() ? vector(index) : keys(index),
             projection.get("ProjectionType").text(),
             included.isEmpty() ? "" : " " + included);
+  }
+
+  private static String vector(JsonTree index) {
+    return "%s(%s) %s %s"
+        .formatted(
+            index.get("VectorAttribute").get("AttributeName").text(),
+            index.get("Dimensions").text(),
+            index.get("DistanceFunction").text(),
+            index.get("SearchSchema").elements().stream()
+                .map(each ->
+                    each.get("AttributeName").text()
+                        + ":"
+                        + each.get("SearchSchemaElementType").text())
+                .sorted()
+                .toList());
   }
 }

@@ -91,7 +91,7 @@ public final class Query {
 
   private static PageReader.Plan plan(QueryRequest request, Bound bound, TableDescriptor table) {
     boolean consistent = Boolean.TRUE.equals(request.consistentRead());
-    ReadSource source = ReadSource.of(table, request.indexName(), consistent);
+    ReadSource source = ReadSource.of("Query", table, request.indexName(), consistent);
     KeySelection selection =
         RequestExpressions.checked(() -> bound.keyCondition.resolve(source.key()));
     Condition filter = bound.filter;

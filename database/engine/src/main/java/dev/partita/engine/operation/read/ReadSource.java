@@ -3,6 +3,7 @@ package dev.partita.engine.operation.read;
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
 import dev.partita.model.KeyAttribute;
@@ -26,10 +27,19 @@ public sealed interface ReadSource permits TableSource, IndexSource {
 
   /** The table that a request names, or its index {@code indexName}. */
   static ReadSource of(TableDescriptor table, @Nullable String indexName, boolean consistent) {
+    return of("Scan", table, indexName, consistent);
+  }
+
+  /** The same, for errors that name {@code operation}. */
+  static ReadSource of(
+      String operation, TableDescriptor table, @Nullable String indexName, boolean consistent) {
     if (indexName == null) {
       return new TableSource(table);
     }
     Index index = table.index(indexName);
+    if (index instanceof VectorIndex) {
+      throw ApiException.validation(operation + " operation not supported on this index type.");
+    }
     if (index == null || !index.isKnownToReaders()) {
       throw ApiException.validation("The table does not have the specified index: " + indexName);
     }

@@ -2,6 +2,7 @@ package dev.partita.engine.operation.statement;
 
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.engine.operation.RequestExpressions;
 import dev.partita.engine.operation.read.ReadFields;
 import dev.partita.engine.operation.read.ReadSource;
@@ -95,6 +96,9 @@ final class StatementReadPlanner {
     checkKey(table, indexName);
     if (indexName != null) {
       Index index = table.index(indexName);
+      if (index instanceof VectorIndex) {
+        throw ApiException.validation("Scan operation not supported on this index type");
+      }
       if (index == null || !index.isKnownToReaders()) {
         throw ApiException.validation("The table does not have the specified index");
       }

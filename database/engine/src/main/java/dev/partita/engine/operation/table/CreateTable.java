@@ -105,7 +105,7 @@ public final class CreateTable implements Operation<CreateTableRequest> {
         slots.list("LocalSecondaryIndexes", IndexMembers::local);
     Slot<List<GlobalSecondaryIndex>> globalIndexes =
         slots.list("GlobalSecondaryIndexes", IndexMembers::global);
-    slots.refuseList("VectorIndexes");
+    var vectorIndexes = slots.list("VectorIndexes", VectorIndexMembers::specification);
     Slot<String> policy = policies == null ? null : slots.string("ResourcePolicy");
     if (policy == null) {
       slots.refuse("ResourcePolicy");
@@ -127,7 +127,8 @@ public final class CreateTable implements Operation<CreateTableRequest> {
             settings.deletionProtection.get(input),
             settings.warm.get(input),
             settings.onDemand.get(input),
-            policy == null ? null : policy.get(input));
+            policy == null ? null : policy.get(input),
+            vectorIndexes.get(input));
   }
 
   @Override
@@ -171,6 +172,7 @@ public final class CreateTable implements Operation<CreateTableRequest> {
   /** Validates a request and returns the table that it describes. */
   public static TableDraft draft(
       CreateTableRequest request, TableSettingsRules settingsRules, long now) {
+    TableSchemas.checkNotEmpty(request.vectorIndexes(), "VectorIndexes");
     TableSettings settings = settingsRules.create(request, now);
     TableSchemas schemas = TableSchemas.of(request, settings.billingMode());
     return new TableDraft(

@@ -7,7 +7,9 @@ import dev.partita.engine.index.ProjectedAttributes;
 import dev.partita.engine.metadata.GlobalIndex;
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.LocalIndex;
+import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.engine.operation.table.schema.WarmUnits;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.router.TableCounts;
@@ -30,19 +32,37 @@ final class IndexDescriptions {
   }
 
   /** Descriptions of indexes; null instead of none of a kind. */
-  record ByKind(@Nullable List<AnswerMembers> local, @Nullable List<AnswerMembers> global) {}
+  record ByKind(
+      @Nullable List<AnswerMembers> local,
+      @Nullable List<AnswerMembers> global,
+      @Nullable List<AnswerMembers> vector) {}
 
   /** Describes some indexes of a table. */
   ByKind of(List<Index> indexes, TableDescriptor table, TableCounts counts) {
     List<AnswerMembers> locals = new ArrayList<>();
     List<AnswerMembers> globals = new ArrayList<>();
+    List<AnswerMembers> vectors = new ArrayList<>();
     for (Index index : indexes) {
       switch (index) {
         case LocalIndex local -> locals.add(local(table, local, counts));
         case GlobalIndex global -> globals.add(global(table, global, counts));
+        case VectorIndex vector -> vectors.add(vector(table, vector, counts));
       }
     }
-    return new ByKind(locals.isEmpty() ? null : locals, globals.isEmpty() ? null : globals);
+    return new ByKind(
+        locals.isEmpty() ? null : locals,
+        globals.isEmpty() ? null : globals,
+        vectors.isEmpty() ? null : vectors);
+  }
+
+  private AnswerMembers vector(TableDescriptor table, VectorIndex index, TableCounts counts) {
+    PartitionCounters counters = counts.of(index.partitionMap());
+    return VectorIndexMembers.describe(VectorIndexMembers.specificationOf(index))
+        .add("IndexStatus", index.status())
+        .add("Backfilling", isAdded(table, index) ? (Boolean) index.backfilling() : null)
+        .add("IndexSizeBytes", counters.itemBytes())
+        .add("ItemCount", counters.itemCount())
+        .add("IndexArn", identity.indexArn(table.name(), index.name()));
   }
 
   private AnswerMembers local(TableDescriptor table, LocalIndex index, TableCounts counts) {
@@ -87,7 +107,7 @@ final class IndexDescriptions {
   }
 
   /** AWS tells whether items are filled in only of an index that did not come with its table. */
-  private static boolean isAdded(TableDescriptor table, GlobalIndex index) {
+  private static boolean isAdded(TableDescriptor table, PropagatedIndex index) {
     return index.status() == IndexStatus.CREATING && table.status() != TableStatus.CREATING;
   }
 

@@ -73,7 +73,7 @@ public final class IndexMembers {
     return input -> new GlobalSecondaryIndexUpdate.Delete(name.require(input));
   }
 
-  private static StructureBinding<IndexProjection> projection(Slots slots) {
+  static StructureBinding<IndexProjection> projection(Slots slots) {
     Slot<ProjectionType> type = slots.enumeration("ProjectionType", ProjectionType.values());
     Slot<List<String>> nonKeyAttributes = slots.stringList("NonKeyAttributes");
     return input -> new IndexProjection(type.get(input), nonKeyAttributes.get(input));

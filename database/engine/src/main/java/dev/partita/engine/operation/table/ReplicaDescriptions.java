@@ -58,6 +58,7 @@ public final class ReplicaDescriptions {
             .add("KMSMasterKeyId", overrides.kmsKey());
     List<AnswerMembers> indexes =
         settings.globalIndexes().stream()
+            .filter(index -> index.vector() == null)
             .map(index ->
                 capacity(
                     new AnswerMembers().add("IndexName", index.name()),

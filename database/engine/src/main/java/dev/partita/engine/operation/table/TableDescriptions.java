@@ -9,6 +9,7 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
 import dev.partita.engine.metadata.TableSettings;
 import dev.partita.engine.metadata.ThroughputChanges;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.engine.operation.ReadRunner;
 import dev.partita.engine.operation.table.schema.TableSettingsRules;
 import dev.partita.engine.operation.table.schema.WarmUnits;
@@ -88,6 +89,7 @@ public final class TableDescriptions {
             .add("BillingModeSummary", billing(settings))
             .addStructures("LocalSecondaryIndexes", described.local())
             .addStructures("GlobalSecondaryIndexes", described.global())
+            .addStructures("VectorIndexes", described.vector())
             .add("StreamSpecification", enabled == null ? null : stream(enabled))
             .add("LatestStreamLabel", latest == null ? null : latest.label())
             .add(
@@ -117,6 +119,9 @@ public final class TableDescriptions {
     addAttributes(table.keySchema(), types);
     for (Index index : table.indexes()) {
       addAttributes(index.key(), types);
+      if (index instanceof VectorIndex vector) {
+        vector.schema().filters().forEach(filter -> types.put(filter.name(), filter.type()));
+      }
     }
     return types.entrySet().stream()
         .map(attribute ->

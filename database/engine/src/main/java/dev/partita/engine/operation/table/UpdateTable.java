@@ -18,6 +18,7 @@ import dev.partita.engine.operation.table.schema.TableSettingsRules;
 import dev.partita.engine.operation.table.schema.ThroughputQuotas;
 import dev.partita.engine.operation.table.schema.UpdateTableRequest;
 import dev.partita.engine.operation.table.schema.UpdateTableRules;
+import dev.partita.engine.operation.table.schema.VectorIndexUpdates;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.TableCounts;
 import dev.partita.model.api.AnswerMembers;
@@ -98,7 +99,7 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
     TableMembers settings = new TableMembers(slots);
     Slot<List<GlobalSecondaryIndexUpdate>> globalIndexUpdates =
         slots.list("GlobalSecondaryIndexUpdates", IndexMembers::globalUpdate);
-    slots.refuseList("VectorIndexUpdates");
+    var vectorIndexUpdates = slots.list("VectorIndexUpdates", VectorIndexMembers::update);
     Slot<List<ReplicaUpdate>> replicaUpdates = slots.list("ReplicaUpdates", ReplicaMembers::update);
     Slot<Consistency> consistency =
         slots.enumeration("MultiRegionConsistency", Consistency.values());
@@ -122,7 +123,8 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
           settings.warm.get(input),
           settings.onDemand.get(input),
           replicaUpdates.get(input),
-          protection.get(input));
+          protection.get(input),
+          vectorIndexUpdates.get(input));
     };
   }
 
@@ -161,6 +163,7 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
     checkReplicasAtRest(table);
     GlobalIndexUpdates indexUpdates =
         new GlobalIndexUpdates(table, request, quotas.partitionLimits());
+    VectorIndexUpdates.checkNames(table, request);
     indexUpdates.checkOneAtATime();
     ExistingTables.checkChangeable(table);
     // Tests may shift it, to see what AWS allows tomorrow.
@@ -221,7 +224,8 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
     IndexThroughputRules.Billing billing =
         new IndexThroughputRules.Billing(before.billingMode(), settings.billingMode(), now);
     DerivedData derived = indexUpdates.apply(billing, maker);
-    TableDescriptor changed = table.withSettings(settings).withDerived(derived);
+    TableDescriptor changed =
+        VectorIndexUpdates.apply(table.withSettings(settings).withDerived(derived), request, maker);
     if (request.streamSpecification() != null) {
       changed =
           changed.withDerived(

@@ -2,6 +2,7 @@ package dev.partita.backup.transfer.imports;
 
 import dev.partita.engine.operation.table.IndexMembers;
 import dev.partita.engine.operation.table.TableMembers;
+import dev.partita.engine.operation.table.VectorIndexMembers;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.AttributeDefinition;
@@ -32,7 +33,7 @@ final class CreationParameters {
     var provisioned = slots.structure("ProvisionedThroughput", TableMembers::provisioned);
     var onDemand = slots.structure("OnDemandThroughput", TableMembers::onDemand);
     var encryption = slots.structure("SSESpecification", TableMembers::encryption);
-    slots.refuseList("VectorIndexes");
+    var vectors = slots.list("VectorIndexes", VectorIndexMembers::specification);
     return input ->
         new CreateTableRequest(
             name.require(input),
@@ -48,7 +49,9 @@ final class CreationParameters {
             null,
             null,
             null,
-            onDemand.get(input));
+            onDemand.get(input),
+            null,
+            vectors.get(input));
   }
 
   static AnswerMembers describe(CreateTableRequest table) {
@@ -62,7 +65,9 @@ final class CreationParameters {
             .add("BillingMode", table.billingMode())
             .addStructures(
                 "GlobalSecondaryIndexes",
-                each(table.globalSecondaryIndexes(), CreationParameters::index));
+                each(table.globalSecondaryIndexes(), CreationParameters::index))
+            .addStructures(
+                "VectorIndexes", each(table.vectorIndexes(), VectorIndexMembers::describe));
     SseSpecification encryption = table.sseSpecification();
     if (encryption != null) {
       members.add(

@@ -17,6 +17,7 @@ import {
   throughputFields,
   throughputOf,
 } from './table-fields.js';
+import { vectorIndexList } from './vectors.js';
 
 /** @param {{table: Table, update: (members: object) => Promise<void>, close: () => void}} properties */
 function CreateIndex({ table, update, close }) {
@@ -48,16 +49,17 @@ export function Indexes({ table, changed }) {
   const update = (members) => api.call('UpdateTable', { TableName, ...members }).then(changed);
   /** @param {Index} index */
   const isGlobal = (index) => table.GlobalSecondaryIndexes?.includes(index);
-  /** @param {Index} index */
-  const remove = ({ IndexName }) =>
+  /** @param {{IndexName: string}} index */
+  const remove = ({ IndexName }, updates = 'GlobalSecondaryIndexUpdates') =>
     h(Confirmation, {
       title: `Delete index ${IndexName}?`,
-      text: 'Queries of this index will fail. The items of the table stay.',
+      text: 'Reads of this index will fail. The items of the table stay.',
       verb: 'Delete',
-      submit: () => update({ GlobalSecondaryIndexUpdates: [{ Delete: { IndexName } }] }),
+      submit: () => update({ [updates]: [{ Delete: { IndexName } }] }),
       close,
     });
   const indexes = indexesOf(table);
+  const vectors = table.VectorIndexes;
   return [
     div(
       'row end',
@@ -66,7 +68,7 @@ export function Indexes({ table, changed }) {
       }),
     ),
     indexes.length === 0
-      ? empty('No indexes', 'A global index lets you query the items by other attributes.')
+      ? !vectors && empty('No indexes', 'A global index lets you query by other attributes.')
       : listing(indexes, [
           [
             'Name',
@@ -97,6 +99,7 @@ export function Indexes({ table, changed }) {
             'narrow',
           ],
         ]),
+    vectors && vectorIndexList(vectors, (index) => open(remove(index, 'VectorIndexUpdates'))),
     element,
   ];
 }

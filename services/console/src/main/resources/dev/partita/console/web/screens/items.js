@@ -16,6 +16,7 @@ import { DownloadDialog, ResultBar } from '../ui/result-actions.js';
 import { href } from '../ui/route.js';
 import { ItemEditor } from './item-editor.js';
 import { SearchForm } from './search-form.js';
+import { SimilarItems } from './vectors.js';
 
 /** @typedef {import('../data/query.js').Read} Read */
 
@@ -57,6 +58,8 @@ function Result({ table, read, page, keys, refresh }) {
   const [chosen, select] = useState(/** @type {Item[]} */ ([]));
   const items = page.Items ?? [];
   const selected = chosen.filter((item) => items.includes(item));
+  const [first] = selected;
+  const indexes = table.VectorIndexes;
   /** @param {Item} [item] */
   const edit = (item) => open(h(ItemEditor, { table, item, saved: refresh, close }));
   const remove = () =>
@@ -83,6 +86,15 @@ function Result({ table, read, page, keys, refresh }) {
         action(`Delete ${counted(selected.length, 'item')}`, () => open(remove()), {
           class: 'danger',
         }),
+      indexes &&
+        action(
+          'Find similar',
+          () => open(h(SimilarItems, { table, indexes, item: first, close })),
+          {
+            disabled: selected.length !== 1,
+            title: 'Select one item',
+          },
+        ),
       action('Create item', () => edit()),
       action('Download', () => open(download())),
     ),

@@ -47,6 +47,7 @@ const isChanging = (table) =>
   [
     table.TableStatus,
     ...(table.GlobalSecondaryIndexes ?? []).map((index) => index.IndexStatus),
+    ...(table.VectorIndexes ?? []).map((index) => index.IndexStatus),
     ...(table.Replicas ?? []).map((replica) => replica.ReplicaStatus),
   ].some((status) => status?.endsWith('ING'));
 

@@ -11,6 +11,7 @@ import dev.partita.model.api.SseSpecification;
 import dev.partita.model.api.StreamSpecification;
 import dev.partita.model.api.TableClass;
 import dev.partita.model.api.Tag;
+import dev.partita.model.api.VectorIndexSpecification;
 import dev.partita.model.api.WarmThroughput;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,44 @@ public record CreateTableRequest(
     @Nullable Boolean deletionProtectionEnabled,
     @Nullable WarmThroughput warmThroughput,
     @Nullable OnDemandThroughput onDemandThroughput,
-    @Nullable String resourcePolicy) {
+    @Nullable String resourcePolicy,
+    @Nullable List<VectorIndexSpecification> vectorIndexes) {
+
+  /** A request without vector indexes. */
+  public CreateTableRequest(
+      String tableName,
+      @Nullable List<AttributeDefinition> attributeDefinitions,
+      @Nullable List<KeySchemaElement> keySchema,
+      @Nullable List<LocalSecondaryIndex> localSecondaryIndexes,
+      @Nullable List<GlobalSecondaryIndex> globalSecondaryIndexes,
+      @Nullable BillingMode billingMode,
+      @Nullable ProvisionedThroughput provisionedThroughput,
+      @Nullable StreamSpecification streamSpecification,
+      @Nullable SseSpecification sseSpecification,
+      @Nullable List<Tag> tags,
+      @Nullable TableClass tableClass,
+      @Nullable Boolean deletionProtectionEnabled,
+      @Nullable WarmThroughput warmThroughput,
+      @Nullable OnDemandThroughput onDemandThroughput,
+      @Nullable String resourcePolicy) {
+    this(
+        tableName,
+        attributeDefinitions,
+        keySchema,
+        localSecondaryIndexes,
+        globalSecondaryIndexes,
+        billingMode,
+        provisionedThroughput,
+        streamSpecification,
+        sseSpecification,
+        tags,
+        tableClass,
+        deletionProtectionEnabled,
+        warmThroughput,
+        onDemandThroughput,
+        resourcePolicy,
+        null);
+  }
 
   /** A request without a resource policy. */
   public CreateTableRequest(

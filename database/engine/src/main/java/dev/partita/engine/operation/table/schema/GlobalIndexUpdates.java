@@ -5,13 +5,13 @@ import dev.partita.engine.controlplane.TableMaker;
 import dev.partita.engine.index.ProjectedAttributes;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.GlobalIndex;
+import dev.partita.engine.metadata.GlobalIndexDraft;
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.LocalIndex;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.engine.operation.table.schema.IndexThroughputRules.Billing;
-import dev.partita.model.AttributeType;
-import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
@@ -20,6 +20,7 @@ import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.GlobalSecondaryIndex;
 import dev.partita.model.api.GlobalSecondaryIndexUpdate;
 import dev.partita.model.api.IndexStatus;
+import dev.partita.model.api.VectorIndexUpdate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What becomes of the global indexes of a table after UpdateTable. */
@@ -61,12 +61,20 @@ public final class GlobalIndexUpdates {
         deleted.add(update.delete().indexName());
       }
     }
+    for (VectorIndexUpdate update : VectorIndexUpdates.of(request)) {
+      if (update.delete() == null) {
+        created++;
+      } else {
+        deleted.add(update.delete());
+      }
+    }
     new OneIndexAtATime(table, created, deleted).check();
   }
 
   /** Whether the request changes throughput of indexes and nothing else. */
   public boolean changeThroughputOnly() {
     return !updates.isEmpty()
+        && request.vectorIndexUpdates() == null
         && request.billingMode() == null
         && request.provisionedThroughput() == null
         && request.streamSpecification() == null
@@ -97,7 +105,7 @@ public final class GlobalIndexUpdates {
     for (Index index : derived.indexes()) {
       indexes.add(
           switch (index) {
-            case LocalIndex local -> local;
+            case LocalIndex _, VectorIndex _ -> index;
             case GlobalIndex global -> update(global, throughputs.get(global.name()), billing);
           });
     }
@@ -111,6 +119,7 @@ public final class GlobalIndexUpdates {
       DerivedData derived, Map<String, GlobalSecondaryIndexUpdate.Update> throughputs) {
     String missing =
         derived.propagatedIndexes().stream()
+            .filter(GlobalIndex.class::isInstance)
             .map(PropagatedIndex::name)
             .filter(name -> {
               GlobalSecondaryIndexUpdate.Update asked = throughputs.get(name);
@@ -134,15 +143,18 @@ public final class GlobalIndexUpdates {
   private GlobalIndex checkIsGlobal(String name, String action) {
     return switch (table.index(name)) {
       case GlobalIndex index -> index;
-      case null ->
-          throw new ApiException(
-              new ApiError(
-                  ErrorType.RESOURCE_NOT_FOUND,
-                  "Requested resource not found: Index " + name + " for table " + table.name()));
+      case null -> throw notFound(table, name);
       case Index _ ->
           throw ApiException.validation(
               "Cannot " + action + " an index that is not a GlobalSecondaryIndex: " + name);
     };
+  }
+
+  static ApiException notFound(TableDescriptor table, String name) {
+    return new ApiException(
+        new ApiError(
+            ErrorType.RESOURCE_NOT_FOUND,
+            "Requested resource not found: Index " + name + " for table " + table.name()));
   }
 
   private DerivedData delete(DerivedData derived, String name) {
@@ -177,53 +189,11 @@ public final class GlobalIndexUpdates {
               + TableSchemas.GLOBAL_INDEXES_MAX);
     }
     KeySchema key = UpdateTableRules.newKey(request, asked);
-    checkNotRedefined(key, derived);
+    AttributeUses.checkNotRedefined(table, key, null);
     ProjectedAttributes projection = IndexRules.projection(asked.projection());
-    IndexRules.checkProjectedAttributes(
-        Stream.concat(derived.indexes().stream().map(Index::projection), Stream.of(projection)));
-    return maker.index(
-        table,
-        IndexThroughputRules.addedDraft(asked, key, projection, billing.after())
-            .sizedFor(limits, billing.after()));
-  }
-
-  /**
-   * An attribute has one type in all keys of a table; elsewhere a request may say what it likes.
-   */
-  private void checkNotRedefined(KeySchema key, DerivedData derived) {
-    List<KeySchema> present = new ArrayList<>();
-    present.add(table.keySchema());
-    derived.indexes().forEach(index -> present.add(index.key()));
-    for (KeySchema schema : present) {
-      for (KeyAttribute attribute : key.attributes()) {
-        AttributeType before = typeIn(schema, attribute.name());
-        if (before != null && before != attribute.type()) {
-          throw ApiException.invalidValues(
-              "Attributes cannot be redefined. Please"
-                  + " check that your attribute has the same type as previously defined. Existing"
-                  + " schema: "
-                  + text(schema)
-                  + " New schema: "
-                  + text(key));
-        }
-      }
-    }
-  }
-
-  private static @Nullable AttributeType typeIn(KeySchema schema, String name) {
-    for (KeyAttribute attribute : schema.attributes()) {
-      if (attribute.name().equals(name)) {
-        return attribute.type();
-      }
-    }
-    return null;
-  }
-
-  private static String text(KeySchema schema) {
-    return schema.attributes().stream()
-        .map(attribute ->
-            "SchemaElement: key{%s:%s:%s}"
-                .formatted(attribute.name(), attribute.type(), attribute.keyType()))
-        .collect(Collectors.joining(", ", "Schema:[", "]"));
+    GlobalIndexDraft draft =
+        IndexThroughputRules.addedDraft(asked, key, projection, billing.after());
+    IndexRules.checkProjectedAttributes(derived.indexes(), List.of(draft));
+    return maker.index(table, draft.sizedFor(limits, billing.after()));
   }
 }

@@ -1,13 +1,17 @@
 package dev.partita.engine.operation.table.schema;
 
 import dev.partita.engine.index.ProjectedAttributes;
+import dev.partita.engine.index.VectorSchema;
+import dev.partita.engine.metadata.Index;
+import dev.partita.engine.metadata.IndexDraft;
+import dev.partita.engine.metadata.VectorIndexDraft;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.IndexProjection;
 import dev.partita.model.api.ProjectionType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What an index may hold. */
 final class IndexRules {
@@ -54,8 +58,15 @@ final class IndexRules {
    * Checks how many attributes all indexes of a table name together. AWS counts an attribute as
    * often as it is named.
    */
-  static void checkProjectedAttributes(Stream<ProjectedAttributes> projections) {
-    int count = projections.mapToInt(projection -> projection.nonKeyAttributes().size()).sum();
+  static void checkProjectedAttributes(List<Index> present, List<? extends IndexDraft> added) {
+    int count = 0;
+    for (Index index : present) {
+      count += count(index.projection(), index.definition().vector());
+    }
+    for (IndexDraft draft : added) {
+      count +=
+          count(draft.projection(), draft instanceof VectorIndexDraft own ? own.vector() : null);
+    }
     if (count > PROJECTED_ATTRIBUTES_MAX) {
       throw ApiException.invalidValues(
           "Number of projected attributes in all indexes exceeds limit of "
@@ -63,5 +74,11 @@ final class IndexRules {
               + ", number of projected attributes:"
               + count);
     }
+  }
+
+  /** The vector and each filter attribute count too. */
+  private static int count(ProjectedAttributes projection, @Nullable VectorSchema vector) {
+    return projection.nonKeyAttributes().size()
+        + (vector == null ? 0 : 1 + vector.filters().size());
   }
 }

@@ -4,6 +4,7 @@ import dev.partita.engine.index.IndexDefinition;
 import dev.partita.engine.metadata.GlobalIndexDraft;
 import dev.partita.engine.metadata.IndexDraft;
 import dev.partita.engine.metadata.LocalIndex;
+import dev.partita.engine.metadata.VectorIndexDraft;
 import dev.partita.model.AttributeType;
 import dev.partita.model.KeySchema;
 import dev.partita.model.api.ApiException;
@@ -11,6 +12,7 @@ import dev.partita.model.api.BillingMode;
 import dev.partita.model.api.GlobalSecondaryIndex;
 import dev.partita.model.api.KeySchemaElement;
 import dev.partita.model.api.LocalSecondaryIndex;
+import dev.partita.model.api.VectorIndexSpecification;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +42,8 @@ public record TableSchemas(KeySchema key, List<IndexDraft> indexes) {
     KeySchema key = KeySchemas.ofTable(elements, types);
     List<LocalSecondaryIndex> locals = request.localSecondaryIndexes();
     List<GlobalSecondaryIndex> globals = request.globalSecondaryIndexes();
-    if (locals == null && globals == null && types.size() != elements.size()) {
+    List<VectorIndexSpecification> vectors = request.vectorIndexes();
+    if (locals == null && globals == null && vectors == null && types.size() != elements.size()) {
       throw ApiException.invalidValues(
           "Number of attributes in KeySchema does not exactly match number of attributes"
               + " defined in AttributeDefinitions");
@@ -60,12 +63,16 @@ public record TableSchemas(KeySchema key, List<IndexDraft> indexes) {
         orEmpty(globals).stream()
             .map(index -> KeySchemas.ofGlobalIndex(index.keySchema(), types))
             .toList();
-    checkAllUsed(types, key, localKeys, globalKeys);
+    List<VectorIndexDraft> vectorDrafts =
+        VectorIndexRules.drafts(orEmpty(vectors), types, key, billingMode);
+    checkAllUsed(types, key, localKeys, globalKeys, orEmpty(vectors));
     Set<String> names = new HashSet<>();
     List<IndexDraft> indexes = new ArrayList<>();
     indexes.addAll(localIndexes(orEmpty(locals), localKeys, key, names));
     indexes.addAll(globalIndexes(orEmpty(globals), globalKeys, billingMode, names));
-    IndexRules.checkProjectedAttributes(indexes.stream().map(IndexDraft::projection));
+    vectorDrafts.forEach(draft -> checkNew(draft.name(), names));
+    indexes.addAll(vectorDrafts);
+    IndexRules.checkProjectedAttributes(List.of(), indexes);
     return new TableSchemas(key, List.copyOf(indexes));
   }
 
@@ -73,7 +80,8 @@ public record TableSchemas(KeySchema key, List<IndexDraft> indexes) {
     return list == null ? List.of() : list;
   }
 
-  private static void checkNotEmpty(@Nullable List<?> indexes, String member) {
+  /** Refuses a list of indexes that is present but empty. */
+  public static void checkNotEmpty(@Nullable List<?> indexes, String member) {
     if (indexes != null && indexes.isEmpty()) {
       throw ApiException.invalidValues("List of " + member + " is empty");
     }
@@ -83,8 +91,10 @@ public record TableSchemas(KeySchema key, List<IndexDraft> indexes) {
       Map<String, AttributeType> types,
       KeySchema key,
       List<KeySchema> localKeys,
-      List<KeySchema> globalKeys) {
+      List<KeySchema> globalKeys,
+      List<VectorIndexSpecification> vectors) {
     Set<String> used = new TreeSet<>();
+    vectors.forEach(index -> index.elements().forEach(each -> used.add(each.attributeName())));
     List<KeySchema> all = new ArrayList<>(localKeys);
     all.add(key);
     all.addAll(globalKeys);

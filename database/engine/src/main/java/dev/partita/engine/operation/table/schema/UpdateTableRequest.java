@@ -8,6 +8,7 @@ import dev.partita.model.api.ProvisionedThroughput;
 import dev.partita.model.api.SseSpecification;
 import dev.partita.model.api.StreamSpecification;
 import dev.partita.model.api.TableClass;
+import dev.partita.model.api.VectorIndexUpdate;
 import dev.partita.model.api.WarmThroughput;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,40 @@ public record UpdateTableRequest(
     @Nullable WarmThroughput warmThroughput,
     @Nullable OnDemandThroughput onDemandThroughput,
     @Nullable List<ReplicaUpdate> replicaUpdates,
-    @Nullable Boolean disassociationProtectionEnabled) {
+    @Nullable Boolean disassociationProtectionEnabled,
+    @Nullable List<VectorIndexUpdate> vectorIndexUpdates) {
+
+  /** A request that does not concern vector indexes. */
+  public UpdateTableRequest(
+      String tableName,
+      @Nullable List<AttributeDefinition> attributeDefinitions,
+      @Nullable BillingMode billingMode,
+      @Nullable ProvisionedThroughput provisionedThroughput,
+      @Nullable List<GlobalSecondaryIndexUpdate> globalSecondaryIndexUpdates,
+      @Nullable StreamSpecification streamSpecification,
+      @Nullable SseSpecification sseSpecification,
+      @Nullable TableClass tableClass,
+      @Nullable Boolean deletionProtectionEnabled,
+      @Nullable WarmThroughput warmThroughput,
+      @Nullable OnDemandThroughput onDemandThroughput,
+      @Nullable List<ReplicaUpdate> replicaUpdates,
+      @Nullable Boolean disassociationProtectionEnabled) {
+    this(
+        tableName,
+        attributeDefinitions,
+        billingMode,
+        provisionedThroughput,
+        globalSecondaryIndexUpdates,
+        streamSpecification,
+        sseSpecification,
+        tableClass,
+        deletionProtectionEnabled,
+        warmThroughput,
+        onDemandThroughput,
+        replicaUpdates,
+        disassociationProtectionEnabled,
+        null);
+  }
 
   /** A request that does not concern replicas. */
   public UpdateTableRequest(

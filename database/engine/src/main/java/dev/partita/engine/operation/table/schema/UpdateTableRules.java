@@ -20,6 +20,7 @@ public final class UpdateTableRules {
   private UpdateTableRules() {}
 
   public static void check(UpdateTableRequest request) {
+    VectorIndexUpdates.check(request);
     checkChangesSomething(request);
     boolean isProtection = request.disassociationProtectionEnabled() != null;
     if (request.replicaUpdates() != null) {
@@ -45,9 +46,7 @@ public final class UpdateTableRules {
       StreamRules.checkUpdate(request.streamSpecification());
     }
     checkSingleChange(request);
-    if (updates != null) {
-      checkGoesWithIndexes(request, updates);
-    }
+    checkGoesWithIndexes(request, updates == null ? List.of() : updates);
     if (request.streamSpecification() != null
         && (request.provisionedThroughput() != null
             || request.billingMode() == BillingMode.PROVISIONED)) {
@@ -80,8 +79,9 @@ public final class UpdateTableRules {
   }
 
   private static boolean changesIndexes(UpdateTableRequest request) {
-    return request.globalSecondaryIndexUpdates() != null
-        && !request.globalSecondaryIndexUpdates().isEmpty();
+    return request.vectorIndexUpdates() != null
+        || (request.globalSecondaryIndexUpdates() != null
+            && !request.globalSecondaryIndexUpdates().isEmpty());
   }
 
   private static void checkChangesSomething(UpdateTableRequest request) {
@@ -200,7 +200,9 @@ public final class UpdateTableRules {
 
   private static void checkGoesWithIndexes(
       UpdateTableRequest request, List<GlobalSecondaryIndexUpdate> updates) {
-    if (updates.stream().noneMatch(update -> update.create() != null || update.delete() != null)) {
+    if (request.vectorIndexUpdates() == null
+        && updates.stream()
+            .noneMatch(update -> update.create() != null || update.delete() != null)) {
       return;
     }
     if (request.provisionedThroughput() != null) {

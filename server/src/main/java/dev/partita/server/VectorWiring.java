@@ -1,0 +1,33 @@
+package dev.partita.server;
+
+import dev.partita.server.setting.Settings;
+import dev.partita.vector.VectorService;
+import dev.partita.vector.graph.GraphSettings;
+
+/** Connects vector search to a region. */
+final class VectorWiring {
+  private VectorWiring() {}
+
+  static VectorService start(Region region) {
+    NodeBasics basics = region.basics();
+    NodeConfiguration configuration = basics.configuration();
+    GraphSettings graphs =
+        basics.account() == null
+            ? new GraphSettings(
+                region.directory().path().resolve("vectors"),
+                configuration.get(Settings.VECTOR_GRAPH_MIN),
+                configuration.memory().heapBytes() / basics.regionCount())
+            : null;
+    return new VectorService(
+        new VectorService.Host(
+            region.catalog(),
+            region.groups().groups(),
+            region.flows().router(),
+            region.engine().reads(),
+            basics.capacities(),
+            basics.clock(),
+            region.reads()::expectsShort),
+        graphs,
+        configuration.get(Settings.VECTOR_CANDIDATES).intValue());
+  }
+}

@@ -1,0 +1,43 @@
+package dev.partita.server.admin;
+
+import dev.partita.vector.graph.Graph;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** The Prometheus metrics of the graphs of vector indexes on this node. */
+final class VectorMetrics {
+  private VectorMetrics() {}
+
+  static void write(MetricsText text, List<Graph.Status> graphs) {
+    String ready = "partita_vector_graph_ready";
+    text.gauge(ready, "Whether searches use the graph of a vector index: 1 yes, 0 no.");
+    samples(text, ready, graphs, graph -> graph.isReady() ? 1 : 0);
+    String settled = "partita_vector_graph_settled";
+    text.gauge(settled, "Whether the graph has no changes or merges left: 1 yes, 0 no.");
+    samples(text, settled, graphs, graph -> graph.isSettled() ? 1 : 0);
+    String pending = "partita_vector_graph_pending_rows";
+    text.gauge(pending, "Changed rows that are not yet in the graph, and that searches scan.");
+    samples(text, pending, graphs, Graph.Status::pendingRows);
+    String failures = "partita_vector_graph_failures_total";
+    text.counter(failures, "How often the graph was damaged or could not be written.");
+    samples(text, failures, graphs, Graph.Status::failures);
+  }
+
+  private static void samples(
+      MetricsText text,
+      String name,
+      List<Graph.Status> graphs,
+      ToLongFunction<Graph.Status> value) {
+    for (Graph.Status graph : graphs) {
+      text.sample(
+          name,
+          value.applyAsLong(graph),
+          "table",
+          graph.table(),
+          "index",
+          graph.index(),
+          "group",
+          Integer.toString(graph.group()));
+    }
+  }
+}

@@ -1,0 +1,251 @@
+package dev.partita.vector.graph;
+
+import dev.partita.base.Clock;
+import dev.partita.base.thread.BulkThread;
+import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.Leadership;
+import dev.partita.engine.group.PartitionCounters;
+import dev.partita.engine.group.ReplicationGroup;
+import dev.partita.engine.metadata.PartitionMove;
+import dev.partita.engine.metadata.PartitionPlacement;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
+import dev.partita.storage.Directories;
+import dev.partita.storage.StoreClosedException;
+import dev.partita.vector.lucene.GraphBudget;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The graphs of a region on this node. One thread creates, updates and removes them; it starts with
+ * the first vector index, and Lucene is loaded with the first graph.
+ */
+public final class Graphs implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Graphs.class);
+
+  private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long SURVEY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final Pattern DIRECTORY_NAME = Pattern.compile("\\d+-\\d+");
+
+  private final TableCatalog catalog;
+  private final Groups groups;
+  private final GraphSettings settings;
+  private final Pacer pacer;
+  private final Shared shared;
+  private final Map<Place, Graph> graphs = new ConcurrentHashMap<>();
+
+  /** The leadership that each graph's group had at the last survey. */
+  private final Map<Place, Leadership> leaderships = new HashMap<>();
+
+  private List<TableDescriptor> tables = List.of();
+  private long tablesVersion = -1;
+  private @Nullable Thread thread;
+  private volatile boolean isClosed;
+
+  /** What all graphs use. */
+  record Shared(Clock clock, GraphBudget budget, AtomicLong pendingBytes) {}
+
+  private record Place(int group, int indexNumber) {
+    String directoryName() {
+      return group + "-" + indexNumber;
+    }
+  }
+
+  /** Graphs that give way to short requests while {@code expectsShortRequests} says so. */
+  public Graphs(
+      TableCatalog catalog,
+      Groups groups,
+      GraphSettings settings,
+      Clock clock,
+      BooleanSupplier expectsShortRequests) {
+    this.catalog = catalog;
+    this.groups = groups;
+    this.settings = settings;
+    int processors = Runtime.getRuntime().availableProcessors();
+    this.pacer = new Pacer(clock, expectsShortRequests, processors);
+    this.shared =
+        new Shared(
+            clock,
+            GraphBudget.of(settings.bufferBytes(), settings.mergeBytes(), processors, pacer::pause),
+            new AtomicLong(settings.pendingBytes()));
+  }
+
+  /** Starts the thread, unless it runs or this is closed. */
+  public synchronized void start() {
+    if (thread == null && !isClosed) {
+      thread = BulkThread.factory("vector-graphs").newThread(this::run);
+      thread.start();
+    }
+  }
+
+  /** The graph of an index in a replica; null if there is none. */
+  public @Nullable Graph find(ReplicationGroup replica, int indexNumber) {
+    Graph graph = graphs.get(new Place(replica.id().value(), indexNumber));
+    return graph != null && graph.group().equals(replica) ? graph : null;
+  }
+
+  /** Whether so many rows of an index in one group get a graph. */
+  public boolean getsGraph(long rows) {
+    return rows >= settings.rowsMin();
+  }
+
+  /** The state of each graph. */
+  public List<Graph.Status> statuses() {
+    return graphs.values().stream().map(Graph::status).toList();
+  }
+
+  private void run() {
+    long surveyNanos = shared.clock.monotonicNanos();
+    while (!isClosed) {
+      if (shared.clock.monotonicNanos() - surveyNanos >= 0) {
+        survey();
+        surveyNanos = shared.clock.monotonicNanos() + SURVEY_NANOS;
+      }
+      if (stepAll()) {
+        pacer.pause();
+      } else {
+        LockSupport.parkNanos(graphs.isEmpty() ? SURVEY_NANOS : IDLE_NANOS);
+      }
+    }
+    graphs.values().forEach(Graph::close);
+  }
+
+  private boolean stepAll() {
+    long buffered = graphs.values().stream().mapToLong(Graph::bufferedBytes).sum();
+    boolean isBusy = false;
+    for (Graph graph : graphs.values()) {
+      // Under pressure, the graphs that hold more than the average write a segment.
+      boolean mustFlush =
+          (buffered > settings.bufferBytes() && graph.bufferedBytes() * graphs.size() >= buffered)
+              || graph.bufferedKeyBytes() * graphs.size() > settings.pendingBytes() / 4;
+      isBusy |= graph.step(mustFlush);
+    }
+    return isBusy;
+  }
+
+  /** Creates the graphs that are missing, and removes those that are no longer needed. */
+  private void survey() {
+    try {
+      long version = catalog.version();
+      if (version != tablesVersion) {
+        tables =
+            catalog.tables().values().stream()
+                .filter(table -> !VectorIndex.allOf(table).isEmpty())
+                .toList();
+        tablesVersion = version;
+      }
+      Set<Place> needed = new HashSet<>();
+      for (TableDescriptor table : tables) {
+        for (VectorIndex index : VectorIndex.allOf(table)) {
+          groups.all().forEach(replica -> survey(table, index, replica, needed));
+        }
+      }
+      for (Place place : Set.copyOf(graphs.keySet())) {
+        if (!needed.contains(place)) {
+          remove(place);
+        }
+      }
+      deleteOtherDirectories(needed);
+    } catch (StoreClosedException replaced) {
+      LOGGER.debug("a store was closed during the survey of vector indexes", replaced);
+    } catch (IOException | RuntimeException failure) {
+      LOGGER.warn("failed to survey the vector indexes: {}", failure.toString());
+      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(5));
+    }
+  }
+
+  private void survey(
+      TableDescriptor table, VectorIndex index, ReplicationGroup replica, Set<Place> needed) {
+    Place place = new Place(replica.id().value(), index.number());
+    Path directory = settings.directory().resolve(place.directoryName());
+    if (!index.followsChanges()
+        || !isNeeded(index, replica, graphs.containsKey(place), directory)) {
+      return;
+    }
+    needed.add(place);
+    Graph graph = find(replica, index.number());
+    if (graph == null) {
+      remove(place);
+      graph = new Graph(replica, table.name(), index, directory, shared);
+      graphs.put(place, graph);
+    }
+    // A log without other replicas does not report an entry whose outcome was unknown at first.
+    Leadership earlier = leaderships.put(place, replica.leadership());
+    if (earlier != null && !earlier.equals(replica.leadership()) && !groups.isReplicated()) {
+      graph.missedChanges();
+    }
+  }
+
+  /** An open graph is kept down to half the minimum, and grows with a partition that moves in. */
+  private boolean isNeeded(
+      VectorIndex index, ReplicationGroup replica, boolean isOpen, Path directory) {
+    for (PartitionMove move : index.partitionMap().moves()) {
+      if (move.stage() == PartitionMove.Stage.MOVING && move.target().equals(replica.id())) {
+        return true;
+      }
+    }
+    long rows = 0;
+    for (PartitionPlacement placement : index.partitionMap().partitions()) {
+      if (placement.group().equals(replica.id())) {
+        PartitionCounters counters = replica.counters(placement.partition());
+        if (counters == null && (isOpen || Files.exists(directory))) {
+          return true; // The replica is behind the catalog, or ahead of it.
+        }
+        rows += counters == null ? 0 : counters.itemCount();
+      }
+    }
+    return getsGraph(isOpen ? 2 * rows : rows);
+  }
+
+  private void remove(Place place) {
+    leaderships.remove(place);
+    Graph graph = graphs.remove(place);
+    if (graph != null) {
+      graph.close();
+    }
+  }
+
+  private void deleteOtherDirectories(Set<Place> needed) throws IOException {
+    if (Files.isDirectory(settings.directory())) {
+      Set<String> others = new HashSet<>(Directories.names(settings.directory()));
+      needed.forEach(place -> others.remove(place.directoryName()));
+      others.removeIf(name -> !DIRECTORY_NAME.matcher(name).matches());
+      for (String name : others) {
+        Directories.deleteTree(settings.directory().resolve(name));
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    Thread running;
+    synchronized (this) {
+      isClosed = true;
+      running = thread;
+    }
+    if (running != null) {
+      LockSupport.unpark(running);
+      try {
+        running.join();
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package dev.partita.vector.lucene;
+
+import dev.partita.engine.index.VectorSchema;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.logging.Level;
+import org.apache.lucene.codecs.KnnVectorsFormat;
+import org.apache.lucene.codecs.lucene104.Lucene104Codec;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.ReaderManager;
+import org.apache.lucene.index.TieredMergePolicy;
+import org.apache.lucene.store.Directory;
+import org.apache.lucene.store.MMapDirectory;
+import org.apache.lucene.store.NoLockFactory;
+import org.apache.lucene.util.IOUtils;
+
+/**
+ * The segments of one graph in a directory. One thread changes them; any may {@link #view} them.
+ * After a failure the instance must be closed.
+ */
+public final class GraphFiles implements Closeable {
+  private static final double MEGABYTE = 1 << 20;
+  private static final int DOCUMENT_OVERHEAD_BYTES = 100;
+  private static final int SEGMENTS_PER_TIER = 4;
+
+  /** A quiet graph is merged into one segment if this share of it is elsewhere or deleted. */
+  private static final double SCATTERED_SHARE_MAX = 0.1;
+
+  /** Lucene warns that it lacks the incubating vector module, which {@link Code} does not need. */
+  private static final java.util.logging.Logger LUCENE_LOG =
+      java.util.logging.Logger.getLogger("org.apache.lucene");
+
+  static {
+    LUCENE_LOG.setLevel(Level.SEVERE);
+  }
+
+  private final RowDocuments documents;
+  private final GraphBudget budget;
+  private final Directory directory;
+  private final IndexWriter writer;
+  private final ReaderManager readers;
+
+  /** Opens or creates a graph, and verifies the checksums of all its files. */
+  public GraphFiles(Path path, VectorSchema schema, GraphBudget budget) throws IOException {
+    this.documents = new RowDocuments(schema);
+    this.budget = budget;
+    this.directory = new MMapDirectory(path, NoLockFactory.INSTANCE);
+    IndexWriter opened = null;
+    try {
+      if (DirectoryReader.indexExists(directory)) {
+        verify(directory);
+      }
+      opened = new IndexWriter(directory, configuration(schema, budget));
+      this.writer = opened;
+      this.readers = new ReaderManager(opened);
+    } catch (IOException | RuntimeException failure) {
+      IOUtils.closeWhileHandlingException(opened, directory);
+      throw failure;
+    }
+  }
+
+  private static void verify(Directory directory) throws IOException {
+    try (DirectoryReader reader = DirectoryReader.open(directory)) {
+      for (LeafReaderContext leaf : reader.leaves()) {
+        leaf.reader().checkIntegrity();
+      }
+    }
+  }
+
+  private static IndexWriterConfig configuration(VectorSchema schema, GraphBudget budget) {
+    KnnVectorsFormat format = new CodeVectorsFormat(budget.pause());
+    double rowMegabytes = (Code.bytes(schema.dimensions()) + DOCUMENT_OVERHEAD_BYTES) / MEGABYTE;
+    TieredMergePolicy merges =
+        new TieredMergePolicy()
+            .setSegmentsPerTier(SEGMENTS_PER_TIER)
+            .setFloorSegmentMB(1_000 * rowMegabytes)
+            .setMaxMergedSegmentMB(budget.segmentRows() * rowMegabytes);
+    merges.setNoCFSRatio(0);
+    IndexWriterConfig configuration =
+        new IndexWriterConfig(/* analyzer= */ null)
+            .setCodec(
+                new Lucene104Codec() {
+                  @Override
+                  public KnnVectorsFormat getKnnVectorsFormatForField(String field) {
+                    return format;
+                  }
+                })
+            .setMergePolicy(merges)
+            .setMergeScheduler(new BudgetedMerges(budget))
+            .setRAMBufferSizeMB(budget.bufferBytes() / MEGABYTE)
+            .setMaxFullFlushMergeWaitMillis(0)
+            .setUseCompoundFile(false);
+    return configuration.setCommitOnClose(false);
+  }
+
+  /** Begins to collect changes. */
+  public GraphChanges changes() {
+    return new GraphChanges(writer, documents, budget);
+  }
+
+  /** Makes all changes and finished merges visible to new views. */
+  public void publish() throws IOException {
+    readers.maybeRefreshBlocking();
+  }
+
+  /** Saves the changes, so that less is repeated after a restart. */
+  public void commit() throws IOException {
+    if (writer.hasUncommittedChanges()) {
+      writer.commit();
+    }
+  }
+
+  /** The heap that holds changes. */
+  public long bufferedBytes() {
+    return writer.ramBytesUsed();
+  }
+
+  /**
+   * Starts to merge all segments into one, which is searched fastest, if that is worth it.
+   *
+   * @return whether merges are running or not yet published
+   */
+  public boolean consolidate() throws IOException {
+    if (writer.hasPendingMerges() || !writer.getMergingSegments().isEmpty()) {
+      return true;
+    }
+    DirectoryReader reader = readers.acquire();
+    try {
+      if (!reader.isCurrent()) {
+        return true;
+      }
+      int largest =
+          reader.leaves().stream().mapToInt(leaf -> leaf.reader().numDocs()).max().orElse(0);
+      if (reader.maxDoc() - largest <= SCATTERED_SHARE_MAX * reader.maxDoc()
+          || reader.numDocs() > budget.segmentRows()) {
+        return false;
+      }
+      writer.forceMerge(1, /* doWait= */ false);
+      return true;
+    } finally {
+      readers.release(reader);
+    }
+  }
+
+  /** The graph as it was last published. Close it soon. */
+  public GraphView view() throws IOException {
+    return new GraphView(readers.acquire(), documents);
+  }
+
+  /** Discards what is not committed. Open views stay usable. */
+  @Override
+  public void close() throws IOException {
+    IOUtils.close(readers, writer, directory);
+  }
+}

@@ -1,0 +1,90 @@
+package dev.partita.vector.lucene;
+
+import dev.partita.vector.row.RowFilter;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.util.Bits;
+import org.apache.lucene.util.FixedBitSet;
+import org.jspecify.annotations.Nullable;
+
+/** A graph at one moment. Used by one thread. */
+public final class GraphView implements Closeable {
+  private final DirectoryReader reader;
+  private final RowDocuments documents;
+
+  /** The documents that {@link #confirm} has found; null unless a comparison has begun. */
+  private @Nullable FixedBitSet confirmed;
+
+  GraphView(DirectoryReader reader, RowDocuments documents) {
+    this.reader = reader;
+    this.documents = documents;
+  }
+
+  /** The number of rows. */
+  public int rows() {
+    return reader.numDocs();
+  }
+
+  /**
+   * Prepares a search.
+   *
+   * @param scope the key prefix of the HASH value, if the index has one
+   */
+  public GraphSearch search(float[] vector, byte @Nullable [] scope, RowFilter filter)
+      throws IOException {
+    return new GraphSearch(reader, documents, vector, documents.query(scope, filter));
+  }
+
+  /** From now on, remembers the rows that {@link GraphChanges#put} finds unchanged. */
+  public void beginComparison() {
+    confirmed = new FixedBitSet(reader.maxDoc());
+  }
+
+  boolean confirm(Term version) throws IOException {
+    for (LeafReaderContext leaf : reader.leaves()) {
+      PostingsEnum found = leaf.reader().postings(version, PostingsEnum.NONE);
+      while (found != null && found.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+        if (isLive(leaf, found.docID())) {
+          if (confirmed != null) {
+            confirmed.set(leaf.docBase + found.docID());
+          }
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isLive(LeafReaderContext leaf, int document) {
+    Bits live = leaf.reader().getLiveDocs();
+    return live == null || live.get(document);
+  }
+
+  /** The keys of further rows that the comparison did not find unchanged; empty after the last. */
+  public List<byte[]> takeUnconfirmed(int keysMax) throws IOException {
+    FixedBitSet done = Objects.requireNonNull(confirmed);
+    List<byte[]> keys = new ArrayList<>();
+    for (LeafReaderContext leaf : reader.leaves()) {
+      int documentCount = leaf.reader().maxDoc();
+      for (int document = 0; document < documentCount && keys.size() < keysMax; document++) {
+        if (!done.getAndSet(leaf.docBase + document) && isLive(leaf, document)) {
+          keys.add(Candidate.key(leaf.reader(), document));
+        }
+      }
+    }
+    return keys;
+  }
+
+  @Override
+  public void close() throws IOException {
+    reader.decRef();
+  }
+}
