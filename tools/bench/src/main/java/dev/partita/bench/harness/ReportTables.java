@@ -3,6 +3,7 @@ package dev.partita.bench.harness;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -21,6 +22,23 @@ public final class ReportTables {
     return Double.isFinite(value)
         ? BigDecimal.valueOf(value).setScale(decimals, RoundingMode.HALF_UP)
         : "-";
+  }
+
+  /** A row with the medians of two figures over some rounds, and their ratios. */
+  public static Map<String, Object> comparison(String name, List<double[]> rounds, int decimals) {
+    double[] ratios = rounds.stream().mapToDouble(pair -> pair[0] / pair[1]).sorted().toArray();
+    Map<String, Object> row = new LinkedHashMap<>();
+    row.put("comparison", name);
+    row.put(
+        "first",
+        number(median(rounds.stream().mapToDouble(pair -> pair[0]).sorted().toArray()), decimals));
+    row.put(
+        "second",
+        number(median(rounds.stream().mapToDouble(pair -> pair[1]).sorted().toArray()), decimals));
+    row.put("ratio", number(median(ratios), 2));
+    row.put("ratioMin", number(ratios[0], 2));
+    row.put("ratioMax", number(ratios[ratios.length - 1], 2));
+    return row;
   }
 
   /** Aligns rows that have the same keys below these keys. */

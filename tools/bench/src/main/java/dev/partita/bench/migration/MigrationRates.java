@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -234,19 +233,6 @@ public final class MigrationRates {
   }
 
   private static Map<String, Object> row(String comparison, List<double[]> rounds) {
-    double[] ratios = rounds.stream().mapToDouble(pair -> pair[0] / pair[1]).sorted().toArray();
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("comparison", comparison);
-    row.put("first", median(rounds, 0));
-    row.put("second", median(rounds, 1));
-    row.put("ratio", ReportTables.number(ReportTables.median(ratios), 2));
-    row.put("ratioMin", ReportTables.number(ratios[0], 2));
-    row.put("ratioMax", ReportTables.number(ratios[ratios.length - 1], 2));
-    return row;
-  }
-
-  private static Object median(List<double[]> rounds, int side) {
-    return ReportTables.number(
-        ReportTables.median(rounds.stream().mapToDouble(pair -> pair[side]).sorted().toArray()), 1);
+    return ReportTables.comparison(comparison, rounds, 1);
   }
 }
