@@ -197,7 +197,7 @@ class TableRequestsTest {
             + encryption
             + ", tags=[Tag[key=k, value=v]], "
             + rest
-            + ", resourcePolicy=null]");
+            + ", resourcePolicy=null, vectorIndexes=null]");
     becomes(
         "UpdateTable",
         "{" + settings + "}",
@@ -208,7 +208,8 @@ class TableRequestsTest {
             + encryption
             + ", "
             + rest
-            + ", replicaUpdates=null, disassociationProtectionEnabled=null]");
+            + ", replicaUpdates=null, disassociationProtectionEnabled=null,"
+            + " vectorIndexUpdates=null]");
     String table = "{'TableName':'arn:aws:dynamodb:ddblocal:0:table/abc'}";
     becomes("DescribeTable", table, "abc");
     becomes("DeleteTable", table, "abc");
