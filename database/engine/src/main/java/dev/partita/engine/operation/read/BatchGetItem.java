@@ -111,10 +111,11 @@ public final class BatchGetItem {
     Set<Bytes> distinct = new HashSet<>();
     for (Item key : asked.keys()) {
       byte[] storageKey = ItemKeys.ofKey(table, key);
-      if (!distinct.add(Bytes.wrap(storageKey))) {
-        throw ApiException.validation("Provided list of item keys contains duplicates");
-      }
+      distinct.add(Bytes.wrap(storageKey));
       keys.add(storageKey);
+    }
+    if (distinct.size() < keys.size()) {
+      throw ApiException.validation("Provided list of item keys contains duplicates");
     }
     return new TablePlan(name, table, asked, projection, keys);
   }

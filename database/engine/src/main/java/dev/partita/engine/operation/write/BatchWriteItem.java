@@ -82,10 +82,11 @@ public final class BatchWriteItem {
     Set<Bytes> distinct = new HashSet<>();
     for (WriteRequest write : writes) {
       PlannedWrite plan = plan(table, write, content);
-      if (!distinct.add(Bytes.wrap(plan.key()))) {
-        throw ApiException.validation("Provided list of item keys contains duplicates");
-      }
+      distinct.add(Bytes.wrap(plan.key()));
       members.add(new Member(name, write, plan));
+    }
+    if (distinct.size() < writes.size()) {
+      throw ApiException.validation("Provided list of item keys contains duplicates");
     }
   }
 
