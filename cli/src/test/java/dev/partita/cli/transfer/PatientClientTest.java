@@ -66,6 +66,14 @@ class PatientClientTest {
   }
 
   @Test
+  void aMalformedResponseIsRetried() throws Exception {
+    answers.add("200 {\"Unproc");
+    answers.add("200 {\"UnprocessedItems\":{}}");
+    put();
+    assertEquals(2, received.size());
+  }
+
+  @Test
   void sendsAgainWhatWasThrottledAndThenOnlyWhatIsLeft() throws Exception {
     answers.add("400 {\"__type\":\"x#ProvisionedThroughputExceededException\"}");
     answers.add("500 {}");

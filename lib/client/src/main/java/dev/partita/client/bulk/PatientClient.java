@@ -55,7 +55,7 @@ public final class PatientClient {
     Backoff backoff = new Backoff(PAUSE_FIRST, PAUSE_MAX, random);
     byte[] next = body;
     while (next.length > 0) {
-      JsonTree answer = JsonTree.parse(send(operation, next, backoff));
+      JsonTree answer = send(operation, next, backoff, JsonTree::parse);
       byte[] left = rest.after(answer);
       if (left.length > 0) {
         if (left.length < next.length) {
@@ -86,15 +86,20 @@ public final class PatientClient {
 
   /** Sends one request and returns its response. */
   public JsonTree send(String operation, byte[] body) throws IOException, InterruptedException {
-    return JsonTree.parse(sendRaw(operation, body));
+    return send(operation, body, new Backoff(PAUSE_FIRST, PAUSE_MAX, random), JsonTree::parse);
   }
 
   /** Sends one request and returns the unparsed body of its response. */
   public byte[] sendRaw(String operation, byte[] body) throws IOException, InterruptedException {
-    return send(operation, body, new Backoff(PAUSE_FIRST, PAUSE_MAX, random));
+    return send(operation, body, new Backoff(PAUSE_FIRST, PAUSE_MAX, random), raw -> raw);
   }
 
-  private byte[] send(String operation, byte[] body, Backoff backoff)
+  private interface Parser<T> {
+    T parse(byte[] body) throws IOException;
+  }
+
+  /** A response that cannot be parsed is retried too. */
+  private <T> T send(String operation, byte[] body, Backoff backoff, Parser<T> parser)
       throws IOException, InterruptedException {
     while (true) {
       try {
@@ -103,7 +108,7 @@ public final class PatientClient {
           throw answer.error();
         }
         policy.succeeded();
-        return answer.body();
+        return parser.parse(answer.body());
       } catch (IOException failed) {
         if (!policy.allows(failed, backoff.attempts())) {
           throw failed;
