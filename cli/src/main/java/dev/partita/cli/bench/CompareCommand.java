@@ -49,7 +49,8 @@ public final class CompareCommand extends BenchSubcommand {
               + " server), large (data of 10 times the memory). Default: these five. Also"
               + " mongodb, start (a new cluster), flood (needs --baseline) and restart. Latency"
               + " of one node: neighbours (or one of neighbour-batch, neighbour-scan,"
-              + " neighbour-backfill, neighbour-backup), overload (overload-put,"
+              + " neighbour-backfill, neighbour-backup), vector-backfill, vector-search,"
+              + " overload (overload-put,"
               + " overload-indexed, overload-batch), queue, growth, soak, sweep.")
   private @Nullable List<String> rows;
 

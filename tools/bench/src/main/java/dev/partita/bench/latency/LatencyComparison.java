@@ -38,6 +38,7 @@ public final class LatencyComparison {
   /** Runs all rows. Called once. */
   public LatencyReport run() throws IOException, InterruptedException {
     run(LatencyRow.NEIGHBOURS, (rounds, rows) -> new Neighbours(rounds).run(rows));
+    run(LatencyRow.VECTORS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(LatencyRow.OVERLOAD, (rounds, rows) -> new Overload(rounds).run(rows));
     run(Set.of(LatencyRow.QUEUE), (rounds, _) -> new DeletedHead(rounds).run());
     run(Set.of(LatencyRow.SWEEP), (rounds, _) -> new Sweep(rounds).run());

@@ -14,6 +14,10 @@ public enum LatencyRow {
   NEIGHBOUR_BACKFILL,
   /** The same beside a backup. */
   NEIGHBOUR_BACKUP,
+  /** The same beside the backfill of a vector index and the building of its graph. */
+  VECTOR_BACKFILL,
+  /** The same beside SearchVectors. */
+  VECTOR_SEARCH,
   /** PutItem at twice the capacity against half of it. */
   OVERLOAD_PUT,
   /** The same with local indexes, which make the writer the bottleneck. */
@@ -31,6 +35,7 @@ public enum LatencyRow {
 
   static final Set<LatencyRow> NEIGHBOURS =
       Set.of(NEIGHBOUR_BATCH, NEIGHBOUR_SCAN, NEIGHBOUR_BACKFILL, NEIGHBOUR_BACKUP);
+  static final Set<LatencyRow> VECTORS = Set.of(VECTOR_BACKFILL, VECTOR_SEARCH);
   static final Set<LatencyRow> OVERLOAD = Set.of(OVERLOAD_PUT, OVERLOAD_INDEXED, OVERLOAD_BATCH);
   static final Set<LatencyRow> LARGE = Set.of(GROWTH, SOAK);
 

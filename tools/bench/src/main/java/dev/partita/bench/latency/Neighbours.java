@@ -16,12 +16,14 @@ final class Neighbours {
 
   private final Rounds rounds;
   private final Items busy;
+  private final VectorTable vectors;
 
   private record Quiet(BenchmarkReport puts, BenchmarkReport gets) {}
 
   Neighbours(Rounds rounds) {
     this.rounds = rounds;
     this.busy = new Items("busy", rounds.settings().busyItems(), Items.USUAL_BYTES);
+    this.vectors = new VectorTable(new Items("vectors", Math.ceilDiv(busy.count(), 10), 4_000));
   }
 
   void run(List<LatencyRow> rows) throws IOException, InterruptedException {
@@ -30,13 +32,20 @@ final class Neighbours {
         (server, sheet) -> {
           sheet.say("filling the tables");
           server.fill(QUIET);
-          server.fill(busy);
+          if (LatencyRow.VECTORS.containsAll(rows)) {
+            vectors.fill(server);
+          } else {
+            server.fill(busy);
+          }
           quiet(server, WARM_UP_RATE, rounds.warmUp(2));
         });
     for (LatencyRow row : rows) {
       rounds.once(
           row,
           (server, sheet) -> {
+            if (row == LatencyRow.VECTOR_SEARCH) {
+              vectors.index(server);
+            }
             sheet.say("warming up");
             Background work = start(row, server);
             quiet(server, QUIET_RATE, rounds.warmUp(2));
@@ -94,6 +103,13 @@ final class Neighbours {
     }
     if (row == LatencyRow.NEIGHBOUR_SCAN) {
       return Background.of(server, new SegmentScans(busy), SegmentScans.SEGMENTS, Optional.empty());
+    }
+    if (row == LatencyRow.VECTOR_SEARCH) {
+      Work searches = vectors.searches(server.random());
+      return Background.of(server, searches, VectorTable.SEARCH_CONNECTIONS, Optional.empty());
+    }
+    if (row == LatencyRow.VECTOR_BACKFILL) {
+      return new RepeatedJobs(server, vectors.items(), RepeatedJobs.Kind.VECTOR_BACKFILL);
     }
     boolean isBackup = row == LatencyRow.NEIGHBOUR_BACKUP;
     return new RepeatedJobs(

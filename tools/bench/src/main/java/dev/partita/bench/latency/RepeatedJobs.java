@@ -1,6 +1,5 @@
 package dev.partita.bench.latency;
 
-import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,9 +7,6 @@ import java.util.Optional;
 
 /** Jobs of the server over a whole table, one after another until the measurement ends. */
 final class RepeatedJobs implements Background {
-  /** A table has at most 20 global indexes. */
-  private static final int JOBS_MAX = 20;
-
   /** Shorter jobs consist too much of starting and finishing, which disturb nobody. */
   private static final double JOB_SECONDS_MIN = 1;
 
@@ -23,8 +19,16 @@ final class RepeatedJobs implements Background {
 
   /** A kind of job, which leaves a named result. */
   enum Kind {
-    BACKFILL,
-    BACKUP
+    BACKFILL(20),
+    VECTOR_BACKFILL(4),
+    BACKUP(20);
+
+    /** A table has a limited number of indexes. */
+    final int jobsMax;
+
+    Kind(int jobsMax) {
+      this.jobsMax = jobsMax;
+    }
   }
 
   RepeatedJobs(Server server, Items items, Kind kind) {
@@ -42,9 +46,10 @@ final class RepeatedJobs implements Background {
       results.add(
           switch (kind) {
             case BACKFILL -> backfill(name);
+            case VECTOR_BACKFILL -> backfillVectors(name);
             case BACKUP -> backUp(name);
           });
-    } while (!isStopped && results.size() < JOBS_MAX);
+    } while (!isStopped && results.size() < kind.jobsMax);
     return (server.clock.monotonicNanos() - start) / 1e9;
   }
 
@@ -55,7 +60,7 @@ final class RepeatedJobs implements Background {
     double seconds = running.join();
     for (String result : results) {
       switch (kind) {
-        case BACKFILL -> deleteIndex(result);
+        case BACKFILL, VECTOR_BACKFILL -> deleteIndex(result);
         case BACKUP -> server.call("DeleteBackup", "{\"BackupArn\":\"" + result + "\"}");
       }
     }
@@ -85,29 +90,27 @@ final class RepeatedJobs implements Background {
     return index;
   }
 
+  private String backfillVectors(String index) throws IOException, InterruptedException {
+    updateIndexes(VectorTable.creation(index));
+    awaitIndex(index, "ACTIVE");
+    return index;
+  }
+
   private void deleteIndex(String index) throws IOException, InterruptedException {
-    server.call(
-        "UpdateTable",
-        items.head()
-            + "\"GlobalSecondaryIndexUpdates\":[{\"Delete\":{\"IndexName\":\"%s\"}}]}"
-                .formatted(index));
+    updateIndexes("{\"Delete\":{\"IndexName\":\"" + index + "\"}}");
     awaitIndex(index, "");
   }
 
-  /** Waits for a status of an index, which is empty once the index is gone. */
+  private void updateIndexes(String update) throws IOException {
+    server.call("UpdateTable", items.head() + "\"" + indexKind() + "Updates\":[" + update + "]}");
+  }
+
   private void awaitIndex(String name, String status) throws IOException, InterruptedException {
-    server.await(
-        "index " + name,
-        () -> {
-          JsonTree table = server.describe(items.table());
-          return table.get("TableStatus").is("ACTIVE")
-              && table.get("GlobalSecondaryIndexes").elements().stream()
-                  .filter(index -> index.get("IndexName").is(name))
-                  .map(index -> index.get("IndexStatus").text())
-                  .findFirst()
-                  .orElse("")
-                  .equals(status);
-        });
+    server.awaitIndex(items.table(), indexKind() + "es", name, status);
+  }
+
+  private String indexKind() {
+    return kind == Kind.VECTOR_BACKFILL ? "VectorIndex" : "GlobalSecondaryIndex";
   }
 
   /** Returns the backup's ARN. The server deletes a backup that fails, so describing it throws. */

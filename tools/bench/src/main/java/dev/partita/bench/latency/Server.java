@@ -122,6 +122,27 @@ final class Server {
     }
   }
 
+  /**
+   * Waits for a status of an index, which is empty once the index is gone.
+   *
+   * @param member the list of DescribeTable that holds the index
+   */
+  void awaitIndex(String table, String member, String name, String status)
+      throws IOException, InterruptedException {
+    await(
+        "index " + name,
+        () -> {
+          JsonTree description = describe(table);
+          return description.get("TableStatus").is("ACTIVE")
+              && description.get(member).elements().stream()
+                  .filter(index -> index.get("IndexName").is(name))
+                  .map(index -> index.get("IndexStatus").text())
+                  .findFirst()
+                  .orElse("")
+                  .equals(status);
+        });
+  }
+
   void await(String what, Condition condition) throws IOException, InterruptedException {
     long start = clock.monotonicNanos();
     while (!condition.holds()) {

@@ -1,6 +1,5 @@
 package dev.partita.bench.vectors;
 
-import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.bench.harness.ChildProcesses;
 import dev.partita.bench.harness.ServerPages;
@@ -15,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -24,6 +24,7 @@ final class PartitaVectors {
   private static final int BATCH_ITEMS = 25;
   private static final int WRITERS = 4;
   private static final int POLL_MILLIS = 250;
+  private static final int POLLS_MAX = 3_600_000 / POLL_MILLIS;
   private static final Pattern ID = Pattern.compile("\"id\":\\{\"N\":\"(\\d+)\"");
   private static final String CREATE =
       """
@@ -63,30 +64,6 @@ final class PartitaVectors {
     api.call("CreateTable", CREATE.replace("NAME", table));
     new Tables(new PatientClient(api, RandomSource.SYSTEM)).awaitActive(table);
     indexes++;
-  }
-
-  QuietTable quietTable(Clock clock) throws IOException, InterruptedException {
-    api.call("CreateTable", QuietTable.CREATE);
-    new Tables(new PatientClient(api, RandomSource.SYSTEM)).awaitActive("quiet");
-    return new QuietTable(address, clock);
-  }
-
-  /** Starts the backfill of a second vector index. */
-  void addIndex(String table) throws IOException {
-    api.call(
-        "UpdateTable",
-        """
-        {"TableName":"%s","VectorIndexUpdates":[{"Create":{"IndexName":"second","Dimensions":784,
-         "VectorAttribute":{"AttributeName":"v"},"DistanceFunction":"COSINE",
-         "Projection":{"ProjectionType":"KEYS_ONLY"}}}]}\
-        """
-            .formatted(table));
-    indexes++;
-  }
-
-  /** Whether some graph is missing, or has work left. */
-  boolean isBuilding() throws IOException {
-    return metrics().sum("partita_vector_graph_settled").orElse(0) < indexes;
   }
 
   /** Puts every {@code stride}th of the first {@code count} images. */
@@ -134,17 +111,22 @@ final class PartitaVectors {
 
   /** Waits until each index has a graph that holds all its rows. */
   void awaitIndexed() throws IOException, InterruptedException {
-    ServerPages.Metrics now = metrics();
-    while (now.sum("partita_vector_graph_ready").orElse(0) < indexes
-        || now.sum("partita_vector_graph_pending_rows").orElse(0) > 0) {
-      Thread.sleep(POLL_MILLIS);
-      now = metrics();
-    }
+    await(now ->
+        now.sum("partita_vector_graph_ready").orElse(0) >= indexes
+            && now.sum("partita_vector_graph_pending_rows").orElse(0) == 0);
   }
 
   /** Waits until their segments are merged too. */
   void awaitSettled() throws IOException, InterruptedException {
-    while (isBuilding()) {
+    await(now -> now.sum("partita_vector_graph_settled").orElse(0) >= indexes);
+  }
+
+  private void await(Predicate<ServerPages.Metrics> condition)
+      throws IOException, InterruptedException {
+    for (int polls = 0; !condition.test(metrics()); polls++) {
+      if (polls == POLLS_MAX) {
+        throw new IOException("timed out waiting for the graphs");
+      }
       Thread.sleep(POLL_MILLIS);
     }
   }

@@ -102,41 +102,7 @@ public final class VectorBenchmark {
     partita.put(ALL, settings.items, 2);
     partita.awaitSettled();
     filters(partita, ", half replaced");
-    neighbour(partita, searches);
     return rows;
-  }
-
-  private void neighbour(PartitaVectors partita, Searches searches)
-      throws IOException, InterruptedException {
-    QuietTable quiet = partita.quietTable(clock);
-    quiet.measure(settings.duration.multipliedBy(WARM_UP_FACTOR));
-    QuietTable.Tails idle = quiet.measure(settings.duration);
-    List<QuietTable.Tails> searching = new ArrayList<>();
-    for (int round = 0; round < settings.rounds; round++) {
-      Workers.run(
-          2,
-          worker ->
-              worker == 0
-                  ? searching.add(quiet.measure(settings.duration))
-                  : rate(searches, settings.connections));
-    }
-    addTails("searches", searching, idle);
-    partita.addIndex(ALL);
-    List<QuietTable.Tails> building = new ArrayList<>();
-    do {
-      building.add(quiet.measure(settings.duration));
-    } while (partita.isBuilding());
-    addTails("a backfill", building, idle);
-  }
-
-  private void addTails(String work, List<QuietTable.Tails> rounds, QuietTable.Tails idle) {
-    String name = " p99 ms of a quiet table: beside " + work + " against idle";
-    add(
-        "put" + name,
-        rounds.stream().map(tails -> new double[] {tails.put(), idle.put()}).toList());
-    add(
-        "get" + name,
-        rounds.stream().map(tails -> new double[] {tails.get(), idle.get()}).toList());
   }
 
   private void filters(PartitaVectors partita, String state)
