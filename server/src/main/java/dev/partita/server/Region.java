@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.engine.Engine;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.ControlPlaneSettings;
+import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.globalindex.IndexPropagation;
 import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.metadata.MetadataUnavailableException;
@@ -77,7 +78,7 @@ record Region(
       link.serveGroups(groups, reads);
     }
     groups.startChanges(basics, link, background);
-    ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation);
+    ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation, reads);
     SideFlows flows =
         SideFlows.start(basics, groups, controlPlane, reads, link == null ? null : link.network());
     parts.open(flows.recovery());
@@ -97,9 +98,16 @@ record Region(
 
   /** Continues what was begun with tables, and lets the indexes follow them. */
   private static ControlPlane controlPlane(
-      Parts parts, NodeBasics basics, DataGroups groups, IndexPropagation indexPropagation) {
+      Parts parts,
+      NodeBasics basics,
+      DataGroups groups,
+      IndexPropagation indexPropagation,
+      RegionReads reads) {
     NodeConfiguration configuration = basics.configuration();
     TestControls controls = basics.controls();
+    // The node that runs a backfill does not see the requests of other nodes.
+    BackfillPace pace =
+        new BackfillPace(configuration.cluster() == null ? reads::expectsShort : () -> true);
     Duration least = configuration.transitionDelay();
     ControlPlane controlPlane =
         parts.open(
@@ -111,7 +119,8 @@ record Region(
                 basics.fatalErrorHandler(),
                 new ControlPlaneSettings(
                     controls == null || !least.isZero() ? _ -> least : controls.transitions(),
-                    configuration.timeToLiveInterval())));
+                    configuration.timeToLiveInterval(),
+                    pace)));
     indexPropagation.start(groups.catalog(), groups.groups());
     if (configuration.cluster() != null) {
       controlPlane.startInCluster();

@@ -256,6 +256,11 @@ public final class WriteSet {
     }
   }
 
+  /** Makes room for records of about this size at once, which saves growing in steps. */
+  public void expect(long bytes) {
+    ensureRoom(bytes);
+  }
+
   private void ensureRoom(long payloadBytes) {
     long needed = size + 2 + 2 * VARINT_BYTES_MAX + payloadBytes;
     if (needed <= buffer.length) {

@@ -2,6 +2,7 @@ package dev.partita.engine.controlplane;
 
 import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.Scheduler;
+import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.BackfillPosition;
 import dev.partita.engine.metadata.CatalogWriter;
@@ -48,6 +49,7 @@ final class Backfill {
   private final int purpose;
   private final CatalogWriter writer;
   private final Scheduler scheduler;
+  private final BackfillPace pace;
   private final FatalErrorHandler fatalErrorHandler;
   private final Listener listener;
   private final List<BackfillWalker> walkers = new ArrayList<>();
@@ -73,6 +75,7 @@ final class Backfill {
       CatalogWriter writer,
       PartitionInstaller groups,
       Scheduler scheduler,
+      BackfillPace pace,
       FatalErrorHandler fatalErrorHandler,
       Listener listener) {
     this.table = table;
@@ -80,6 +83,7 @@ final class Backfill {
     this.purpose = purpose;
     this.writer = writer;
     this.scheduler = scheduler;
+    this.pace = pace;
     this.fatalErrorHandler = fatalErrorHandler;
     this.listener = listener;
     for (int index = 0; index < table.partitions().size(); index++) {
@@ -123,6 +127,10 @@ final class Backfill {
     if (next != null) {
       next.wake();
     }
+  }
+
+  BackfillPace pace() {
+    return pace;
   }
 
   int purpose() {

@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class BackfillWalker {
   private static final int CHUNK_ITEMS_MAX = 128;
-  private static final long CHUNK_BYTES_MAX = 256 << 10;
   private static final int CHUNKS_SENT_MAX = 2;
   private static final int UNINDEXED_ITEMS_MAX = 4_096;
   private static final long UNINDEXED_BYTES_MAX = 16 << 20;
@@ -139,7 +138,10 @@ final class BackfillWalker {
   private void ask(int itemsMax) {
     CompletableFuture<KeysPart> answer;
     try {
-      answer = group().readKeys(partition, KeyRange.of(nextKey, end), itemsMax, CHUNK_BYTES_MAX);
+      answer =
+          group()
+              .readKeys(
+                  partition, KeyRange.of(nextKey, end), itemsMax, backfill.pace().chunkBytes());
     } catch (NotLeadingException | WrongPartitionException | StoreClosedException failure) {
       answer = CompletableFuture.failedFuture(failure);
     }
@@ -167,7 +169,10 @@ final class BackfillWalker {
     if (itemsMax > 0) {
       send(part);
     }
-    if (!allRead && hasRoom()) {
+    long pauseMillis = backfill.pace().pauseMillis(part.keys().size(), part.itemBytes());
+    if (pauseMillis > 0) {
+      backfill.schedule(this::step, pauseMillis);
+    } else if (!allRead && hasRoom()) {
       backfill.execute(this::step);
     } else {
       goOn();

@@ -1,6 +1,7 @@
 package dev.partita.engine.controlplane;
 
 import dev.partita.base.Scheduler;
+import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.metadata.BackfillPosition;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PropagatedIndex;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Backfills {
   private final PartitionInstaller groups;
   private final Scheduler scheduler;
+  private final BackfillPace pace;
   private final FatalErrorHandler fatalErrorHandler;
   private final Backfill.Listener listener;
   private final Map<Key, Backfill> running = new ConcurrentHashMap<>();
@@ -32,10 +34,12 @@ final class Backfills {
   Backfills(
       PartitionInstaller groups,
       Scheduler scheduler,
+      BackfillPace pace,
       FatalErrorHandler fatalErrorHandler,
       Backfill.Listener listener) {
     this.groups = groups;
     this.scheduler = scheduler;
+    this.pace = pace;
     this.fatalErrorHandler = fatalErrorHandler;
     this.listener = listener;
   }
@@ -58,7 +62,7 @@ final class Backfills {
             }
             Backfill backfill =
                 new Backfill(
-                    table, purpose, writer, groups, scheduler, fatalErrorHandler, listener);
+                    table, purpose, writer, groups, scheduler, pace, fatalErrorHandler, listener);
             backfill.start();
             return backfill;
           });

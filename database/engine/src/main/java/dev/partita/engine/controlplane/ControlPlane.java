@@ -83,9 +83,7 @@ public final class ControlPlane implements AutoCloseable {
     this.installer = new PartitionInstaller(groups, scheduler);
     this.turns = new TableTurns(catalog, scheduler);
     this.deletions = new TableDeletions(installer, turns);
-    this.jobs =
-        new TableJobs(
-            installer, turns, deletions, scheduler, fatalErrorHandler, settings.transitions());
+    this.jobs = new TableJobs(installer, turns, deletions, scheduler, fatalErrorHandler, settings);
   }
 
   /** Its delays and intervals. */

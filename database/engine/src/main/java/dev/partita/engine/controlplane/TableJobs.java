@@ -58,13 +58,14 @@ final class TableJobs implements Backfill.Listener {
       TableDeletions deletions,
       Scheduler scheduler,
       FatalErrorHandler fatalErrorHandler,
-      TransitionDelay transitions) {
+      ControlPlaneSettings settings) {
     this.installer = installer;
-    this.backfills = new Backfills(installer, scheduler, fatalErrorHandler, this);
+    this.backfills =
+        new Backfills(installer, scheduler, settings.backfills(), fatalErrorHandler, this);
     this.turns = turns;
     this.deletions = deletions;
     this.scheduler = scheduler;
-    this.transitions = transitions;
+    this.transitions = settings.transitions();
     this.splits = new PartitionSplits(installer, scheduler, this);
   }
 

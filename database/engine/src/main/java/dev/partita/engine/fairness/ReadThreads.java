@@ -132,6 +132,10 @@ public final class ReadThreads<K> {
     } finally {
       ended(turn.flow, began, clock.monotonicNanos());
     }
+    if (isScan.test(turn.flow.key()) && expectsShort()) {
+      // Otherwise a thread that wakes on this processor waits for the end of a scheduler slice.
+      Thread.yield();
+    }
   }
 
   private @Nullable Turn<K> next(long nanos) {

@@ -153,6 +153,11 @@ final class ItemWriteEvaluator {
     if (isHeldByIndex(partition, refresh.keys(), items)) {
       return new Outcome.IndexBacklogFull();
     }
+    if (partition.descriptor.schema().changes().globalIndexes()) {
+      // Each item is written to the change log, and then to the index.
+      batch.writeSet.expect(
+          2 * stored.stream().mapToLong(value -> value == null ? 0 : value.length).sum());
+    }
     for (int index = 0; index < items.size(); index++) {
       StoredItem item = items.get(index);
       if (item != null) {

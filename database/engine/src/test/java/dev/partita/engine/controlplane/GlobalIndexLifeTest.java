@@ -274,6 +274,25 @@ class GlobalIndexLifeTest {
   }
 
   @Test
+  void largeItemsAreBackfilledSlowlyOnlyBesideClients() {
+    node.close();
+    node = new TestNode(1);
+    node.create(TABLE);
+    for (int i = 0; i < 1_000; i++) {
+      node.put(TABLE, i + "k".repeat(2_000), "v".repeat(2_000), i);
+    }
+    node.hasClients = true;
+    node.addIndex(TABLE, "paced", "x");
+    node.awaitStep(() -> !node.controlPlane.backfillProgress().isEmpty());
+    node.runSideFlows(400);
+    long done = node.controlPlane.backfillProgress().getFirst().itemsDone();
+    assertTrue(done > 300 && done < 700, done + " items");
+    node.hasClients = false;
+    node.runSideFlows(100);
+    assertEquals(1_000, node.rows(index("paced"), "x").size());
+  }
+
+  @Test
   void aBackfillGoesOnWhereItWas() {
     node.create(TABLE);
     put(0, 24_000);

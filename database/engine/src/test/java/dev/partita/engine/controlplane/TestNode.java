@@ -3,6 +3,7 @@ package dev.partita.engine.controlplane;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.fake.ManualScheduler;
 import dev.partita.engine.fake.SettableClock;
 import dev.partita.engine.globalindex.IndexPropagation;
@@ -95,6 +96,9 @@ final class TestNode implements AutoCloseable {
   /** See {@link IndexPropagation}; taken at the next start. */
   boolean holdsAnswers;
 
+  /** Whether backfills must leave room for short requests. */
+  boolean hasClients;
+
   TestNode(int groupCount) {
     this(groupCount, Duration.ZERO);
   }
@@ -132,7 +136,8 @@ final class TestNode implements AutoCloseable {
             scheduler,
             RandomSource.SYSTEM,
             TestNode::fatal,
-            new ControlPlaneSettings(_ -> transitionDelay, Duration.ZERO));
+            new ControlPlaneSettings(
+                _ -> transitionDelay, Duration.ZERO, new BackfillPace(() -> hasClients)));
     propagation.start(catalog, groups);
     opened.start(maySufferLoss);
     return opened;
