@@ -1,6 +1,7 @@
 package dev.partita.server;
 
 import dev.partita.server.setting.Settings;
+import dev.partita.storage.DiskSpace;
 import dev.partita.vector.VectorService;
 import dev.partita.vector.graph.GraphSettings;
 
@@ -16,7 +17,8 @@ final class VectorWiring {
             ? new GraphSettings(
                 region.directory().path().resolve("vectors"),
                 configuration.get(Settings.VECTOR_GRAPH_MIN),
-                configuration.memory().heapBytes() / basics.regionCount())
+                configuration.memory().heapBytes() / basics.regionCount(),
+                () -> spareBytes(region.groups().diskSpace()))
             : null;
     return new VectorService(
         new VectorService.Host(
@@ -29,5 +31,9 @@ final class VectorWiring {
             region.reads()::expectsShort),
         graphs,
         configuration.get(Settings.VECTOR_CANDIDATES).intValue());
+  }
+
+  private static long spareBytes(DiskSpace disk) {
+    return disk.freeBytes().orElse(Long.MAX_VALUE) - 2 * disk.watermarkBytes();
   }
 }

@@ -2,6 +2,7 @@ package dev.partita.model;
 
 import dev.partita.base.Bytes;
 import dev.partita.base.Invariant;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -148,6 +149,11 @@ public final class Item {
     float[] values = body().decoder().floats(name);
     floats = values == null ? null : new Floats(name, values);
     return values;
+  }
+
+  /** A read-only view of the attribute {@code name}, without a copy; null unless it is binary. */
+  public @Nullable ByteBuffer binary(String name) {
+    return body().decoder().binary(name);
   }
 
   /** Whether there are no attributes. */

@@ -3,6 +3,7 @@ package dev.partita.model;
 import dev.partita.base.Bytes;
 import dev.partita.base.Invariant;
 import dev.partita.base.InvariantBrokenException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -76,6 +77,15 @@ final class ItemDecoder {
       position += length;
     }
     return floats;
+  }
+
+  /** A view of the attribute {@code name}; null unless it is binary. */
+  @Nullable ByteBuffer binary(String name) {
+    if (!seek(name) || tag(limit) != ItemEncoder.BINARY) {
+      return null;
+    }
+    int length = length(limit);
+    return ByteBuffer.wrap(source, position, length).asReadOnlyBuffer();
   }
 
   /** Whether there are no attributes. */

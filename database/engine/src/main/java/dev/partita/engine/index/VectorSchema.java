@@ -67,12 +67,16 @@ public record VectorSchema(
 
   /** The vector of a row of the index. */
   public float[] vectorOfRow(Item row) {
-    if (!(row.get(attribute) instanceof AttributeValue.BinaryValue(Bytes bytes))
-        || bytes.size() != dimensions * Float.BYTES) {
+    return vectorOfRow(row, new float[dimensions]);
+  }
+
+  /** The same in the array {@code vector}, which is returned. */
+  public float[] vectorOfRow(Item row, float[] vector) {
+    ByteBuffer bytes = row.binary(attribute);
+    if (bytes == null || bytes.remaining() != dimensions * Float.BYTES) {
       throw new InvariantBrokenException("row of a vector index has no vector");
     }
-    float[] vector = new float[dimensions];
-    ByteBuffer.wrap(bytes.array()).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().get(vector);
+    bytes.order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().get(vector);
     return vector;
   }
 

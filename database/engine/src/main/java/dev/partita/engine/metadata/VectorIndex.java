@@ -47,6 +47,9 @@ public record VectorIndex(
 
   /** The schemas for {@link VectorSchema#writtenSize}. */
   public static List<VectorSchema> vectorsOf(TableDescriptor table) {
+    if (table.indexes().isEmpty()) {
+      return List.of();
+    }
     Map<String, VectorSchema> byAttribute = new LinkedHashMap<>();
     allOf(table).forEach(index -> byAttribute.put(index.schema().attribute(), index.schema()));
     return List.copyOf(byAttribute.values());

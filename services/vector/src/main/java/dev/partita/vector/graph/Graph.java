@@ -2,6 +2,7 @@ package dev.partita.vector.graph;
 
 import dev.partita.base.Bytes;
 import dev.partita.base.Clock;
+import dev.partita.base.retry.Backoff;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.metadata.VectorIndex;
@@ -45,8 +46,10 @@ public final class Graph {
   private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long QUIET_COMMIT_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final long RETRY_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-  private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+  private static final Backoff RETRY = new Backoff(1_000, 60_000);
+
+  /** Failures to open that may be transient cause a rebuild after this many in a row. */
+  private static final int OPEN_ATTEMPTS = 5;
 
   private final ReplicationGroup group;
   private final String tableName;
@@ -77,7 +80,9 @@ public final class Graph {
   private long publishedNanos;
   private long committedNanos;
   private long retryNanos;
-  private long retryDelayNanos = RETRY_NANOS_MIN;
+  private long retryDelayMillis;
+  private int failedOpens;
+  private boolean isWaitingForSpace;
 
   /**
    * What a search reads.
@@ -207,13 +212,23 @@ public final class Graph {
     }
     if (files == null) {
       pending.clear();
-      if (clock.monotonicNanos() - retryNanos < 0 || group.isShortOfSpace()) {
+      if (clock.monotonicNanos() - retryNanos < 0
+          || (isWaitingForSpace && group.isShortOfSpace())) {
         return false;
       }
     }
     try {
       GraphFiles present = files;
-      return step(present == null ? open() : present, mustFlush);
+      if (present != null) {
+        return step(present, mustFlush);
+      }
+      // Also on a full disk: opening deletes the files of a failed merge, which may have filled it.
+      open();
+      isWaitingForSpace = group.isShortOfSpace();
+      if (isWaitingForSpace) {
+        closeFiles();
+      }
+      return !isWaitingForSpace;
     } catch (StoreClosedException replaced) {
       missedChanges();
     } catch (IOException | RuntimeException | InternalError failure) {
@@ -223,19 +238,20 @@ public final class Graph {
     return false;
   }
 
-  private GraphFiles open() throws IOException {
-    GraphFiles opened;
+  private void open() throws IOException {
+    missedChanges();
     try {
-      opened = new GraphFiles(directory, index.schema(), budget);
-    } catch (IOException | RuntimeException damage) {
-      LOGGER.warn("{}: failed to open the graph, rebuilding it: {}", this, damage.toString());
+      files = new GraphFiles(directory, index.schema(), budget);
+    } catch (IOException | RuntimeException | InternalError failure) {
+      if (!GraphFiles.isDamage(failure) && ++failedOpens < OPEN_ATTEMPTS) {
+        throw failure;
+      }
+      LOGGER.warn("{}: failed to open the graph, rebuilding it: {}", this, causes(failure));
       failures.incrementAndGet();
       Directories.deleteTree(directory);
-      opened = new GraphFiles(directory, index.schema(), budget);
+      files = new GraphFiles(directory, index.schema(), budget);
     }
-    missedChanges();
-    files = opened;
-    return opened;
+    failedOpens = 0;
   }
 
   private boolean step(GraphFiles present, boolean mustFlush) throws IOException {
@@ -269,7 +285,7 @@ public final class Graph {
     if (now - committedNanos >= (isQuiet ? QUIET_COMMIT_NANOS : COMMIT_NANOS)) {
       present.commit();
       committedNanos = now;
-      retryDelayNanos = isSettled ? RETRY_NANOS_MIN : retryDelayNanos;
+      retryDelayMillis = isSettled ? 0 : retryDelayMillis;
     }
     return isBusy;
   }
@@ -315,12 +331,19 @@ public final class Graph {
   }
 
   private void fail(Throwable failure) {
-    LOGGER.warn("{}: the graph failed and will be reopened: {}", this, failure.toString());
+    LOGGER.warn("{}: the graph failed and will be reopened: {}", this, causes(failure));
     LOGGER.debug("failure of a graph", failure);
     failures.incrementAndGet();
     closeFiles();
-    retryNanos = clock.monotonicNanos() + retryDelayNanos;
-    retryDelayNanos = Math.min(2 * retryDelayNanos, RETRY_NANOS_MAX);
+    isWaitingForSpace = false;
+    retryDelayMillis = RETRY.nextMillis(retryDelayMillis);
+    retryNanos = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(retryDelayMillis);
+  }
+
+  /** Lucene reports the failure of a merge only as the cause of a later exception. */
+  private static String causes(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return cause == null ? failure.toString() : failure + ", caused by " + causes(cause);
   }
 
   private void closeFiles() {

@@ -1,6 +1,7 @@
 package dev.partita.vector.graph;
 
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 
 /**
  * How the graphs of a region are kept.
@@ -8,8 +9,9 @@ import java.nio.file.Path;
  * @param directory holds a directory for each graph
  * @param rowsMin an index gets a graph in a group where it has this many rows
  * @param heapBytes of the region; graphs use at most about a quarter of it
+ * @param spareBytes the free disk space beyond the reserve for writes
  */
-public record GraphSettings(Path directory, long rowsMin, long heapBytes) {
+public record GraphSettings(Path directory, long rowsMin, long heapBytes, LongSupplier spareBytes) {
 
   long pendingBytes() {
     return heapBytes / 32;

@@ -55,6 +55,10 @@ public final class Graphs implements AutoCloseable {
 
   private List<TableDescriptor> tables = List.of();
   private long tablesVersion = -1;
+
+  /** The only places that have a directory; null before the first survey. */
+  private @Nullable Set<Place> kept;
+
   private @Nullable Thread thread;
   private volatile boolean isClosed;
 
@@ -82,7 +86,12 @@ public final class Graphs implements AutoCloseable {
     this.shared =
         new Shared(
             clock,
-            GraphBudget.of(settings.bufferBytes(), settings.mergeBytes(), processors, pacer::pause),
+            GraphBudget.of(
+                settings.bufferBytes(),
+                settings.mergeBytes(),
+                processors,
+                settings.spareBytes(),
+                pacer::pause),
             new AtomicLong(settings.pendingBytes()));
   }
 
@@ -161,7 +170,10 @@ public final class Graphs implements AutoCloseable {
           remove(place);
         }
       }
-      deleteOtherDirectories(needed);
+      if (!needed.equals(kept)) {
+        deleteOtherDirectories(needed);
+        kept = needed;
+      }
     } catch (StoreClosedException replaced) {
       LOGGER.debug("a store was closed during the survey of vector indexes", replaced);
     } catch (IOException | RuntimeException failure) {

@@ -9,10 +9,10 @@ import java.util.function.BooleanSupplier;
  * a quarter of the processors. Thread-safe.
  */
 final class Pacer {
-  private static final long SLICE_NANOS = 1_000_000;
+  private static final long SLICE_NANOS = 250_000;
 
   /** A longer time between two calls was not spent on a graph. */
-  private static final long WORK_NANOS_MAX = 5 * SLICE_NANOS;
+  private static final long WORK_NANOS_MAX = 5_000_000;
 
   private final Clock clock;
   private final BooleanSupplier expectsShortRequests;

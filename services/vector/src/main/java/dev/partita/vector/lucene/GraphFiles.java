@@ -2,15 +2,19 @@ package dev.partita.vector.lucene;
 
 import dev.partita.engine.index.VectorSchema;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.logging.Level;
 import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.codecs.lucene104.Lucene104Codec;
+import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexFormatTooNewException;
+import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
-import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.ReaderManager;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.store.Directory;
@@ -44,31 +48,30 @@ public final class GraphFiles implements Closeable {
   private final IndexWriter writer;
   private final ReaderManager readers;
 
-  /** Opens or creates a graph, and verifies the checksums of all its files. */
+  /** Opens or creates a graph. Verifies all checksums, and deletes what was never committed. */
   public GraphFiles(Path path, VectorSchema schema, GraphBudget budget) throws IOException {
     this.documents = new RowDocuments(schema);
     this.budget = budget;
     this.directory = new MMapDirectory(path, NoLockFactory.INSTANCE);
     IndexWriter opened = null;
     try {
-      if (DirectoryReader.indexExists(directory)) {
-        verify(directory);
-      }
+      Checksums.verify(directory);
       opened = new IndexWriter(directory, configuration(schema, budget));
       this.writer = opened;
       this.readers = new ReaderManager(opened);
-    } catch (IOException | RuntimeException failure) {
+    } catch (IOException | RuntimeException | InternalError failure) {
       IOUtils.closeWhileHandlingException(opened, directory);
       throw failure;
     }
   }
 
-  private static void verify(Directory directory) throws IOException {
-    try (DirectoryReader reader = DirectoryReader.open(directory)) {
-      for (LeafReaderContext leaf : reader.leaves()) {
-        leaf.reader().checkIntegrity();
-      }
-    }
+  /** Whether a failure to open a graph shows that its files are damaged or incomplete. */
+  public static boolean isDamage(Throwable failure) {
+    return failure instanceof CorruptIndexException
+        || failure instanceof IndexFormatTooOldException
+        || failure instanceof IndexFormatTooNewException
+        || failure instanceof NoSuchFileException
+        || failure instanceof EOFException;
   }
 
   private static IndexWriterConfig configuration(VectorSchema schema, GraphBudget budget) {
@@ -89,7 +92,7 @@ public final class GraphFiles implements Closeable {
                     return format;
                   }
                 })
-            .setMergePolicy(merges)
+            .setMergePolicy(new AffordableMerges(merges, budget.spareBytes()))
             .setMergeScheduler(new BudgetedMerges(budget))
             .setRAMBufferSizeMB(budget.bufferBytes() / MEGABYTE)
             .setMaxFullFlushMergeWaitMillis(0)
@@ -122,7 +125,7 @@ public final class GraphFiles implements Closeable {
   /**
    * Starts to merge all segments into one, which is searched fastest, if that is worth it.
    *
-   * @return whether merges are running or not yet published
+   * @return whether merges are running, not yet published, or waiting for disk space
    */
   public boolean consolidate() throws IOException {
     if (writer.hasPendingMerges() || !writer.getMergingSegments().isEmpty()) {

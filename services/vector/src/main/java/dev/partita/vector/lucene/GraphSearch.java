@@ -16,8 +16,6 @@ import org.apache.lucene.search.ScoreMode;
 import org.apache.lucene.search.Scorer;
 import org.apache.lucene.search.TopKnnCollector;
 import org.apache.lucene.search.Weight;
-import org.apache.lucene.util.Bits;
-import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
 
 /** One search of a {@link GraphView}. It can be repeated with more candidates. */
@@ -35,8 +33,8 @@ public final class GraphSearch {
   private final List<Segment> segments = new ArrayList<>();
   private long matches;
 
-  /** The rows of a segment that pass the filter; {@code accepted} is null without a filter. */
-  private record Segment(LeafReader reader, @Nullable FixedBitSet accepted, int matches) {}
+  /** The rows of a segment that pass the filter. */
+  private record Segment(LeafReader reader, AcceptDocs accepted, int matches) {}
 
   /**
    * Candidates, the best first.
@@ -53,8 +51,8 @@ public final class GraphSearch {
     function = documents.similarity();
     Weight weight = filter == null ? null : weight(reader, filter);
     for (LeafReaderContext leaf : reader.leaves()) {
-      FixedBitSet accepted = weight == null ? null : accepted(leaf, weight);
-      int count = accepted == null ? leaf.reader().numDocs() : accepted.cardinality();
+      AcceptDocs accepted = accepted(leaf, weight);
+      int count = weight == null ? leaf.reader().numDocs() : accepted.cost();
       if (count > 0) {
         segments.add(new Segment(leaf.reader(), accepted, count));
         matches += count;
@@ -68,17 +66,20 @@ public final class GraphSearch {
     return searcher.createWeight(searcher.rewrite(filter), ScoreMode.COMPLETE_NO_SCORES, 1);
   }
 
-  private static FixedBitSet accepted(LeafReaderContext leaf, Weight weight) throws IOException {
-    FixedBitSet accepted = new FixedBitSet(leaf.reader().maxDoc());
-    Scorer scorer = weight.scorer(leaf);
-    if (scorer != null) {
-      accepted.or(scorer.iterator());
-      Bits live = leaf.reader().getLiveDocs();
-      if (live != null) {
-        live.applyMask(accepted, 0);
-      }
+  /** Few matches are kept in a sparse set, so that a small HASH value costs little. */
+  private static AcceptDocs accepted(LeafReaderContext leaf, @Nullable Weight weight)
+      throws IOException {
+    LeafReader reader = leaf.reader();
+    if (weight == null) {
+      return AcceptDocs.fromLiveDocs(reader.getLiveDocs(), reader.maxDoc());
     }
-    return accepted;
+    return AcceptDocs.fromIteratorSupplier(
+        () -> {
+          Scorer scorer = weight.scorer(leaf);
+          return scorer == null ? DocIdSetIterator.empty() : scorer.iterator();
+        },
+        reader.getLiveDocs(),
+        reader.maxDoc());
   }
 
   /**
@@ -109,7 +110,7 @@ public final class GraphSearch {
     if ((long) segment.matches * segment.matches > (long) WALK_COST * count * reader.maxDoc()
         && !Copies.abound(reader)) {
       TopKnnCollector collector = new TopKnnCollector(count, /* visitLimit= */ segment.matches / 2);
-      reader.searchNearestVectors(RowDocuments.CODE, code, collector, acceptDocs(segment));
+      reader.searchNearestVectors(RowDocuments.CODE, code, collector, segment.accepted);
       // A walk gives up if the matches lie far from the query, or are not connected to its start.
       if (!collector.earlyTerminated() && collector.numCollected() == count) {
         ScoreDoc[] found = collector.topDocs().scoreDocs;
@@ -127,7 +128,7 @@ public final class GraphSearch {
     Comparisons query =
         new Comparisons(segment.reader.getByteVectorValues(RowDocuments.CODE), function);
     query.load(code);
-    DocIdSetIterator documents = acceptDocs(segment).iterator();
+    DocIdSetIterator documents = segment.accepted.iterator();
     int[] batch = new int[BATCH];
     float[] scores = new float[BATCH];
     for (int size = BATCH; size == BATCH; ) {
@@ -141,12 +142,5 @@ public final class GraphSearch {
       }
     }
     return collector.topDocs().scoreDocs;
-  }
-
-  private static AcceptDocs acceptDocs(Segment segment) {
-    FixedBitSet accepted = segment.accepted;
-    int documents = segment.reader.maxDoc();
-    return AcceptDocs.fromLiveDocs(
-        accepted == null ? segment.reader.getLiveDocs() : accepted, documents);
   }
 }

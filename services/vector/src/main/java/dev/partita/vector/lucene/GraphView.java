@@ -28,11 +28,6 @@ public final class GraphView implements Closeable {
     this.documents = documents;
   }
 
-  /** The number of rows. */
-  public int rows() {
-    return reader.numDocs();
-  }
-
   /**
    * Prepares a search.
    *

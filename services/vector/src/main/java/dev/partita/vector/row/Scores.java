@@ -37,7 +37,7 @@ public final class Scores {
   }
 
   /** The inner product. Two sums halve the time that additions wait for each other. */
-  public static double dot(float[] left, float[] right) {
+  private static double dot(float[] left, float[] right) {
     double even = 0;
     double odd = 0;
     int i = 0;

@@ -28,6 +28,7 @@ final class BestRows {
   private final VectorSchema schema;
   private final Scores scores;
   private final ItemReader snapshot;
+  private final float[] vector;
 
   /** The worst comes first. */
   private final PriorityQueue<Entry> best =
@@ -40,6 +41,7 @@ final class BestRows {
     this.schema = query.schema();
     this.scores = new Scores(schema.distance(), query.vector());
     this.snapshot = snapshot;
+    this.vector = new float[schema.dimensions()];
   }
 
   /** Considers a row of the snapshot. Returns its similarity, or NaN if it does not match. */
@@ -47,7 +49,7 @@ final class BestRows {
     if (row == null || !query.filter().matches(row.item())) {
       return Double.NaN;
     }
-    double score = scores.of(schema.vectorOfRow(row.item()));
+    double score = scores.of(schema.vectorOfRow(row.item(), vector));
     double similarity = Scores.similarity(schema.distance(), score);
     if (similarity > threshold()) {
       Item kept = row.size() <= KEPT_BYTES_MAX ? row.item() : null;

@@ -9,6 +9,7 @@ import dev.partita.conformance.RawClient;
 import dev.partita.conformance.SdkClients;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.conformance.SmallDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -133,6 +134,28 @@ class GraphFaultsTest {
     sdk.deleteTable(r -> r.tableName(table.name));
     Patience.await("the files are deleted", isDeleted);
     assertTrue(Files.exists(notes));
+  }
+
+  @Test
+  void theFilesOfAFailedMergeDoNotKeepTheDiskFull(@TempDir Path mountPoint) throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(mountPoint, 288)) {
+      directory = disk.directory().resolve("data");
+      start("--vector-graph-min=100");
+      try {
+        VectorTable table =
+            new VectorTable(() -> sdk, 16, VectorDistanceFunction.COSINE, seed).create(ALL);
+        table.put(IntStream.range(0, 200));
+        awaitCommitted(table);
+        kill();
+        Path leftover = files("segments_").getFirst().resolveSibling("_zz.vec");
+        Files.write(leftover, new byte[(int) directory.toFile().getUsableSpace() - (48 << 20)]);
+        start("--vector-graph-min=100");
+        Patience.await("the file is deleted", () -> Files.notExists(leftover));
+        table.put(IntStream.range(200, 300)).awaitGraphs(this::metrics).checkRecall(2);
+      } finally {
+        server.kill();
+      }
+    }
   }
 
   @Test
