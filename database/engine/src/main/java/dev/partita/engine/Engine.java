@@ -6,6 +6,7 @@ import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.operation.ForcedFailures;
+import dev.partita.engine.operation.InspectedRequests;
 import dev.partita.engine.operation.ReadRunner;
 import dev.partita.engine.operation.RequestExpressions;
 import dev.partita.engine.operation.RequestFaults;
@@ -244,7 +245,8 @@ public final class Engine implements Database {
   }
 
   private void carryOut(RequestContext context, ApiRequest request, ApiCallback callback) {
-    reads.guard(callback, () -> dispatch(context, request, callback));
+    ApiRequest asked = callback.isInspected() ? InspectedRequests.withCapacity(request) : request;
+    reads.guard(callback, () -> dispatch(context, asked, callback));
   }
 
   private void dispatch(RequestContext context, ApiRequest request, ApiCallback callback) {

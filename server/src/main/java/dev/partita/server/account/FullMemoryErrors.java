@@ -5,6 +5,7 @@ import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.Database;
+import dev.partita.model.api.ForwardingCallback;
 import dev.partita.model.api.RequestContext;
 
 /** Applies {@link AccountLimits#explain} to the server errors of a database. */
@@ -19,7 +20,8 @@ public record FullMemoryErrors(Database database, AccountLimits limits) implemen
     database.execute(context, request, new Explaining(callback, limits));
   }
 
-  private record Explaining(ApiCallback callback, AccountLimits limits) implements ApiCallback {
+  private record Explaining(ApiCallback callback, AccountLimits limits)
+      implements ForwardingCallback {
     @Override
     public void completed(ApiResponse response) {
       callback.completed(response);
@@ -31,21 +33,6 @@ public record FullMemoryErrors(Database database, AccountLimits limits) implemen
           error.type().status() >= 500
               ? new ApiError(error.type(), limits.explain(error.message()))
               : error);
-    }
-
-    @Override
-    public boolean isAbandoned() {
-      return callback.isAbandoned();
-    }
-
-    @Override
-    public boolean reserve(long bytes) {
-      return callback.reserve(bytes);
-    }
-
-    @Override
-    public boolean needsAllTables() {
-      return callback.needsAllTables();
     }
   }
 }

@@ -36,4 +36,15 @@ public interface ApiCallback {
   default boolean needsAllTables() {
     return false;
   }
+
+  /**
+   * Whether the response must report the consumed capacity by index, whatever the request asks for.
+   * The callback then removes what the client did not ask for.
+   */
+  default boolean isInspected() {
+    return false;
+  }
+
+  /** Reports how many items a statement has read before its filter, which its response lacks. */
+  default void scanned(int items) {}
 }

@@ -14,6 +14,7 @@ import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.BatchExecuteStatementRequest;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.ForwardingCallback;
 import dev.partita.model.api.RequestContext;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -82,7 +83,12 @@ public final class TableNews implements Database {
     database.execute(
         context,
         request,
-        new ApiCallback() {
+        new ForwardingCallback() {
+          @Override
+          public ApiCallback callback() {
+            return callback;
+          }
+
           @Override
           public void completed(ApiResponse response) {
             callback.completed(response);
@@ -95,16 +101,6 @@ public final class TableNews implements Database {
             } else {
               callback.failed(error);
             }
-          }
-
-          @Override
-          public boolean isAbandoned() {
-            return callback.isAbandoned();
-          }
-
-          @Override
-          public boolean reserve(long bytes) {
-            return callback.reserve(bytes);
           }
 
           @Override

@@ -34,7 +34,10 @@ public enum PeerMessage {
   BACKUP_OWNER(71),
   SENDER_OWNER(72),
   APPEND(73),
-  HEDGED_READ(74);
+  HEDGED_READ(74),
+
+  /** What the request inspector of a node has seen. */
+  INSPECTION(75);
 
   private final int kind;
 

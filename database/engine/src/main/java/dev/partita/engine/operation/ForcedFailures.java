@@ -13,6 +13,7 @@ import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.CancellationReason;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.ForwardingCallback;
 import java.util.function.Consumer;
 
 /** Answers requests with the faults that tests have set, worded like real ones. */
@@ -50,13 +51,18 @@ public final class ForcedFailures {
   }
 
   /** Answers with an error although the request was carried out, if that is set. */
-  private final class Afterwards implements ApiCallback {
+  private final class Afterwards implements ForwardingCallback {
     private final RequestTarget target;
     private final ApiCallback callback;
 
     Afterwards(RequestTarget target, ApiCallback callback) {
       this.target = target;
       this.callback = callback;
+    }
+
+    @Override
+    public ApiCallback callback() {
+      return callback;
     }
 
     @Override
@@ -75,21 +81,6 @@ public final class ForcedFailures {
     @Override
     public void failed(ApiError error) {
       callback.failed(error);
-    }
-
-    @Override
-    public boolean isAbandoned() {
-      return callback.isAbandoned();
-    }
-
-    @Override
-    public boolean reserve(long bytes) {
-      return callback.reserve(bytes);
-    }
-
-    @Override
-    public boolean needsAllTables() {
-      return callback.needsAllTables();
     }
   }
 

@@ -6,6 +6,7 @@ import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.Database;
+import dev.partita.model.api.ForwardingCallback;
 import dev.partita.model.api.OperationRequest;
 import dev.partita.model.api.RequestContext;
 import java.util.Map;
@@ -68,7 +69,7 @@ public final class RequestCounter implements Database {
     return key.toString();
   }
 
-  private final class Counted implements ApiCallback {
+  private final class Counted implements ForwardingCallback {
     private final ApiRequest request;
     private final OperationCounts operation;
     private final long startedNanos;
@@ -80,6 +81,11 @@ public final class RequestCounter implements Database {
       this.operation = operation;
       this.startedNanos = startedNanos;
       this.callback = callback;
+    }
+
+    @Override
+    public ApiCallback callback() {
+      return callback;
     }
 
     @Override
@@ -95,16 +101,6 @@ public final class RequestCounter implements Database {
       operation.failed(error.type(), clock.monotonicNanos() - startedNanos);
       tables.failed(request, error.type());
       callback.failed(error);
-    }
-
-    @Override
-    public boolean isAbandoned() {
-      return callback.isAbandoned();
-    }
-
-    @Override
-    public boolean reserve(long bytes) {
-      return callback.reserve(bytes);
     }
   }
 }

@@ -96,7 +96,9 @@ public final class ExecuteStatement {
       oneItem.read(table, key, read.consistent(), found -> answer(request, read, found), callback);
     } else {
       reads.run(
-          ReadFlow.query(table), callback, steps -> new Page(request, read, start).begin(steps));
+          ReadFlow.query(table),
+          callback,
+          steps -> new Page(request, read, start).begin(steps, callback));
     }
   }
 
@@ -128,6 +130,8 @@ public final class ExecuteStatement {
     /** Of the part that is read. */
     private int number;
 
+    private int scanned;
+
     /** Where the page ends; null while it has not, or if it ends with a part. */
     private @Nullable Item lastKey;
 
@@ -143,8 +147,13 @@ public final class ExecuteStatement {
       this.plan = read.plan(read.parts().get(number), start.left(read));
     }
 
-    CompletableFuture<ExecuteStatementResponse> begin(ReadSteps steps) {
-      return steps.each(() -> next(steps)).thenApply(_ -> answer());
+    CompletableFuture<ExecuteStatementResponse> begin(ReadSteps steps, ApiCallback callback) {
+      return steps
+          .each(() -> next(steps))
+          .thenApply(_ -> {
+            callback.scanned(scanned);
+            return answer();
+          });
     }
 
     /** Reads the next part, or looks whether there is more behind the end of the page. */
@@ -162,6 +171,7 @@ public final class ExecuteStatement {
       if (page.items() != null) {
         items.addAll(page.items());
       }
+      scanned += page.scannedCount();
       usage.add(PageReader.usage(read.source(), page));
       lastKey = page.lastEvaluatedKey();
       if (lastKey == null) {

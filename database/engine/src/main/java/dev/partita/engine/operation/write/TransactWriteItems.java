@@ -99,7 +99,11 @@ public final class TransactWriteItems {
             : RequestDigest.claim(request.clientRequestToken(), request, router.format());
     Settings settings =
         new Settings(
-            token, request.returnConsumedCapacity(), request.returnItemCollectionMetrics());
+            token,
+            callback.isInspected()
+                ? ReturnConsumedCapacity.INDEXES
+                : request.returnConsumedCapacity(),
+            request.returnItemCollectionMetrics());
     execute(actions, settings, response -> response, callback);
   }
 

@@ -1,0 +1,32 @@
+package dev.partita.model.api;
+
+/** A callback in front of another one, which answers all questions about the request. */
+public interface ForwardingCallback extends ApiCallback {
+  /** The callback behind this one. */
+  ApiCallback callback();
+
+  @Override
+  default boolean isAbandoned() {
+    return callback().isAbandoned();
+  }
+
+  @Override
+  default boolean reserve(long bytes) {
+    return callback().reserve(bytes);
+  }
+
+  @Override
+  default boolean needsAllTables() {
+    return callback().needsAllTables();
+  }
+
+  @Override
+  default boolean isInspected() {
+    return callback().isInspected();
+  }
+
+  @Override
+  default void scanned(int items) {
+    callback().scanned(items);
+  }
+}
