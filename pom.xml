@@ -37,6 +37,7 @@
     <module>services/backup</module>
     <module>services/global</module>
     <module>services/vector</module>
+    <module>services/inspect</module>
     <module>services/monitoring</module>
     <module>services/dax</module>
     <module>services/console</module>
@@ -132,6 +133,7 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-access</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-global</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-vector</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-inspect</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.amazon.ion</groupId><artifactId>ion-java</artifactId><version>${ion.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>

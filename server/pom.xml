@@ -18,6 +18,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-access</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-global</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-vector</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-inspect</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-console</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-cluster</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>

@@ -16,6 +16,8 @@ import dev.partita.cli.dax.DaxCommand;
 import dev.partita.cli.demo.DemoCommand;
 import dev.partita.cli.heat.HeatCommand;
 import dev.partita.cli.iam.IamCommand;
+import dev.partita.cli.inspect.AdviseCommand;
+import dev.partita.cli.inspect.RequestsCommand;
 import dev.partita.cli.logging.LogProvider;
 import dev.partita.cli.migrate.MigrateCommand;
 import dev.partita.cli.options.Surroundings;
@@ -141,6 +143,8 @@ public final class PartitaCommand {
                 .addSubcommand(new RestoreRatesCommand())
                 .addSubcommand(new EncryptionRatesCommand())
                 .addSubcommand(new YcsbCommand(environment)));
+    commands.put("requests", () -> new RequestsCommand(environment, surroundings));
+    commands.put("advise", () -> new AdviseCommand(environment, surroundings));
     commands.put("heat", () -> new HeatCommand(environment, surroundings));
     commands.put("admin", () -> new AdminCommand(environment));
     commands.put(

@@ -6,6 +6,7 @@ import dev.partita.base.time.ConfirmedClock;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.http.RequestHandler;
+import dev.partita.inspect.capture.InspectorPool;
 import dev.partita.model.api.ApiException;
 import dev.partita.monitoring.definition.Definitions;
 import dev.partita.monitoring.documents.Documents;
@@ -17,6 +18,7 @@ import dev.partita.server.account.AccountDatabase;
 import dev.partita.server.account.AccountException;
 import dev.partita.server.account.AccountLimits;
 import dev.partita.server.account.Inheritance;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Directories;
 import dev.partita.storage.heap.HeapBudget;
@@ -27,6 +29,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Assembles the database of an account: a {@link Region} on the heap, with its services. */
 final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
@@ -44,6 +47,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
   private final Supplier<InetSocketAddress> address;
   private final Sharing sharing;
   private final RegionReads reads;
+  private final @Nullable InspectorPool inspectors;
   private final SharedPools pools = new SharedPools();
   private final AtomicLong opened = new AtomicLong();
 
@@ -60,6 +64,10 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     this.sharing = sharing;
     this.reads = new RegionReads(configuration, /* regionCount= */ 1, clock);
     this.limits = AccountLimits.of(configuration.memoryBytes(), configuration.memory().heapBytes());
+    this.inspectors =
+        configuration.get(Settings.INSPECT)
+            ? new InspectorPool(configuration.memory().heapBytes())
+            : null;
     this.budget = new HeapBudget(limits.dataBytesMax(), clock);
   }
 
@@ -97,7 +105,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     AutoCloseable removal = () -> Directories.deleteTree(archive);
     parts.open(removal);
     AccountStorage storage =
-        new AccountStorage(volume, budget.space(), limits, reads, pools, archive);
+        new AccountStorage(volume, budget.space(), limits, reads, pools, archive, inspectors);
     NodeBasics basics =
         NodeBasics.ofAccount(configuration, accountId, storage, clock, RandomSource.SYSTEM);
     Region region = Region.open(parts, basics, directory, /* home= */ null, address);

@@ -41,6 +41,7 @@ record AdminMaker(
     VectorService vectors,
     @Nullable DaxNode dax,
     @Nullable GlobalWiring global,
+    @Nullable InspectorWiring inspector,
     long started) {
 
   private @Nullable ClusterPlace place() {
@@ -128,6 +129,9 @@ record AdminMaker(
     commands.addOverloadMetrics(parts.groups(), region.reads()::refusals, shared.refusedRequests());
     commands.add(new SecurityMetrics(shared.tls(), shared.audit()));
     commands.add(vectors);
+    if (inspector != null) {
+      commands.add(inspector.inspection());
+    }
     if (global != null) {
       commands.add(new ReplicationRoutes(global.replication()));
       commands.add(new RemoveRegionCommand(global.control()));

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Passes HTTP requests for DynamoDB to the entry that all protocols share. */
 final class ApiHandler implements RequestHandler {
   private static final AsciiString HOST = AsciiString.cached("host");
+  private static final AsciiString ORIGIN = AsciiString.cached("origin");
   private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
   private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
 
@@ -42,7 +43,7 @@ final class ApiHandler implements RequestHandler {
             request.header(CONTENT_TYPE),
             authorization,
             request.body()),
-        new ApiExchange(responder));
+        new ApiExchange(request, responder));
   }
 
   /** Parses headers only when it is asked. */
@@ -70,7 +71,16 @@ final class ApiHandler implements RequestHandler {
     }
   }
 
-  private record ApiExchange(Responder responder) implements WireCallback {
+  private record ApiExchange(HttpRequest request, Responder responder) implements WireCallback {
+    /** Only the console is a page of this server's own origin. */
+    @Override
+    public Source source() {
+      String origin = request.header(ORIGIN);
+      return origin != null && origin.endsWith("://" + request.header(HOST))
+          ? Source.CONSOLE
+          : Source.CLIENT;
+    }
+
     @Override
     public void respond(WireResponseSource source) {
       responder.respond(new ApiAnswer(source));

@@ -2,7 +2,6 @@ package dev.partita.server;
 
 import dev.partita.access.authorization.TableAccess;
 import dev.partita.engine.metadata.TableCatalog;
-import dev.partita.engine.system.SystemTable;
 import dev.partita.protocol.WireHandler;
 import dev.partita.server.access.AccessControl;
 import dev.partita.server.dax.DaxHost;
@@ -16,14 +15,15 @@ final class DaxWiring {
   private DaxWiring() {}
 
   static DaxNode start(
-      NodeBasics basics,
-      TableCatalog catalog,
-      SystemTable records,
+      Region region,
       WireHandler entry,
-      @Nullable ClusterLink link,
+      @Nullable WireHandler hits,
       AccessControl access,
       TableAccess tables)
       throws IOException {
+    NodeBasics basics = region.basics();
+    TableCatalog catalog = region.catalog();
+    ClusterLink link = region.link();
     NodeConfiguration configuration = basics.configuration();
     return new DaxNode(
         Objects.requireNonNull(configuration.dax()),
@@ -33,14 +33,15 @@ final class DaxWiring {
             basics.identity(),
             entry,
             catalog,
-            records,
+            region.records(),
             basics.clock(),
             basics.serviceClock(),
             basics.random(),
             link == null
                 ? null
                 : new DaxHost.Peers(
-                    link.access().configuration(), link.network(), link.format(catalog))),
+                    link.access().configuration(), link.network(), link.format(catalog)),
+            hits),
         access,
         tables);
   }

@@ -21,6 +21,7 @@ import dev.partita.server.dax.DaxNode;
 import dev.partita.server.page.PageHandler;
 import dev.partita.server.region.ForeignArns;
 import dev.partita.server.region.NodeLinks;
+import dev.partita.server.setting.Settings;
 import dev.partita.vector.VectorService;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -74,18 +75,19 @@ final class RegionServices {
             ? database
             : new ForeignArns(database, region.name(), global.links().regions());
     RequestCounter requests = new RequestCounter(checked, points, basics.clock());
+    InspectorWiring inspector =
+        basics.configuration().get(Settings.INSPECT) ? InspectorWiring.start(parts, region) : null;
     JsonProtocol protocol =
-        new JsonProtocol(requests, operations, /* bindsLazily= */ account != null);
+        new JsonProtocol(
+            requests,
+            operations,
+            /* bindsLazily= */ account != null,
+            inspector == null ? null : inspector.observer());
     WireHandler entry = link == null ? protocol : link.forwarding(protocol, operations, catalog);
     monitoring.connect(entry);
     this.clients =
         basics.configuration().logRequests() ? new RequestLog(entry, basics.clock()) : entry;
-    this.dax =
-        basics.configuration().dax() == null
-            ? null
-            : parts.open(
-                DaxWiring.start(
-                    basics, catalog, region.records(), clients, link, shared.access(), access));
+    this.dax = startDax(parts, shared, access, inspector);
     this.admin =
         new AdminGate(
             new AdminMaker(
@@ -97,6 +99,7 @@ final class RegionServices {
                 vectors,
                 dax,
                 global,
+                inspector,
                 basics.clock().wallMillis()));
     this.routes =
         NodeRoutes.of(
@@ -106,6 +109,16 @@ final class RegionServices {
             admin,
             pages(region),
             otherServices(monitoring, access, points, dax));
+  }
+
+  private @Nullable DaxNode startDax(
+      Parts parts, NodeShared shared, TableAccess access, @Nullable InspectorWiring inspector)
+      throws IOException {
+    if (region.basics().configuration().dax() == null) {
+      return null;
+    }
+    WireHandler hits = inspector == null ? null : inspector.inspector().cacheHits();
+    return parts.open(DaxWiring.start(region, clients, hits, shared.access(), access));
   }
 
   private static Stream<Operation<?>> operations(

@@ -96,6 +96,11 @@ final class RequestLog implements WireHandler {
     }
 
     @Override
+    public Source source() {
+      return callback.source();
+    }
+
+    @Override
     public boolean isAbandoned() {
       return callback.isAbandoned();
     }

@@ -43,6 +43,7 @@ public final class JsonProtocol implements WireHandler {
       "<UnknownOperationException/>\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Database database;
+  private final @Nullable RequestObserver observer;
   private final RequestReader reader = new RequestReader();
   private final Map<String, RequestBindings.Bound> operationsByTarget = new HashMap<>();
 
@@ -60,6 +61,16 @@ public final class JsonProtocol implements WireHandler {
 
   /** Binding lazily is faster, but a wrong binding then fails its requests instead of the start. */
   public JsonProtocol(Database database, List<Operation<?>> operations, boolean bindsLazily) {
+    this(database, operations, bindsLazily, /* observer= */ null);
+  }
+
+  /** The same with an observer of all requests. */
+  public JsonProtocol(
+      Database database,
+      List<Operation<?>> operations,
+      boolean bindsLazily,
+      @Nullable RequestObserver observer) {
+    this.observer = observer;
     this.database = database;
     ApiModel model = Model.INSTANCE;
     RequestBindings bindings = new RequestBindings(model, operations, bindsLazily);
@@ -104,7 +115,10 @@ public final class JsonProtocol implements WireHandler {
       return;
     }
     TableNames names = new TableNames();
-    Answer answer = new Answer(callback, contentType, names);
+    ApiCallback plain = new Answer(callback, contentType, names);
+    ApiCallback observed =
+        observer == null ? null : observer.begin(context, request, callback.source(), plain);
+    ApiCallback answer = observed == null ? plain : observed;
     try {
       execute(context, request, names, callback, answer);
     } catch (ApiException refused) {
@@ -121,7 +135,7 @@ public final class JsonProtocol implements WireHandler {
       WireRequest request,
       TableNames names,
       MemoryBudget budget,
-      Answer answer) {
+      ApiCallback answer) {
     String target = request.target();
     RequestBindings.Bound operation = target == null ? null : operationsByTarget.get(target);
     if (operation == null) {
@@ -138,12 +152,14 @@ public final class JsonProtocol implements WireHandler {
     } else if (checked instanceof BatchWriteItemRequest batch) {
       checked = EncodedBatch.of(batch);
     }
-    database.execute(
+    RequestContext sent =
         members == null && names.arns().isEmpty()
             ? context
-            : new SentRequest(context, members, names.arns(), names.hasPlainName()),
-        checked,
-        answer);
+            : new SentRequest(context, members, names.arns(), names.hasPlainName());
+    if (observer != null && answer instanceof RequestObserver.Observation observation) {
+      observation.bound(sent, checked);
+    }
+    database.execute(sent, checked, answer);
   }
 
   /** AWS checks the JSON first, and returns no message for an operation that it does not know. */

@@ -18,4 +18,16 @@ public interface WireCallback extends MemoryBudget {
   default boolean charge(long bytes) {
     return true;
   }
+
+  /** Where a request comes from. */
+  enum Source {
+    CLIENT,
+    CONSOLE,
+    DAX
+  }
+
+  /** Only observers ask for it. */
+  default Source source() {
+    return Source.CLIENT;
+  }
 }

@@ -4,6 +4,7 @@ import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.scrub.IndexScrubber;
+import dev.partita.inspect.Inspection;
 import dev.partita.peer.PeerNetwork;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.cluster.NodeControl;
@@ -168,6 +169,11 @@ public final class AdminCommands implements AutoCloseable {
     metrics.add(text -> VectorMetrics.write(text, vectors.statuses()));
   }
 
+  /** Adds the commands of the request inspector. */
+  public void add(Inspection inspection) {
+    new InspectionRoutes(inspection).addTo(byName);
+  }
+
   /** Adds the counts of refused commands, reads and requests to the metrics. */
   public void addOverloadMetrics(
       Groups groups, LongSupplier refusedReads, LongSupplier refusedRequests) {
@@ -215,6 +221,9 @@ public final class AdminCommands implements AutoCloseable {
     }
     if (name.equals("accounts") || name.startsWith("accounts/")) {
       return "this server has one account; start it with --accounts";
+    }
+    if (InspectionRoutes.NAMES.contains(name)) {
+      return InspectionRoutes.ARE_OFF;
     }
     boolean isControl = name.equals(TEST_CONTROLS) || name.startsWith(TEST_CONTROLS + "/");
     return isControl && !byName.containsKey(TEST_CONTROLS)

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param records must read with strong consistency
  * @param serviceClock the clock that tests may shift
  * @param peers null outside a cluster
+ * @param hits is told the requests that the cache serves; null without an inspector
  */
 public record DaxHost(
     String address,
@@ -29,7 +30,33 @@ public record DaxHost(
     Clock clock,
     Clock serviceClock,
     RandomSource random,
-    @Nullable Peers peers) {
+    @Nullable Peers peers,
+    @Nullable WireHandler hits) {
+  /** A host without an inspector. */
+  public DaxHost(
+      String address,
+      long shareBytes,
+      ServerIdentity identity,
+      WireHandler entry,
+      TableCatalog catalog,
+      SystemTable records,
+      Clock clock,
+      Clock serviceClock,
+      RandomSource random,
+      @Nullable Peers peers) {
+    this(
+        address,
+        shareBytes,
+        identity,
+        entry,
+        catalog,
+        records,
+        clock,
+        serviceClock,
+        random,
+        peers,
+        /* hits= */ null);
+  }
 
   /**
    * The node's cluster.

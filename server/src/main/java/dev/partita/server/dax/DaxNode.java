@@ -116,7 +116,7 @@ public final class DaxNode implements AutoCloseable {
       return DaxServer.start(
           settings.configuration(host.address(), host.shareBytes()),
           new DaxPorts(
-              new NodeBackend(host.entry(), host.shareBytes()),
+              new NodeBackend(host.entry(), host.shareBytes(), host.hits()),
               tables,
               new StoredAttributeLists(
                   host.records(), AttributeListStore.LISTS_MAX, AttributeListStore.BYTES_MAX),

@@ -12,6 +12,7 @@ import dev.partita.protocol.WireResponse;
 import dev.partita.protocol.WireResponseSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Sends cache misses and writes through the same entry as HTTP requests. */
 final class NodeBackend implements Backend {
@@ -19,11 +20,17 @@ final class NodeBackend implements Backend {
   private static final long INLINE_BYTES_MAX = 32 << 10;
 
   private final WireHandler entry;
+  private final @Nullable NodeBackend hits;
   private final long parsedBytesMax;
   private final AtomicLong parsedBytes = new AtomicLong();
 
   /** {@code parsedBytesMax} limits the memory of parsed requests beyond their bodies. */
   NodeBackend(WireHandler entry, long parsedBytesMax) {
+    this(entry, parsedBytesMax, /* hits= */ null);
+  }
+
+  NodeBackend(WireHandler entry, long parsedBytesMax, @Nullable WireHandler hits) {
+    this.hits = hits == null ? null : new NodeBackend(hits, parsedBytesMax);
     this.entry = entry;
     this.parsedBytesMax = parsedBytesMax;
   }
@@ -36,6 +43,11 @@ final class NodeBackend implements Backend {
         new WireRequest("DynamoDB_20120810." + operation, "application/x-amz-json-1.0", null, body),
         call);
     return call.response;
+  }
+
+  @Override
+  public @Nullable Backend hits() {
+    return hits;
   }
 
   private static RequestContext context(Caller caller) {
@@ -54,6 +66,11 @@ final class NodeBackend implements Backend {
   private final class Call implements WireCallback {
     private final CompletableFuture<Response> response = new CompletableFuture<>();
     private long charged;
+
+    @Override
+    public Source source() {
+      return Source.DAX;
+    }
 
     @Override
     public boolean charge(long bytes) {

@@ -299,6 +299,12 @@ public final class Settings {
           .flag("Log every request on one line.")
           .reference("log one line per request");
 
+  public static final Setting<Boolean> INSPECT =
+      define("inspect", Parser.BOOLEAN, "false")
+          .flag("Keep recent requests, with their values, for partita requests and partita advise.")
+          .reference(
+              "keep recent requests in memory for the [inspector and advisor](../use/inspect.md)");
+
   public static final Setting<Boolean> TEST_CONTROLS =
       define("test-controls", Parser.BOOLEAN, "false")
           .flag("Enable fault injection for tests; see docs/use/testing.md.")

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public record CommandRun(int exitCode, String output) {
   private static final Pattern CLIENT_COMMAND =
       Pattern.compile(
-          "(accounts|cert|demo|heat|backup|regions|iam|migrate|admin(?! salvage)"
+          "(accounts|advise|requests|cert|demo|heat|backup|regions|iam|migrate|admin(?! salvage)"
               + "|cluster(?! (start|adopt))) .*");
 
   /** Runs {@code partita} with these arguments. */

@@ -76,6 +76,8 @@ final class BatchGetItem {
       }
       if (!isValid || fill.size() > 0 || parts.stream().anyMatch(Part::consistent)) {
         unlessThrottled(() -> call(fill, options));
+      } else {
+        context.upstream().hit("BatchGetItem", () -> asSent(options), request.caller());
       }
       owned.forEach(key -> found.compute(key, (_, _) -> fill.result(key)));
     }

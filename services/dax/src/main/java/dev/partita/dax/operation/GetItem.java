@@ -75,6 +75,14 @@ final class GetItem {
             request.caller());
     CacheKey cacheKey = CacheKey.ofItem(table, key);
     CachedReply cached = lookUp(table, cacheKey);
+    if (cached != null) {
+      context
+          .upstream()
+          .hit(
+              "GetItem",
+              () -> body(request, table, key, options, false, projection),
+              request.caller());
+    }
     Context.Read read =
         cached != null
             ? new Context.Read(cached, Json.MISSING)

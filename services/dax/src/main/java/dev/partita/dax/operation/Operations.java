@@ -80,6 +80,9 @@ public final class Operations {
 
   /** The reply if the request is a hit. If it is null, call {@link #execute}. Does not block. */
   public byte @Nullable [] cached(Method method, CborReader in, Client client) {
+    if (context.upstream().reportsHits()) {
+      return null;
+    }
     byte[] reply;
     try {
       reply =

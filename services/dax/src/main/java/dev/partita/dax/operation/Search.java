@@ -70,6 +70,9 @@ final class Search {
     if (!options.isConsistent()) {
       byte[] cached = hit(table, key);
       if (cached != null) {
+        context
+            .upstream()
+            .hit(operation(), () -> body(request, table, keyCondition, options), request.caller());
         return cached;
       }
       context

@@ -106,4 +106,17 @@ final class Upstream {
     Thread.currentThread().interrupt();
     return DaxException.internal("The DAX server is stopping");
   }
+
+  /** Whether hits must be reported, which takes too long for an event loop. */
+  boolean reportsHits() {
+    return backend.hits() != null;
+  }
+
+  /** Reports a request that the cache has served. */
+  void hit(String operation, Supplier<byte[]> body, Caller caller) {
+    Backend hits = backend.hits();
+    if (hits != null) {
+      var _ = hits.call(operation, body.get(), caller);
+    }
+  }
 }

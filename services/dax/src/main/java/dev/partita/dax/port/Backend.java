@@ -1,6 +1,7 @@
 package dev.partita.dax.port;
 
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The DynamoDB API behind the cache: the node itself, or a remote endpoint. */
 public interface Backend {
@@ -15,4 +16,9 @@ public interface Backend {
 
   /** The HTTP status and JSON body of a response, success or error. */
   record Response(int status, byte[] body) {}
+
+  /** Is told the requests that the cache serves alone; null if nobody wants to know. */
+  default @Nullable Backend hits() {
+    return null;
+  }
 }

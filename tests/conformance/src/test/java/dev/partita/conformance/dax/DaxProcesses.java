@@ -28,7 +28,7 @@ import software.amazon.dax.ClusterDaxClient;
 import software.amazon.dax.Configuration;
 
 /** Starts {@code partita dax}, and creates clients and tables. */
-final class DaxProcesses {
+public final class DaxProcesses {
   static final Map<String, AttributeValue> KEY = Map.of("pk", AttributeValue.fromS("k"));
 
   private DaxProcesses() {}
@@ -75,7 +75,7 @@ final class DaxProcesses {
   }
 
   /** AWS's client for Java 2.x, with timeouts for a busy machine. */
-  static DynamoDbClient client(URI url, int retries) throws IOException {
+  public static DynamoDbClient client(URI url, int retries) throws IOException {
     int patience = (int) Patience.MAX.toMillis();
     return ClusterDaxClient.builder()
         .overrideConfiguration(

@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+  xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.partita</groupId>
+    <artifactId>partita-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>partita-inspect</artifactId>
+  <description>The request inspector, access patterns and advice on data models.</description>
+
+  <dependencies>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-monitoring</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+  </dependencies>
+</project>

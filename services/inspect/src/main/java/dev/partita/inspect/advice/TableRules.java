@@ -1,0 +1,193 @@
+package dev.partita.inspect.advice;
+
+import static dev.partita.inspect.advice.Findings.text;
+
+import dev.partita.inspect.traffic.AccessPattern;
+import dev.partita.inspect.traffic.Count;
+import dev.partita.inspect.traffic.ReadPlan;
+import dev.partita.inspect.traffic.ResourceUse;
+import dev.partita.inspect.traffic.TableUse;
+import java.util.Collections;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The rules that judge a table and its indexes, given the patterns that use it. */
+record TableRules(TableUse table, List<AccessPattern> patterns, Findings findings) {
+  private static final int READS_MIN = 20;
+  private static final int WRITES_MIN = 100;
+  private static final int ACCESSES_MIN = 500;
+  private static final int MINUTES_MIN = 15;
+  private static final int SECONDS_PER_MINUTE = 60;
+
+  /** The other capacity mode must cost at most this share, and save a dollar a month. */
+  private static final double CHEAPER_SHARE = 0.7;
+
+  void apply() {
+    for (ResourceUse index : table.indexes()) {
+      List<AccessPattern> reads =
+          patterns.stream()
+              .filter(pattern ->
+                  pattern.plan() != null && pattern.shape().index().equals(index.index()))
+              .toList();
+      if (reads.isEmpty()) {
+        unusedIndex(index);
+      } else {
+        projection(index, reads);
+      }
+    }
+    table.resources().forEach(this::hotKey);
+    capacityMode();
+  }
+
+  private String name(ResourceUse resource) {
+    return resource.index().isEmpty() ? table.name() : table.name() + "." + resource.index();
+  }
+
+  private static long sum(List<AccessPattern> some, Count count) {
+    return some.stream().mapToLong(pattern -> pattern.count(count)).sum();
+  }
+
+  private void unusedIndex(ResourceUse index) {
+    long reads =
+        sum(
+            patterns.stream().filter(pattern -> pattern.count(Count.READ_HALF_UNITS) > 0).toList(),
+            Count.EXECUTED);
+    if (findings.suffices(Rule.UNUSED_INDEX, name(index), reads, READS_MIN, "reads of the table")
+        && findings.suffices(
+            Rule.UNUSED_INDEX, name(index), index.writes(), WRITES_MIN, "writes to the index")) {
+      findings.advise(
+          Rule.UNUSED_INDEX,
+          name(index),
+          text(
+              "None of %,d reads used it, while writes paid %,.0f units for it.",
+              reads, index.writeHalfUnits() / 2.0),
+          "Delete the index, unless a program that did not run here reads it.");
+    }
+  }
+
+  /** Advises only if the rows are so much larger than needed that they cost more units. */
+  private void projection(ResourceUse index, List<AccessPattern> reads) {
+    Set<String> needed = new TreeSet<>();
+    for (AccessPattern read : reads) {
+      ReadPlan plan = Objects.requireNonNull(read.plan());
+      if (plan.returnsAll()) {
+        return;
+      }
+      needed.addAll(plan.projected());
+      needed.addAll(plan.filtered());
+    }
+    needed.removeIf(attribute -> index.hasKey(attribute) || table.own().hasKey(attribute));
+    if ((!index.projection().equals("ALL") && needed.containsAll(index.included()))
+        || !findings.suffices(
+            Rule.PROJECTION,
+            name(index),
+            sum(reads, Count.EXECUTED),
+            READS_MIN,
+            "reads of the index")) {
+      return;
+    }
+    double paid = (double) sum(reads, Count.READ_HALF_UNITS) / 2;
+    double least = (double) sum(reads, Count.NEEDED_HALF_UNITS) / 2;
+    // An update that moves a row costs two units, however small it is.
+    boolean hasLargeRows = index.writeHalfUnits() > 2 * 2 * index.writes();
+    boolean returnsLittle =
+        sum(reads, Count.RETURNED_BYTES) < 1_024 * sum(reads, Count.ITEMS_RETURNED);
+    if (paid >= 2 * least || (hasLargeRows && returnsLittle)) {
+      findings.advise(
+          Rule.PROJECTION,
+          name(index),
+          text(
+              "It projects %s, but reads use only %s. They paid %,.1f units instead of"
+                  + " about %,.1f, and writes paid %,.0f for the index.",
+              index.projection().equals("ALL")
+                  ? "all attributes"
+                  : String.join(", ", index.included()),
+              needed.isEmpty() ? "its keys" : String.join(", ", needed),
+              paid,
+              least,
+              index.writeHalfUnits() / 2.0),
+          "Replace it by an index with the projection "
+              + (needed.isEmpty() ? "KEYS_ONLY" : "INCLUDE " + String.join(", ", needed))
+              + ".");
+    }
+  }
+
+  private void hotKey(ResourceUse resource) {
+    long accesses = resource.accesses();
+    if (accesses == 0
+        || !findings.suffices(
+            Rule.HOT_KEY, name(resource), accesses, ACCESSES_MIN, "accesses by key")) {
+      return;
+    }
+    Map.Entry<String, Long> top =
+        Collections.max(resource.keys().entrySet(), Map.Entry.comparingByValue());
+    String key = String.join(", ", resource.partitionKey());
+    boolean isHot = 2 * top.getValue() > accesses;
+    if (isHot || !resource.hasOtherKeys()) {
+      findings.advise(
+          Rule.HOT_KEY,
+          name(resource),
+          (isHot
+                  ? text(
+                      "%s = %s got %d %% of %,d accesses.",
+                      key, top.getKey(), 100 * top.getValue() / accesses, accesses)
+                  : text(
+                      "%s had only %d values in %,d accesses.",
+                      key, resource.keys().size(), accesses))
+              + " A partition serves 1,000 write and 3,000 read units a second.",
+          "Choose a partition key with more values, or append one of N suffixes to "
+              + key
+              + " and read all N. Cache items that are only read often.");
+    }
+  }
+
+  private void capacityMode() {
+    LongSummaryStatistics minutes =
+        table.minuteReads().keySet().stream().mapToLong(Long::parseLong).summaryStatistics();
+    long span = minutes.getCount() == 0 ? 0 : minutes.getMax() - minutes.getMin() + 1;
+    if (!findings.suffices(
+        Rule.CAPACITY_MODE, table.name(), span, MINUTES_MIN, "minutes of traffic")) {
+      return;
+    }
+    double reads = mean(table.minuteReads(), span);
+    double writes = mean(table.minuteWrites(), span);
+    double onDemand = Prices.onDemand(reads, writes);
+    boolean isProvisioned = table.readCapacity() > 0;
+    long readCapacity = isProvisioned ? table.readCapacity() : capacity(table.minuteReads());
+    long writeCapacity = isProvisioned ? table.writeCapacity() : capacity(table.minuteWrites());
+    double provisioned = Prices.provisioned(readCapacity, writeCapacity);
+    double now = isProvisioned ? provisioned : onDemand;
+    double other = isProvisioned ? onDemand : provisioned;
+    if (other <= Math.min(CHEAPER_SHARE * now, now - 1)) {
+      findings.advise(
+          Rule.CAPACITY_MODE,
+          table.name(),
+          text(
+              "%d minutes averaged %,.1f read and %,.1f write units a"
+                  + " second. A month of them costs $%,.2f on"
+                  + " demand, and $%,.2f with %,d read and %,d write units provisioned.",
+              span, reads, writes, onDemand, provisioned, readCapacity, writeCapacity),
+          "If production looks like this, switch to "
+              + (isProvisioned
+                  ? "on-demand capacity."
+                  : "provisioned capacity with auto scaling."));
+    }
+  }
+
+  private static double mean(Map<String, Long> halves, long minutes) {
+    return (double) halves.values().stream().mapToLong(Long::longValue).sum()
+        / 2
+        / minutes
+        / SECONDS_PER_MINUTE;
+  }
+
+  /** Enough for the busiest minute. */
+  private static long capacity(Map<String, Long> halves) {
+    double peak = Collections.max(halves.values()) / 2.0 / SECONDS_PER_MINUTE;
+    return Math.max(1, (long) Math.ceil(peak / Prices.UTILIZATION));
+  }
+}

@@ -1,0 +1,181 @@
+package dev.partita.inspect.capture;
+
+import dev.partita.base.Clock;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.inspect.traffic.Count;
+import dev.partita.inspect.traffic.Traffic;
+import dev.partita.model.CapacityUnits;
+import dev.partita.model.Item;
+import dev.partita.model.api.AnswerMembers;
+import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.Capacity;
+import dev.partita.model.api.RequestContext;
+import dev.partita.protocol.JsonProtocol;
+import dev.partita.protocol.RequestObserver;
+import dev.partita.protocol.WireCallback;
+import dev.partita.protocol.WireHandler;
+import dev.partita.protocol.WireRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Records the requests that one region or account receives on this node. Thread-safe. */
+public final class Inspector implements RequestObserver, AutoCloseable {
+  static final String CACHE = "DAX cache";
+
+  private static final int OPERATION_CHARACTERS_MAX = 64;
+  private static final long MINUTE_MILLIS = 60_000;
+
+  /** Errors of requests whose keys have reached their partitions. */
+  private static final Set<String> ERRORS_OF_KEYS =
+      Set.of(
+          "ConditionalCheckFailedException",
+          "ProvisionedThroughputExceededException",
+          "ThrottlingException",
+          "TransactionCanceledException",
+          "TransactionConflictException");
+
+  final Clock clock;
+
+  private final Clock serviceClock;
+  private final TableCatalog catalog;
+  private final InspectorPool pool;
+  private final RecentRequests recent;
+  private final Tallies tallies;
+  private boolean isClosed;
+
+  /** Minutes of traffic follow {@code serviceClock}, which test controls can shift. */
+  public Inspector(TableCatalog catalog, InspectorPool pool, Clock clock, Clock serviceClock) {
+    this.catalog = catalog;
+    this.pool = pool;
+    this.clock = clock;
+    this.serviceClock = serviceClock;
+    this.recent = new RecentRequests(pool.new Share(), clock.wallMillis());
+    this.tallies = new Tallies(catalog, pool.new Share());
+  }
+
+  /** Ignores the console and the server itself, whose requests are not the application's. */
+  @Override
+  @SuppressWarnings("ReferenceEquality") // Asking for the caller would parse a header.
+  public @Nullable Observation begin(
+      RequestContext context,
+      WireRequest request,
+      WireCallback.Source source,
+      ApiCallback callback) {
+    return switch (source) {
+      case CLIENT -> context == RequestContext.SERVICE ? null : begin(request, "API", callback);
+      case DAX -> begin(request, "DAX", callback);
+      case CONSOLE -> null;
+    };
+  }
+
+  private Observation begin(WireRequest request, String source, ApiCallback callback) {
+    String target = Objects.requireNonNullElse(request.target(), "");
+    String operation = target.substring(target.lastIndexOf('.') + 1);
+    return new Observed(
+        this,
+        ExpressionText.shortened(operation, OPERATION_CHARACTERS_MAX),
+        request.body(),
+        source,
+        callback);
+  }
+
+  /** Records the requests that it gets as served by a cache, and executes none. */
+  public WireHandler cacheHits() {
+    return new JsonProtocol(
+        (_, callback) -> callback.completed(new AnswerMembers()),
+        List.of(),
+        /* bindsLazily= */ true,
+        (_, request, _, callback) -> begin(request, CACHE, callback));
+  }
+
+  Analysis newAnalysis() {
+    return new Analysis(catalog, pool);
+  }
+
+  void add(Observed observed, SeenRequest seen, Result result) {
+    Analysis asked = observed.analysis;
+    long minute = serviceClock.wallMillis() / MINUTE_MILLIS;
+    long neededBytes = 0;
+    if (!asked.index.isEmpty()) {
+      neededBytes = result.items().stream().mapToLong(Item::size).sum();
+    }
+    synchronized (this) {
+      if (isClosed) {
+        return;
+      }
+      recent.add(seen);
+      PatternTally pattern = tallies.add(seen, seen.error() == null ? asked.plan : null);
+      if (pattern == null) {
+        return;
+      }
+      if (observed.isCacheHit) {
+        pattern.add(Count.CACHE_HITS, 1);
+        pattern.add(Count.NEXT_PAGES, asked.isNextPage);
+      } else if (seen.error() == null) {
+        tallies.accessed(asked.accesses);
+        tallies.executed(pattern, asked, result, minute);
+        pattern.add(Count.RETURNED_BYTES, neededBytes);
+        // Items that a filter discards would be as small as those that it returns.
+        long rowBytes = neededBytes * result.itemsRead() / Math.max(1, result.itemsReturned());
+        pattern.add(
+            Count.NEEDED_HALF_UNITS,
+            Result.halves(CapacityUnits.read(rowBytes, asked.isConsistent)));
+        compareWrite(pattern, observed, seen, result);
+      } else if (ERRORS_OF_KEYS.contains(seen.error())) {
+        tallies.accessed(asked.accesses);
+      }
+    }
+  }
+
+  private void compareWrite(
+      PatternTally pattern, Observed observed, SeenRequest seen, Result result) {
+    Capacity table = result.capacities().isEmpty() ? null : result.capacities().getFirst().table();
+    if (table != null && observed.analysis.isUpdate) {
+      Tallies.updated(pattern, seen.bodyBytes(), table.capacityUnits());
+    } else if (table != null && observed.largeItem != null) {
+      tallies.put(
+          pattern,
+          observed.analysis.accesses.getFirst(),
+          observed.largeItem,
+          table.capacityUnits());
+    }
+  }
+
+  /**
+   * Requests as JSON, the oldest first.
+   *
+   * @param from the {@code Next} of an earlier result, or 0 for all; null for the newest
+   */
+  public Map<String, Object> requests(@Nullable Long from, int limit) {
+    RecentRequests.Page page;
+    synchronized (this) {
+      page = from == null ? recent.newest(limit) : recent.from(from, limit);
+    }
+    return Map.of(
+        "Requests", page.requests().stream().map(SeenRequest::toTree).toList(),
+        "Next", page.next(),
+        "Dropped", page.dropped(),
+        "More", page.hasMore());
+  }
+
+  /** The sums of all requests. */
+  public synchronized Traffic traffic() {
+    return tallies.snapshot();
+  }
+
+  /** Forgets all requests. */
+  public synchronized void clear() {
+    recent.clear();
+    tallies.clear();
+  }
+
+  /** Returns its memory to the pool. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    clear();
+  }
+}

@@ -1,0 +1,130 @@
+package dev.partita.inspect.capture;
+
+import dev.partita.inspect.traffic.Shape;
+import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiRequest;
+import dev.partita.model.api.ApiResponse;
+import dev.partita.model.api.ConsumedCapacity;
+import dev.partita.model.api.ForwardingCallback;
+import dev.partita.model.api.PutItemRequest;
+import dev.partita.model.api.RequestContext;
+import dev.partita.model.api.ReturnConsumedCapacity;
+import dev.partita.protocol.RequestObserver;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One request on its way. It is recorded before its response is sent. */
+final class Observed implements RequestObserver.Observation, ForwardingCallback {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Observed.class);
+  private static final int MESSAGE_CHARACTERS_MAX = 300;
+
+  final Analysis analysis;
+  final boolean isCacheHit;
+
+  /** Of a PutItem with a large item. */
+  LargePuts.@Nullable Fingerprint largeItem;
+
+  private final Inspector inspector;
+  private final String operation;
+  private final byte[] body;
+  private final String source;
+  private final ApiCallback callback;
+  private final long startNanos;
+  private @Nullable ReturnConsumedCapacity asked;
+  private String pattern = "";
+  private String expressions = "";
+  private volatile int scanned;
+
+  Observed(
+      Inspector inspector, String operation, byte[] body, String source, ApiCallback callback) {
+    this.inspector = inspector;
+    this.operation = operation;
+    this.body = body;
+    this.source = source;
+    this.callback = callback;
+    this.analysis = inspector.newAnalysis();
+    this.isCacheHit = source.equals(Inspector.CACHE);
+    this.startNanos = inspector.clock.monotonicNanos();
+  }
+
+  @Override
+  public void bound(RequestContext context, ApiRequest request) {
+    asked = ReportedCapacity.asked(request);
+    try {
+      pattern = RequestText.of(request, /* withValues= */ false);
+      expressions = pattern.isEmpty() ? "" : RequestText.of(request, /* withValues= */ true);
+      analysis.read(context, request);
+      if (request instanceof PutItemRequest put && put.item().size() > Tallies.LARGE_BYTES) {
+        largeItem = new LargePuts.Fingerprint(put.item());
+      }
+    } catch (RuntimeException invalid) {
+      // The engine has not checked the request yet. It reports the same problem.
+      LOGGER.debug("failed to analyse a request", invalid);
+    }
+  }
+
+  @Override
+  public ApiCallback callback() {
+    return callback;
+  }
+
+  @Override
+  public boolean isInspected() {
+    return true;
+  }
+
+  @Override
+  public void scanned(int items) {
+    scanned = items;
+  }
+
+  @Override
+  public void completed(ApiResponse response) {
+    record(Result.of(response, scanned), null);
+    callback.completed(ReportedCapacity.restrict(response, asked));
+  }
+
+  @Override
+  public void failed(ApiError error) {
+    record(Result.NONE, error);
+    callback.failed(error);
+  }
+
+  private void record(Result result, @Nullable ApiError error) {
+    long read = 0;
+    long all = 0;
+    for (ConsumedCapacity capacity : result.capacities()) {
+      read += Result.readHalves(capacity, analysis.isWrite);
+      all += Result.halves(capacity.capacityUnits());
+    }
+    String type = error == null ? null : error.type().qualifiedName();
+    SeenRequest seen =
+        new SeenRequest(
+            inspector.clock.wallMillis(),
+            new Shape(operation, analysis.table, analysis.index, pattern),
+            expressions,
+            body.length > SeenRequest.BODY_BYTES_MAX
+                ? Arrays.copyOf(body, SeenRequest.BODY_BYTES_MAX)
+                : body,
+            body.length,
+            source,
+            analysis.plan == null ? operation.equals("Scan") : analysis.plan.isScan(),
+            result.itemsRead(),
+            result.itemsReturned(),
+            read,
+            all - read,
+            inspector.clock.monotonicNanos() - startNanos,
+            type == null ? null : type.substring(type.indexOf('#') + 1),
+            error == null
+                ? null
+                : ExpressionText.shortened(error.message(), MESSAGE_CHARACTERS_MAX));
+    try {
+      inspector.add(this, seen, result);
+    } catch (RuntimeException defect) {
+      LOGGER.error("failed to record a request", defect);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.partita.inspect.capture;
+
+import dev.partita.inspect.traffic.AccessPattern;
+import dev.partita.inspect.traffic.Count;
+import dev.partita.inspect.traffic.ReadPlan;
+import dev.partita.inspect.traffic.Shape;
+import dev.partita.monitoring.metric.HistogramRecorder;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The sums of one access pattern. Not thread-safe. */
+@SuppressWarnings("EnumOrdinal") // Indexes an array that is never stored.
+final class PatternTally {
+  private static final int OVERHEAD_BYTES = 2_500;
+
+  private final Shape shape;
+  private final String example;
+  private final long[] counts = new long[Count.values().length];
+  private final Map<String, Long> errors = new HashMap<>();
+  private final HistogramRecorder latencies = new HistogramRecorder();
+
+  @Nullable ReadPlan plan;
+
+  PatternTally(SeenRequest first) {
+    this.shape = first.shape();
+    this.example =
+        first.expressions().isEmpty()
+            ? ExpressionText.shortened(first.bodyText(), ExpressionText.CHARACTERS_MAX / 4)
+            : first.expressions();
+    add(Count.NODES, 1);
+  }
+
+  /** An upper bound of the memory for the pattern of a request, without its plan. */
+  static int bytes(SeenRequest first) {
+    return OVERHEAD_BYTES + first.bytes() - first.body().length + ExpressionText.CHARACTERS_MAX / 2;
+  }
+
+  void add(Count count, long amount) {
+    counts[count.ordinal()] += amount;
+  }
+
+  void add(Count count, boolean happened) {
+    add(count, happened ? 1 : 0);
+  }
+
+  void add(SeenRequest request) {
+    add(Count.REQUESTS, 1);
+    add(Count.ITEMS_READ, request.itemsRead());
+    add(Count.ITEMS_RETURNED, request.itemsReturned());
+    add(Count.READ_HALF_UNITS, request.readHalves());
+    add(Count.WRITE_HALF_UNITS, request.writeHalves());
+    latencies.add(request.nanos() / 1e6);
+    if (request.error() != null) {
+      errors.merge(request.error(), 1L, Long::sum);
+    }
+  }
+
+  AccessPattern snapshot() {
+    Map<String, Long> named = new HashMap<>();
+    for (Count count : Count.values()) {
+      if (counts[count.ordinal()] != 0) {
+        named.put(count.name(), counts[count.ordinal()]);
+      }
+    }
+    Map<String, Long> buckets = new HashMap<>();
+    long[] all = latencies.snapshot(/* resets= */ false).counts();
+    for (int bucket = 0; bucket < all.length; bucket++) {
+      if (all[bucket] > 0) {
+        buckets.put(Integer.toString(bucket), all[bucket]);
+      }
+    }
+    return new AccessPattern(shape, example, plan, named, Map.copyOf(errors), buckets);
+  }
+}

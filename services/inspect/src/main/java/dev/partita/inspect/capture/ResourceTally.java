@@ -1,0 +1,98 @@
+package dev.partita.inspect.capture;
+
+import dev.partita.engine.index.ProjectedAttributes;
+import dev.partita.inspect.traffic.ResourceUse;
+import dev.partita.model.AttributeValue;
+import dev.partita.model.Item;
+import dev.partita.model.KeyAttribute;
+import dev.partita.model.KeySchema;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The writes of a table or an index, and its most frequent partition keys, which are found with the
+ * Space-Saving algorithm. Not thread-safe.
+ */
+final class ResourceTally {
+  static final int BYTES = 4_000;
+
+  private static final int KEYS = 8;
+
+  private final String[] keys = new String[KEYS];
+  private final long[] counts = new long[KEYS];
+
+  /** The part of each count that belongs to keys which were replaced. */
+  private final long[] inherited = new long[KEYS];
+
+  private final String name;
+  private final KeySchema key;
+  private final ProjectedAttributes projection;
+  private long writes;
+  private long writeHalves;
+  private long accesses;
+
+  ResourceTally(String name, KeySchema key, ProjectedAttributes projection) {
+    this.name = name;
+    this.key = key;
+    this.projection = projection;
+    Arrays.fill(keys, "");
+  }
+
+  /** This tally, or a new one if its name now has another schema. */
+  ResourceTally redefine(KeySchema newKey, ProjectedAttributes newProjection) {
+    return key.equals(newKey) && projection.equals(newProjection)
+        ? this
+        : new ResourceTally(name, newKey, newProjection);
+  }
+
+  KeySchema key() {
+    return key;
+  }
+
+  void wrote(double units) {
+    writes++;
+    writeHalves += Result.halves(units);
+  }
+
+  /** Counts the partition key of an item, if it has one. */
+  void accessed(Item item) {
+    String text = "";
+    for (KeyAttribute attribute : key.partitionKeys()) {
+      AttributeValue value = item.get(attribute.name());
+      if (value == null) {
+        return;
+      }
+      text = text.isEmpty() ? ExpressionText.of(value) : text + ", " + ExpressionText.of(value);
+    }
+    accesses++;
+    int rarest = 0;
+    for (int slot = 0; slot < KEYS; slot++) {
+      if (keys[slot].equals(text)) {
+        counts[slot]++;
+        return;
+      }
+      rarest = counts[slot] < counts[rarest] ? slot : rarest;
+    }
+    keys[rarest] = text;
+    inherited[rarest] = counts[rarest]++;
+  }
+
+  ResourceUse snapshot() {
+    Map<String, Long> certain = new HashMap<>();
+    for (int slot = 0; slot < KEYS && counts[slot] > 0; slot++) {
+      certain.put(keys[slot], counts[slot] - inherited[slot]);
+    }
+    return new ResourceUse(
+        name,
+        key.partitionKeys().stream().map(KeyAttribute::name).toList(),
+        key.sortKeys().stream().map(KeyAttribute::name).toList(),
+        projection.type().name(),
+        projection.nonKeyAttributes(),
+        writes,
+        writeHalves,
+        accesses,
+        certain,
+        Arrays.stream(inherited).anyMatch(count -> count > 0));
+  }
+}

@@ -1,0 +1,144 @@
+package dev.partita.inspect.capture;
+
+import dev.partita.engine.index.ProjectedAttributes;
+import dev.partita.engine.metadata.GlobalIndex;
+import dev.partita.engine.metadata.Index;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.VectorIndex;
+import dev.partita.inspect.traffic.TableUse;
+import dev.partita.model.KeySchema;
+import dev.partita.model.api.Capacity;
+import dev.partita.model.api.ConsumedCapacity;
+import dev.partita.model.api.ProjectionType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The use of one table. It outlives the table, which tests often delete. Not thread-safe. */
+final class TableTally {
+  private static final int MINUTES = 60;
+  private static final int OVERHEAD_BYTES = 2_000;
+  private static final ProjectedAttributes ALL =
+      new ProjectedAttributes(ProjectionType.ALL, List.of());
+
+  private final String name;
+  private final long[] minutes = new long[MINUTES];
+  private final long[] reads = new long[MINUTES];
+  private final long[] writes = new long[MINUTES];
+  private ResourceTally own;
+  private Map<String, ResourceTally> indexes = Map.of();
+  private List<ResourceTally> globals = List.of();
+  private long readCapacity;
+  private long writeCapacity;
+  private int tableId = -1;
+  private long version;
+
+  TableTally(TableDescriptor table) {
+    this.name = table.name();
+    this.own = new ResourceTally("", table.keySchema(), ALL);
+  }
+
+  static int bytes(TableDescriptor table) {
+    return OVERHEAD_BYTES + (1 + table.indexes().size()) * ResourceTally.BYTES;
+  }
+
+  /** Takes the present schema; returns by how many bytes this has grown. */
+  int follow(TableDescriptor table) {
+    if (table.tableId() == tableId && table.version() == version) {
+      return 0;
+    }
+    int before = tableId < 0 ? 0 : OVERHEAD_BYTES + (1 + indexes.size()) * ResourceTally.BYTES;
+    tableId = table.tableId();
+    version = table.version();
+    own = own.redefine(table.keySchema(), ALL);
+    readCapacity = table.settings().readCapacityUnits();
+    writeCapacity = table.settings().writeCapacityUnits();
+    Map<String, ResourceTally> present = new LinkedHashMap<>();
+    globals = new ArrayList<>();
+    for (Index index : table.indexes()) {
+      if (!(index instanceof VectorIndex)) {
+        ResourceTally known = indexes.get(index.name());
+        ResourceTally tally =
+            known == null
+                ? new ResourceTally(index.name(), index.key(), index.projection())
+                : known.redefine(index.key(), index.projection());
+        present.put(index.name(), tally);
+        if (index instanceof GlobalIndex global) {
+          globals.add(tally);
+          readCapacity += global.readCapacityUnits();
+          writeCapacity += global.writeCapacityUnits();
+        }
+      }
+    }
+    indexes = present;
+    return OVERHEAD_BYTES + (1 + indexes.size()) * ResourceTally.BYTES - before;
+  }
+
+  KeySchema key() {
+    return own.key();
+  }
+
+  void accessed(Access access) {
+    // A local index shares the partitions of its table.
+    ResourceTally index = indexes.get(access.index());
+    (index != null && globals.contains(index) ? index : own).accessed(access.item());
+    if (access.isPut()) {
+      globals.forEach(global -> global.accessed(access.item()));
+    }
+  }
+
+  void consumed(ConsumedCapacity capacity, boolean isWrite, long minute) {
+    int slot = Math.floorMod(minute, MINUTES);
+    if (minutes[slot] != minute) {
+      minutes[slot] = minute;
+      reads[slot] = 0;
+      writes[slot] = 0;
+    }
+    long read = Result.readHalves(capacity, isWrite);
+    long written = Result.halves(capacity.capacityUnits()) - read;
+    reads[slot] += read;
+    writes[slot] += written;
+    if (written > 0) {
+      own.wrote(capacity.table() == null ? 0 : capacity.table().capacityUnits());
+      wrote(capacity.localSecondaryIndexes());
+      wrote(capacity.globalSecondaryIndexes());
+    }
+  }
+
+  private void wrote(@Nullable Map<String, Capacity> byIndex) {
+    if (byIndex != null) {
+      byIndex.forEach((index, capacity) -> {
+        ResourceTally tally = indexes.get(index);
+        if (tally != null) {
+          tally.wrote(capacity.capacityUnits());
+        }
+      });
+    }
+  }
+
+  TableUse snapshot() {
+    long newest = Arrays.stream(minutes).max().orElse(0);
+    Map<String, Long> minuteReads = new HashMap<>();
+    Map<String, Long> minuteWrites = new HashMap<>();
+    for (int slot = 0; slot < MINUTES; slot++) {
+      if (minutes[slot] > Math.max(0, newest - MINUTES)) {
+        minuteReads.put(Long.toString(minutes[slot]), reads[slot]);
+        minuteWrites.put(Long.toString(minutes[slot]), writes[slot]);
+      }
+    }
+    return new TableUse(
+        name,
+        readCapacity,
+        writeCapacity,
+        Stream.concat(Stream.of(own), indexes.values().stream())
+            .map(ResourceTally::snapshot)
+            .toList(),
+        minuteReads,
+        minuteWrites);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.partita.inspect.traffic;
+
+/** What is added up for an access pattern. Nodes exchange these by name. */
+public enum Count {
+  REQUESTS,
+  /** Requests that succeeded and were not served from a cache. */
+  EXECUTED,
+  CACHE_HITS,
+  ITEMS_READ,
+  ITEMS_RETURNED,
+  /** All units are counted in halves, of which every charge is a multiple. */
+  READ_HALF_UNITS,
+  WRITE_HALF_UNITS,
+  /** Of the items that reads of an index returned. */
+  RETURNED_BYTES,
+  /** What the reads of an index would cost if its rows held only what was returned. */
+  NEEDED_HALF_UNITS,
+  /** Transactions with one action. */
+  SINGLE_ACTIONS,
+  /** Writes of a large item that could be compared with its previous state. */
+  LARGE_WRITES,
+  /** Those of them that changed little. */
+  SMALL_CHANGES,
+  /** The write units of the table for these. */
+  SMALL_CHANGE_HALF_UNITS,
+  /** Pages that ended before they had all that was asked for. */
+  CUT_PAGES,
+  /** Requests for a further page. */
+  NEXT_PAGES,
+  UNPROCESSED_ITEMS,
+  /** Unprocessed items that were sent again. */
+  RESENT_ITEMS,
+  /** The nodes that have seen the pattern. */
+  NODES
+}

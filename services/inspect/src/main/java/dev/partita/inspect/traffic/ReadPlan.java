@@ -1,0 +1,43 @@
+package dev.partita.inspect.traffic;
+
+import static dev.partita.json.JsonType.FLAG;
+import static dev.partita.json.JsonType.TEXT;
+import static dev.partita.json.JsonType.listOf;
+
+import dev.partita.json.RecordCodec;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a Query, a Scan or a SELECT asks for.
+ *
+ * @param equal attributes of the filter that could be a partition key
+ * @param ranges those that could be a sort key
+ * @param filtered all attributes of the filter
+ * @param projected the attributes that it returns, unless it {@code returnsAll}
+ */
+public record ReadPlan(
+    boolean isScan,
+    List<String> equal,
+    List<String> ranges,
+    List<String> filtered,
+    List<String> projected,
+    boolean returnsAll) {
+  static final RecordCodec<ReadPlan> CODEC =
+      new RecordCodec<>(json ->
+          new ReadPlan(
+              json.member("Scan", FLAG, ReadPlan::isScan),
+              json.member("Equal", listOf(TEXT), ReadPlan::equal),
+              json.member("Ranges", listOf(TEXT), ReadPlan::ranges),
+              json.member("Filtered", listOf(TEXT), ReadPlan::filtered),
+              json.member("Projected", listOf(TEXT), ReadPlan::projected),
+              json.member("ReturnsAll", FLAG, ReadPlan::returnsAll)));
+
+  /** An upper bound of its memory. */
+  public int bytes() {
+    return Stream.of(equal, ranges, filtered, projected)
+        .flatMap(List::stream)
+        .mapToInt(name -> 64 + 2 * name.length())
+        .sum();
+  }
+}

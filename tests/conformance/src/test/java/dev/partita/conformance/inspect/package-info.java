@@ -1,0 +1,2 @@
+/** The request inspector and the advisor. */
+package dev.partita.conformance.inspect;
