@@ -2,6 +2,7 @@
 
 const { request } = require("./admin.js");
 const { TestControls } = require("./controls.js");
+const { Requests } = require("./requests.js");
 
 /** @param {string} endpoint @param {string} accessKeyId */
 function clientConfig(endpoint, accessKeyId) {
@@ -18,6 +19,8 @@ class Account {
     this.id = id;
     /** @readonly */
     this.controls = new TestControls(() => endpoint, id);
+    /** @readonly */
+    this.requests = new Requests(() => endpoint, id);
   }
 
   /** The argument for the constructor of an AWS SDK client. */

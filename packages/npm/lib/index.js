@@ -4,6 +4,7 @@ const path = require("node:path");
 const { Account, clientConfig, fork } = require("./account.js");
 const { Child } = require("./child.js");
 const { TestControls } = require("./controls.js");
+const { Requests } = require("./requests.js");
 const { findLauncher } = require("./launcher.js");
 const { SHARED_ENDPOINT, withAccounts } = require("./shared.js");
 
@@ -33,6 +34,8 @@ class Partita {
     this.#words = [...(init === undefined ? [] : ["--init", path.resolve(init)]), ...options];
     /** @readonly */
     this.controls = new TestControls(() => this.endpoint);
+    /** @readonly */
+    this.requests = new Requests(() => this.endpoint);
   }
 
   /** The server's URL. A restart keeps it, unless another program has taken the port. */
@@ -112,4 +115,4 @@ async function shareServer(settings) {
   return () => partita.stop();
 }
 
-module.exports = { start, shareServer, Account, Partita, TestControls };
+module.exports = { start, shareServer, Account, Partita, Requests, TestControls };

@@ -3,6 +3,7 @@
 from ._account import Account, ClientOptions
 from ._child import StartError
 from ._controls import Controls
+from ._requests import Request, Requests
 from ._server import Partita, start
 
-__all__ = ["Account", "ClientOptions", "Controls", "Partita", "StartError", "start"]
+__all__ = ["Account", "ClientOptions", "Controls", "Partita", "Request", "Requests", "StartError", "start"]

@@ -4,6 +4,7 @@ from typing import TypedDict
 
 from ._admin import request
 from ._controls import Controls
+from ._requests import Requests
 
 
 class ClientOptions(TypedDict):
@@ -29,6 +30,7 @@ class Account:
         self.endpoint = endpoint
         self.id = account_id
         self.controls = Controls(lambda: endpoint, account_id)
+        self.requests = Requests(lambda: endpoint, account_id)
 
     @property
     def client_options(self) -> ClientOptions:

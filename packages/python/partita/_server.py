@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 from ._account import Account, ClientOptions, client_options, fork
 from ._child import Child, StartError
 from ._controls import Controls
+from ._requests import Requests
 
 
 class Partita:
@@ -14,6 +15,7 @@ class Partita:
 
     def __init__(self) -> None:
         self.controls = Controls(lambda: self.endpoint)
+        self.requests = Requests(lambda: self.endpoint)
         self._child: Child | None = None
         self._endpoint: str | None = None
         self._port = 0

@@ -49,3 +49,14 @@ def test_forks_and_resets(partita_account):
 def test_a_failed_start_is_reported(request):
     with pytest.raises(package.StartError, match="accounts excludes dax"):
         request.getfixturevalue("partita_account")
+
+
+@pytest.mark.partita(options=["--inspect"])
+def test_an_account_lists_its_requests(partita_account):
+    client, requests = connect(partita_account), partita_account.requests
+    put(client, "a")
+    assert (requests.scans(), requests.write_units()) == ([], 1)
+    requests.clear()
+    keys(client)
+    assert [(each.table, each.is_scan, each.items_read) for each in requests.all()] == [("Orders", True, 2)]
+    assert requests.read_units() == 2  # Half a unit for each partition.

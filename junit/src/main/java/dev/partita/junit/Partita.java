@@ -31,4 +31,9 @@ public final class Partita {
   public TestControls controls() {
     return new TestControls(endpoint, account);
   }
+
+  /** The requests of this test. Needs the option {@code --inspect}. */
+  public Requests requests() {
+    return new Requests(endpoint, account);
+  }
 }

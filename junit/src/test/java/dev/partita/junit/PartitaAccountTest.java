@@ -57,6 +57,23 @@ class PartitaAccountTest {
     }
 
     @Test
+    @PartitaAccount(init = INIT, options = "--inspect")
+    void aTestSeesItsRequests(DynamoDbClient client, Partita partita) {
+      Requests requests = partita.requests();
+      put(client, "o-2");
+      assertEquals(List.of(), requests.scans());
+      assertEquals(1, requests.writeUnits());
+      requests.clear();
+      String statement = "SELECT * FROM Orders WHERE x = '\"Time\" : 1, \\ \n\0$1'";
+      client.executeStatement(request -> request.statement(statement));
+      assertEquals(
+          List.of(
+              new Requests.Request(
+                  "ExecuteStatement", "Orders", "", statement, true, 2, 0, 2, 0, null)),
+          requests.all());
+    }
+
+    @Test
     @PartitaTest
     void theNearestAnnotationApplies(DynamoDbClient client, Partita partita) {
       assertEquals(List.of(), client.listTables().tableNames());
