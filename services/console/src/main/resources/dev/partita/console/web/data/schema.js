@@ -8,14 +8,26 @@ export const keyNames = (source) =>
     (key) => key.AttributeName,
   );
 
+/** A global index may have this many attributes in its partition key, and in its sort key. */
+export const KEY_ATTRIBUTES_MAX = 4;
+
+/** The attributes of the partition key and of the sort key. @param {{KeySchema: KeySchema}} source */
+export function keyParts({ KeySchema }) {
+  /** @param {string} role */
+  const names = (role) =>
+    KeySchema.filter((key) => key.KeyType === role).map((key) => key.AttributeName);
+  return { partition: names('HASH'), sort: names('RANGE') };
+}
+
 /** @param {Table} table @param {string} name */
 export const keyType = (table, name) =>
   table.AttributeDefinitions.find((a) => a.AttributeName === name)?.AttributeType ?? 'S';
 
 /** @param {Table} table @param {{KeySchema: KeySchema}} source */
 export const keySchemaText = (table, source) =>
-  keyNames(source)
-    .map((name) => `${name} (${keyType(table, name)})`)
+  Object.values(keyParts(source))
+    .map((names) => names.map((name) => `${name} (${keyType(table, name)})`).join(' + '))
+    .filter(Boolean)
     .join(', ');
 
 /** @param {Table} table */
@@ -55,10 +67,10 @@ export const keyText = (table, item) =>
 
 /** @typedef {{name: string, type: string}} KeyDraft an empty name means no key */
 
-/** @param {KeyDraft} partition @param {KeyDraft} sort */
+/** @param {KeyDraft[]} partition @param {KeyDraft[]} sort */
 export const draftSchema = (partition, sort) => [
-  { AttributeName: partition.name, KeyType: 'HASH' },
-  ...(sort.name ? [{ AttributeName: sort.name, KeyType: 'RANGE' }] : []),
+  ...partition.map(({ name }) => ({ AttributeName: name, KeyType: 'HASH' })),
+  ...sort.filter(({ name }) => name).map(({ name }) => ({ AttributeName: name, KeyType: 'RANGE' })),
 ];
 
 /** @param {KeyDraft[]} keys */

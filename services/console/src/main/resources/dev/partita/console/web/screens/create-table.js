@@ -6,12 +6,15 @@ import { draftDefinitions } from '../data/schema.js';
 import { action, selectField, textField } from '../ui/controls.js';
 import { FormDialog } from '../ui/dialog.js';
 import { div } from '../ui/dom.js';
-import { binder, useApi, useForm } from '../ui/hooks.js';
+import { useApi, useForm } from '../ui/hooks.js';
 import { card, note } from '../ui/layout.js';
 import { goAfter } from '../ui/route.js';
 import { BILLING_MODES, EMPTY_INDEX, EMPTY_KEYS, NAME, STREAM_VIEWS } from './table-fields.js';
 import { indexFields, indexOf, keyFields, keysOf, schemaOf } from './table-fields.js';
 import { throughputFields, throughputOf } from './table-fields.js';
+
+const GLOBAL_INDEXES_MAX = 20;
+const LOCAL_INDEXES_MAX = 5;
 
 const EMPTY_TABLE = {
   name: '',
@@ -53,6 +56,7 @@ export function CreateTable({ close }) {
   const [indexes, setIndexes] = useState(/** @type {IndexDraft[]} */ ([]));
   /** @param {boolean} isLocal */
   const add = (isLocal) => setIndexes([...indexes, { ...EMPTY_INDEX, isLocal }]);
+  const locals = indexes.filter((index) => index.isLocal).length;
   const submit = async () =>
     goAfter(api.call('CreateTable', requestOf(values, indexes)), ['tables', values.name]);
   return h(
@@ -74,16 +78,17 @@ export function CreateTable({ close }) {
       card(
         index.isLocal ? 'Local index' : 'Global index',
         action('Remove', () => setIndexes(indexes.toSpliced(i, 1))),
-        indexFields(
-          binder(index, (changed) => setIndexes(indexes.with(i, changed))),
-          index.isLocal,
-        ),
+        indexFields(index, (changed) => setIndexes(indexes.with(i, changed)), index.isLocal),
       ),
     ),
     div(
       'row',
-      action('Add global index', () => add(false)),
-      action('Add local index', () => add(true), { disabled: !values.sk }),
+      action('Add global index', () => add(false), {
+        disabled: indexes.length - locals >= GLOBAL_INDEXES_MAX,
+      }),
+      action('Add local index', () => add(true), {
+        disabled: !values.sk || locals >= LOCAL_INDEXES_MAX,
+      }),
     ),
   );
 }

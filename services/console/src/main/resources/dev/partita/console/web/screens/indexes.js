@@ -21,7 +21,7 @@ import { vectorIndexList } from './vectors.js';
 
 /** @param {{table: Table, update: (members: object) => Promise<void>, close: () => void}} properties */
 function CreateIndex({ table, update, close }) {
-  const { values, bind } = useForm({ ...EMPTY_INDEX, read: '5', write: '5' });
+  const { values, set, bind } = useForm({ ...EMPTY_INDEX, read: '5', write: '5' });
   const existing = table.AttributeDefinitions.map((key) => ({
     name: key.AttributeName,
     type: key.AttributeType,
@@ -35,7 +35,7 @@ function CreateIndex({ table, update, close }) {
   return h(
     FormDialog,
     { title: 'Create global index', verb: 'Create', submit, close },
-    indexFields(bind, false),
+    indexFields(values, set, false),
     ProvisionedThroughput && throughputFields(bind('read'), bind('write')),
   );
 }

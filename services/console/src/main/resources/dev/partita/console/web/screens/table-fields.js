@@ -1,10 +1,12 @@
 // Fields that the forms for tables and indexes share, and their members of a request.
 
-import { draftSchema } from '../data/schema.js';
-import { countField, selectField, textField } from '../ui/controls.js';
+import { KEY_ATTRIBUTES_MAX, draftSchema } from '../data/schema.js';
+import { action, countField, selectField, textField } from '../ui/controls.js';
 import { div } from '../ui/dom.js';
+import { binder } from '../ui/hooks.js';
 
 /** @typedef {import('../ui/hooks.js').Binding} Binding */
+/** @typedef {import('../data/schema.js').KeyDraft} KeyDraft */
 
 export const NAME = {
   required: true,
@@ -26,11 +28,19 @@ export const STREAM_VIEWS = [
   ['KEYS_ONLY', 'Keys only'],
 ];
 
-export const EMPTY_KEYS = { pk: '', pkType: 'S', sk: '', skType: 'S' };
+/** Only a global index has more than one attribute in a key. */
+export const EMPTY_KEYS = {
+  pk: '',
+  pkType: 'S',
+  sk: '',
+  skType: 'S',
+  morePk: /** @type {KeyDraft[]} */ ([]),
+  moreSk: /** @type {KeyDraft[]} */ ([]),
+};
 export const EMPTY_INDEX = { name: '', ...EMPTY_KEYS, projection: 'ALL', included: '' };
 
-/** @param {string} title @param {Binding} name @param {Binding} type @param {boolean} required */
-export const keyFields = (title, name, type, required) =>
+/** @param {string} title @param {Binding} name @param {Binding} type @param {boolean} required @param {Children} [actions] */
+export const keyFields = (title, name, type, required, actions) =>
   div(
     'row fill',
     textField(required ? title : `${title} (optional)`, name, { required }),
@@ -39,6 +49,7 @@ export const keyFields = (title, name, type, required) =>
       ['N', 'Number'],
       ['B', 'Binary'],
     ]),
+    actions,
   );
 
 /** @param {Binding} read @param {Binding} write */
@@ -55,28 +66,60 @@ export const throughputOf = ({ read, write }) => ({
   WriteCapacityUnits: Number(write),
 });
 
-/** @param {(name: keyof typeof EMPTY_INDEX) => Binding} bind @param {boolean} isLocal */
-export const indexFields = (bind, isLocal) => [
-  textField('Index name', bind('name'), NAME),
-  !isLocal && keyFields('Index partition key', bind('pk'), bind('pkType'), true),
-  keyFields('Index sort key', bind('sk'), bind('skType'), isLocal),
-  selectField('Projection', bind('projection'), [
-    ['ALL', 'All attributes'],
-    ['KEYS_ONLY', 'Keys only'],
-    ['INCLUDE', 'Keys and chosen attributes'],
-  ]),
-  bind('projection').value === 'INCLUDE' &&
-    textField('Attributes, separated by commas', bind('included'), { required: true }),
+/**
+ * The second and later attributes of a key.
+ *
+ * @param {'partition' | 'sort'} role @param {KeyDraft[]} keys @param {(keys: KeyDraft[]) => void} set
+ */
+const moreKeyFields = (role, keys, set) => [
+  keys.map((key, i) => {
+    const bind = binder(key, (changed) => set(keys.with(i, changed)));
+    const remove = action('Remove', () => set(keys.toSpliced(i, 1)), {
+      'aria-label': `Remove ${role} key ${i + 2}`,
+    });
+    return keyFields(`Index ${role} key ${i + 2}`, bind('name'), bind('type'), true, remove);
+  }),
+  div(
+    'row',
+    action(`Add ${role} key attribute`, () => set([...keys, { name: '', type: 'S' }]), {
+      class: 'link',
+      disabled: keys.length + 1 >= KEY_ATTRIBUTES_MAX,
+    }),
+  ),
 ];
 
-/** @param {typeof EMPTY_KEYS} values */
-export const keysOf = ({ pk, pkType, sk, skType }) => [
-  { name: pk, type: pkType },
-  { name: sk, type: skType },
-];
+/** @template {typeof EMPTY_INDEX} T @param {T} index @param {(index: T) => void} set @param {boolean} isLocal */
+export function indexFields(index, set, isLocal) {
+  const bind = binder(index, set);
+  return [
+    textField('Index name', bind('name'), NAME),
+    !isLocal && [
+      keyFields('Index partition key', bind('pk'), bind('pkType'), true),
+      moreKeyFields('partition', index.morePk, (morePk) => set({ ...index, morePk })),
+    ],
+    keyFields('Index sort key', bind('sk'), bind('skType'), isLocal || index.moreSk.length > 0),
+    !isLocal && moreKeyFields('sort', index.moreSk, (moreSk) => set({ ...index, moreSk })),
+    selectField('Projection', bind('projection'), [
+      ['ALL', 'All attributes'],
+      ['KEYS_ONLY', 'Keys only'],
+      ['INCLUDE', 'Keys and chosen attributes'],
+    ]),
+    index.projection === 'INCLUDE' &&
+      textField('Attributes, separated by commas', bind('included'), { required: true }),
+  ];
+}
 
 /** @param {typeof EMPTY_KEYS} values */
-export const schemaOf = (values) => draftSchema(keysOf(values)[0], keysOf(values)[1]);
+const partitionKeyOf = ({ pk, pkType, morePk }) => [{ name: pk, type: pkType }, ...morePk];
+
+/** @param {typeof EMPTY_KEYS} values */
+const sortKeyOf = ({ sk, skType, moreSk }) => [{ name: sk, type: skType }, ...moreSk];
+
+/** @param {typeof EMPTY_KEYS} values */
+export const keysOf = (values) => [...partitionKeyOf(values), ...sortKeyOf(values)];
+
+/** @param {typeof EMPTY_KEYS} values */
+export const schemaOf = (values) => draftSchema(partitionKeyOf(values), sortKeyOf(values));
 
 /** @param {typeof EMPTY_INDEX} values */
 export const indexOf = (values) => ({
