@@ -13,9 +13,25 @@
 
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-http</artifactId></dependency>
-    <!-- services/console/check reads these versions. Neither library has dependencies. -->
+    <!-- services/console/check reads these versions. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.26.4</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>1.6.30</version><scope>runtime</scope></dependency>
+    <!-- CodeMirror and what it imports. The exclusions drop version ranges, which would make the build unrepeatable. -->
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>codemirror__state</artifactId><version>6.7.1</version><scope>runtime</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>codemirror__view</artifactId><version>6.43.7</version><scope>runtime</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>codemirror__language</artifactId><version>6.12.4</version><scope>runtime</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>codemirror__commands</artifactId><version>6.10.4</version><scope>runtime</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>lezer__common</artifactId><version>1.5.2</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>lezer__highlight</artifactId><version>1.2.3</version><scope>runtime</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>marijn__find-cluster-break</artifactId><version>1.0.3</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>style-mod</artifactId><version>4.1.3</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>w3c-keyname</artifactId><version>2.2.8</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>crelt</artifactId><version>1.0.7</version><scope>runtime</scope></dependency>
   </dependencies>
 
   <profiles>

@@ -21,7 +21,7 @@ public final class ConsoleFiles {
   /** The hash allows the import map in {@code index.html}, the only inline script. */
   private static final String POLICY =
       "default-src 'none'; style-src 'self';"
-          + " script-src 'self' 'sha256-NkMOEMiUS9lkTPLYRp27LA8XvNdz6Oq8evm1vUayQ6A=';"
+          + " script-src 'self' 'sha256-AiikQmRGs4qNeldTM/WROfwDrLG/7ZgWC0RacVY8344=';"
           + " img-src 'self'; connect-src 'self'; frame-ancestors 'none'; base-uri 'none';"
           + " form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
 
@@ -34,15 +34,29 @@ public final class ConsoleFiles {
           "css", "text/css; charset=utf-8",
           "svg", "image/svg+xml");
   private static final Map<String, WebJarFile> LIBRARIES =
-      Map.of(
-          "lib/preact.js", new WebJarFile("preact", "dist/preact.module.js"),
-          "lib/hooks.js", new WebJarFile("preact", "hooks/dist/hooks.module.js"),
-          "lib/uplot.js", new WebJarFile("uplot", "dist/uPlot.esm.js"),
-          "lib/uplot.css", new WebJarFile("uplot", "dist/uPlot.min.css"));
+      Map.ofEntries(
+          library("preact.js", "preact", "dist/preact.module.js"),
+          library("hooks.js", "preact", "hooks/dist/hooks.module.js"),
+          library("uplot.js", "uplot", "dist/uPlot.esm.js"),
+          library("uplot.css", "uplot", "dist/uPlot.min.css"),
+          library("codemirror-state.js", "codemirror__state", "dist/index.js"),
+          library("codemirror-view.js", "codemirror__view", "dist/index.js"),
+          library("codemirror-language.js", "codemirror__language", "dist/index.js"),
+          library("codemirror-commands.js", "codemirror__commands", "dist/index.js"),
+          library("lezer-common.js", "lezer__common", "dist/index.js"),
+          library("lezer-highlight.js", "lezer__highlight", "dist/index.js"),
+          library("find-cluster-break.js", "marijn__find-cluster-break", "src/index.js"),
+          library("style-mod.js", "style-mod", "src/style-mod.js"),
+          library("w3c-keyname.js", "w3c-keyname", "index.js"),
+          library("crelt.js", "crelt", "index.js"));
 
   private record WebJarFile(String artifact, String path) {}
 
   private ConsoleFiles() {}
+
+  private static Map.Entry<String, WebJarFile> library(String name, String artifact, String path) {
+    return Map.entry("lib/" + name, new WebJarFile(artifact, path));
+  }
 
   /** Responds to a request whose path starts with {@link #PATH}. Does not block. */
   public static void serve(HttpRequest request, Responder responder) {
