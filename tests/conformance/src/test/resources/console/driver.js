@@ -57,6 +57,12 @@ window.drive = (() => {
   // The browser reports a new address in a later task. Until then the old screen is shown.
   let reported = location.href;
   addEventListener('hashchange', (event) => (reported = event.newURL));
+  // The console restores the address when the user declines to leave an editor.
+  const pushState = history.pushState.bind(history);
+  history.pushState = (...state) => {
+    pushState(...state);
+    reported = location.href;
+  };
   async function rendered() {
     do await frame();
     while (reported !== location.href);
@@ -64,12 +70,37 @@ window.drive = (() => {
 
   // The last match wins: the content comes after the navigation, and new rows after old ones.
   const last = (selector, test) => [...scope().querySelectorAll(selector)].findLast(test);
-  const control = (label) =>
-    until(`the field ${label}`, () =>
-      last(
-        'input, select, textarea',
-        (e) => (e.ariaLabel ?? e.labels[0]?.firstChild.textContent) === label,
-      ),
+  async function control(label) {
+    const nameOf = (e) =>
+      e.shadowRoot?.querySelector('.cm-content').ariaLabel ??
+      e.ariaLabel ??
+      e.labels?.[0]?.firstChild.textContent;
+    const element = await until(`the field ${label}`, () =>
+      last('input, select, textarea, .json-editor', (e) => nameOf(e) === label),
+    );
+    return element.shadowRoot ? jsonEditor(element.shadowRoot) : element;
+  }
+
+  /** Gives CodeMirror the members of a text field that the driver uses. */
+  async function jsonEditor(root) {
+    const { EditorView } = await import('@codemirror/view');
+    const view = EditorView.findFromDOM(root.querySelector('.cm-editor'));
+    return {
+      focus: () => view.focus(),
+      dispatchEvent() {},
+      get value() {
+        return view.state.doc.toString();
+      },
+      set value(insert) {
+        view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
+      },
+    };
+  }
+
+  const headers = () => [...document.querySelectorAll('.items th')].map((th) => th.textContent);
+  const cells = (name) =>
+    [...document.querySelectorAll('.items tbody tr')].map(
+      (row) => row.cells[headers().indexOf(name)],
     );
 
   // Tests share the page, so each one's replacements of built-in functions are undone.
@@ -89,14 +120,15 @@ window.drive = (() => {
     breakResponses: () =>
       replace(Response.prototype, 'text', () => Promise.reject(new TypeError('terminated'))),
 
-    /** Delays the response to an operation until `release`. */
-    hold(operation) {
+    /** Delays the responses to an operation, after the first `passed` ones, until `release`. */
+    hold(operation, passed = 0) {
       const send = fetch.bind(window);
       const released = new Promise((resolve) => (release = resolve));
       replace(window, 'fetch', async (url, request) => {
         const response = await send(url, request);
         if (!new Headers(request.headers).get('x-amz-target')?.endsWith(`.${operation}`))
           return response;
+        if (passed-- > 0) return response;
         const body = await response.text();
         await released;
         response.text = async () => body;
@@ -111,6 +143,7 @@ window.drive = (() => {
 
     /** Goes to a page without requests, and returns the violations of the security policy. */
     async leave() {
+      localStorage.removeItem('partita.item-view');
       location.hash = '/left';
       await rendered();
       undos.splice(0).forEach((undo) => undo());
@@ -125,6 +158,24 @@ window.drive = (() => {
     alert: async () =>
       (await until('an error', () => scope().querySelector('[role=alert]'))).innerText,
     value: async (label) => (await control(label)).value,
+    focus: async (label) => (await control(label)).focus(),
+    headers: () => headers().filter(Boolean).join(),
+    column: (name) =>
+      cells(name)
+        .map((cell) => cell.textContent)
+        .join(),
+    focusCell: (name, row) => cells(name)[row].focus(),
+    async doubleClickCell(name, row) {
+      cells(name)[row].focus();
+      cells(name)[row].dispatchEvent(new MouseEvent('dblclick', { bubbles: true }));
+      await rendered();
+    },
+    async back() {
+      const changed = new Promise((resolve) => addEventListener('popstate', resolve, { once: true }));
+      history.back();
+      await changed;
+      await rendered();
+    },
     async settled() {
       await until(
         'the screen to load',

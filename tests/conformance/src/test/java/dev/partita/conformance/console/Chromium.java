@@ -37,9 +37,11 @@ final class Chromium implements AutoCloseable {
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<Integer, CompletableFuture<JsonNode>> pending = new ConcurrentHashMap<>();
   private final List<String> exceptions = new CopyOnWriteArrayList<>();
+  private final List<String> questions = new CopyOnWriteArrayList<>();
   private final Process process;
   private final WebSocket socket;
   private int lastId;
+  private volatile boolean agrees = true;
 
   /** Starts the browser, or skips the test if there is none. */
   Chromium(Path profile) throws Exception {
@@ -109,19 +111,36 @@ final class Chromium implements AutoCloseable {
 
   /** Sends a command and returns its result. */
   JsonNode send(String method, Map<String, ?> parameters) {
+    JsonNode response =
+        post(method, parameters).orTimeout(2 * Patience.MAX.toSeconds(), TimeUnit.SECONDS).join();
+    assertFalse(response.has("error"), () -> method + ": " + response);
+    return response.path("result");
+  }
+
+  private synchronized CompletableFuture<JsonNode> post(String method, Map<String, ?> parameters) {
     int id = ++lastId;
     CompletableFuture<JsonNode> reply = new CompletableFuture<>();
     pending.put(id, reply);
     String command =
         JSON.valueToTree(Map.of("id", id, "method", method, "params", parameters)).toString();
-    JsonNode response =
-        socket
-            .sendText(command, true)
-            .thenCompose(_ -> reply)
-            .orTimeout(2 * Patience.MAX.toSeconds(), TimeUnit.SECONDS)
-            .join();
-    assertFalse(response.has("error"), () -> method + ": " + response);
-    return response.path("result");
+    socket.sendText(command, true).join();
+    return reply;
+  }
+
+  /**
+   * Runs {@code action}, waits until the browser asks the user a question, and returns its type,
+   * such as {@code confirm}. Questions at other times are answered with yes.
+   */
+  String answer(boolean yes, Runnable action) {
+    questions.clear();
+    agrees = yes;
+    try {
+      action.run();
+      Patience.await("the browser asks a question", () -> !questions.isEmpty());
+      return String.join(",", questions);
+    } finally {
+      agrees = true;
+    }
   }
 
   /** Returns the pages' uncaught exceptions since the last call. */
@@ -161,10 +180,15 @@ final class Chromium implements AutoCloseable {
 
     private void receive(JsonNode message) {
       CompletableFuture<JsonNode> reply = pending.remove(message.path("id").asInt());
+      String event = message.path("method").asText();
       if (reply != null) {
         reply.complete(message);
-      } else if (message.path("method").asText().equals("Runtime.exceptionThrown")) {
+      } else if (event.equals("Runtime.exceptionThrown")) {
         exceptions.add(message.path("params").toString());
+      } else if (event.equals("Page.javascriptDialogOpening")) {
+        Map<String, Boolean> answer = Map.of("accept", agrees);
+        questions.add(message.at("/params/type").asText());
+        Thread.startVirtualThread(() -> send("Page.handleJavaScriptDialog", answer));
       }
     }
 

@@ -156,6 +156,48 @@ class ConsoleTest {
   }
 
   @Test
+  void aFilteredSearchFillsItsPageAndCanBeCancelled() {
+    GridScreens grid = new GridScreens(open(), "Rare").withRows();
+    grid.fillPages();
+    grid.cancelSearch(count -> {
+      String control = "{'TableName':'Rare','Error':'throttle','Operation':'Scan','Count':%d}";
+      assertEquals(
+          200, client.postToAdmin("test-controls/fail", control.formatted(count)).status());
+    });
+  }
+
+  @Test
+  void sortsChoosesColumnsAndEditsCells() {
+    GridScreens grid = new GridScreens(open(), "Grid").withRows();
+    grid.keepTheHeaderInView();
+    grid.sortAndChooseColumns();
+    grid.editCells();
+    grid.editExpiryAsADate();
+  }
+
+  @Test
+  void editsEveryTypeInTheForm() throws IOException {
+    EditorScreens editor = new EditorScreens(open(), "Forms");
+    editor.fillInEveryType();
+    editor.keepWhatTheFormDoesNotShow();
+  }
+
+  @Test
+  void recognizesPastedItemsAndKeepsUnsavedInput() throws IOException {
+    EditorScreens editor = new EditorScreens(open(), "Drafts");
+    editor.recognizeFormats();
+    editor.keepUnsavedInput();
+  }
+
+  @Test
+  void createsAndQueriesIndexesWithSeveralKeyAttributes() {
+    IndexKeyScreens screens = new IndexKeyScreens(open());
+    screens.query();
+    screens.groupCollections();
+    screens.addIndex();
+  }
+
+  @Test
   void findsSimilarItems() {
     new ItemScreens(open(), "Songs").findSimilar();
   }
@@ -336,7 +378,7 @@ class ConsoleTest {
     }
     String id = key.getProperty("aws_access_key_id");
     page.open(cluster.nodes().getFirst().address()).inspect("sign-in");
-    signIn(id, "wrong").see("InvalidSignatureException");
+    signIn(id, "wrong").see("The secret does not match this key.").gone("Canonical");
     signIn(id, key.getProperty("aws_secret_access_key")).click("Cluster").see("Healthy");
     page.see("node2").see("Leader").see("Balancer").inspect("cluster");
     Patience.await(

@@ -116,7 +116,6 @@ final class ItemScreens {
     page.click("Edit");
     replaceInEditor(DIGITS + ",", "1,");
     set("a", "b", "n", "{'N':'2'}");
-    page.press("Escape", 27, false);
     page.click("Save").see("changed or deleted after you opened it");
     assertEquals("2", get("a", "b").at("/n/N").asText());
     page.click("Save as new item").see("already exists").click("Discard edits and reload");
@@ -160,6 +159,11 @@ final class ItemScreens {
     assertEquals(
         keys.size(),
         page.evaluate("new Set(" + cells + ".map(t => t.replace(/\\s/g, ' '))).size").asInt());
+    page.click("Collections").see("Attributes");
+    String links = "[...document.querySelectorAll('.collections a')].map(a => a.innerText)";
+    assertEquals(
+        keys.size(),
+        page.evaluate("new Set(" + links + ".map(t => t.replace(/\\s/g, ' '))).size").asInt());
   }
 
   void queryFilterAndPage() throws IOException {
@@ -176,7 +180,7 @@ final class ItemScreens {
     assertEquals("ship.zip", page.value("Attribute"));
 
     page.fill("Order", "descending").fill("Page size", "1").click("Run").see("z4");
-    page.click("Next page").see("No matches on this page").click("Next page").see("z2");
+    page.click("Next page").see("z2").see("1 returned of 2 read");
     assertEquals("Next page", page.evaluate("document.activeElement.textContent").asText());
     assertEquals(
         "Next page",
@@ -185,7 +189,8 @@ final class ItemScreens {
                     + ".find(t => t === 'Next page' || t === 'Edit')")
             .asText(),
         "the pager precedes the rows");
-    page.click("Previous page").see("No matches on this page").click("First page").see("z4");
+    page.click("Previous page").see("z4").click("Next page").see("z2");
+    page.click("First page").see("z4");
     page.click("Download").fill("Format", "plain").fill("Items", "all").submit("Download");
     assertEquals(2, page.downloaded(table + ".jsonl").lines().count());
 

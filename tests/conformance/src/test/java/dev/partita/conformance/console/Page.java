@@ -116,6 +116,23 @@ final class Page {
     return this;
   }
 
+  /** Types into the focused field. */
+  Page type(String text) {
+    browser.send("Input.insertText", Map.of("text", text));
+    return this;
+  }
+
+  /** Runs an action that makes the browser ask one question of this type, and answers it. */
+  Page answer(String type, boolean yes, Runnable action) {
+    assertEquals(type, browser.answer(yes, action));
+    return this;
+  }
+
+  /** Presses the browser's Reload button, without waiting for the page. */
+  void pressReload() {
+    browser.send("Page.reload", Map.of());
+  }
+
   /** Calls the API as the signed-in user. Apostrophes in the request mean quotation marks. */
   JsonNode call(String operation, String request) {
     try {

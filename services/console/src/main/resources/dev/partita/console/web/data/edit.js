@@ -51,6 +51,24 @@ export async function updateItem(api, table, before, after) {
   );
 }
 
+/**
+ * Sets or removes one attribute if it still has the value that `item` shows, and returns the changed
+ * item. Other attributes are not compared, so `item` may be stale or an index's projection.
+ *
+ * @param {Api} api @param {Table} table @param {Item} item @param {string} name @param {Value | undefined} value
+ * @returns {Promise<Item>}
+ */
+export async function updateAttribute(api, table, item, name, value) {
+  /** @param {Item} base @param {Value | undefined} wanted @returns {Item} */
+  function withValue(base, wanted) {
+    const others = Object.fromEntries(Object.entries(base).filter(([other]) => other !== name));
+    return wanted ? { ...others, [name]: wanted } : others;
+  }
+  const key = keyOf(table, item);
+  await updateItem(api, table, withValue(key, attribute(item, name)), withValue(key, value));
+  return withValue(item, value);
+}
+
 const DELETES_IN_FLIGHT = 6;
 
 /** Stops at the first failure. @param {Api} api @param {Table} table @param {Item[]} items */

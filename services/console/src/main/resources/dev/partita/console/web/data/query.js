@@ -1,6 +1,7 @@
 // A query or scan as the form has it, in the address, and as a request.
 
-import { keyNames, keyType, sourceOf } from './schema.js';
+import { KEY_ATTRIBUTES_MAX, keyParts, keyType, sourceOf } from './schema.js';
+import { attribute, valueText } from './values.js';
 
 export const KEY_OPERATORS = ['=', '<', '<=', '>', '>=', 'between', 'begins with'];
 export const UNARY_OPERATORS = ['exists', 'not exists'];
@@ -16,9 +17,7 @@ export const FILTERS_MAX = 20;
 const DEFAULTS = {
   mode: 'scan',
   index: '',
-  pk: '',
   op: '=',
-  sk: '',
   sk2: '',
   order: 'ascending',
   read: 'eventual',
@@ -29,7 +28,12 @@ const DEFAULTS = {
 export const EMPTY_FILTER = { path: '', op: '=', type: 'S', value: '', value2: '' };
 
 /** @typedef {typeof EMPTY_FILTER} Filter */
-/** @typedef {typeof DEFAULTS & {filters: Filter[]}} Search */
+/**
+ * `pk` and `sk` have a value for each attribute of the key. `op` applies to the last of `sk`, and
+ * `sk2` is its upper bound.
+ *
+ * @typedef {typeof DEFAULTS & {pk: string[], sk: string[], filters: Filter[]}} Search
+ */
 
 /** @type {Record<string, string[] | undefined>} */
 const CHOICES = {
@@ -77,9 +81,33 @@ export function searchOf(parameters) {
     if (CHOICES[name]?.includes(value) === false) throw new AddressError(name);
     return [name, value];
   });
-  const filters = parameters.getAll('filter');
-  if (filters.length > FILTERS_MAX) throw new AddressError('filter');
-  return { ...Object.fromEntries(fields), filters: filters.map(filterOf) };
+  /** @param {string} name @param {number} countMax */
+  function list(name, countMax) {
+    const values = parameters.getAll(name);
+    if (values.length > countMax) throw new AddressError(name);
+    return values;
+  }
+  return {
+    ...Object.fromEntries(fields),
+    pk: list('pk', KEY_ATTRIBUTES_MAX),
+    sk: list('sk', KEY_ATTRIBUTES_MAX),
+    filters: list('filter', FILTERS_MAX).map(filterOf),
+  };
+}
+
+/**
+ * The address parameters of the query for an item, or for its collection.
+ *
+ * @param {Table} table @param {string} index @param {Item} item @param {'collection' | 'item'} extent
+ */
+export function parametersFor(table, index, item, extent) {
+  const { partition, sort } = keyParts(sourceOf(table, index));
+  /** @param {string[]} names */
+  const texts = (names) => names.map((name) => valueText(attribute(item, name) ?? { S: '' }));
+  const key = { pk: texts(partition), sk: extent === 'item' ? texts(sort) : [] };
+  // An eventually consistent read could miss an item that was just saved.
+  const read = extent === 'item' ? 'strong' : 'eventual';
+  return parametersOf({ ...DEFAULTS, mode: 'query', index, read, ...key, filters: [] });
 }
 
 /** @param {unknown} value @returns {value is object} */
@@ -95,17 +123,39 @@ export function startOf(parameters) {
 }
 
 /** @param {Search} search @param {Item} [start] the exclusive start key */
-export function parametersOf({ filters, ...fields }, start) {
+export function parametersOf({ pk, sk, filters, ...fields }, start) {
   const defaults = new Map(Object.entries(DEFAULTS));
   const parameters = new URLSearchParams(
     Object.entries(fields).filter(([name, value]) => value !== defaults.get(name)),
   );
+  for (const value of pk) parameters.append('pk', value);
+  for (const value of sk) parameters.append('sk', value);
   for (const { path, op, type, value, value2 } of filters) {
     parameters.append('filter', JSON.stringify([path, op, type, value, value2]));
   }
   if (start) parameters.set('start', JSON.stringify(start));
   return parameters;
 }
+
+/** A search as a JSON value, for saving it. @param {Search} search */
+export function searchJson(search) {
+  if (search.filters.some(({ path }) => !path)) throw new Error('Every filter needs an attribute.');
+  return parametersOf(search).toString();
+}
+
+/** Restores a saved search. @param {unknown} json */
+export function searchOfJson(json) {
+  try {
+    if (typeof json === 'string') return searchOf(new URLSearchParams(json));
+  } catch {
+    // Reported below: the error's own message is about addresses.
+  }
+  throw new Error('The saved query is not valid.');
+}
+
+/** The values of the first `count` key attributes, up to the last that has one. @param {string[]} values @param {number} count */
+export const givenValues = (values, count) =>
+  values.slice(0, values.slice(0, count).findLastIndex(Boolean) + 1);
 
 /** @param {string} type @param {string} text @returns {Value} */
 function typed(type, text) {
@@ -160,12 +210,27 @@ class Expressions {
 
 /** @param {Table} table @param {Search} search @param {Expressions} expressions */
 function keyCondition(table, search, expressions) {
-  const [partition, sort] = keyNames(sourceOf(table, search.index));
-  const value = expressions.value(keyType(table, partition), search.pk);
-  const condition = `${expressions.name(partition)} = ${value}`;
-  if (!sort || !(search.sk || (search.op === 'between' && search.sk2))) return condition;
-  const range = { op: search.op, type: keyType(table, sort), value: search.sk, value2: search.sk2 };
-  return `${condition} AND ${expressions.condition(expressions.name(sort), range)}`;
+  const { partition, sort } = keyParts(sourceOf(table, search.index));
+  /** @param {string} name @param {string} op @param {string | undefined} value @param {string} rule */
+  function condition(name, op, value, rule) {
+    if (!value) throw new Error(`Enter a value for ${name}. ${rule}`);
+    const comparison = { op, type: keyType(table, name), value, value2: search.sk2 };
+    return expressions.condition(expressions.name(name), comparison);
+  }
+  const hasUpperBound = search.op === 'between' && search.sk2 !== '';
+  const count = givenValues(search.sk, sort.length).length || (hasUpperBound ? 1 : 0);
+  return [
+    ...partition.map((name, i) =>
+      condition(name, '=', search.pk[i], 'A query needs the whole partition key.'),
+    ),
+    ...sort
+      .slice(0, count)
+      .map((name, i) =>
+        i === count - 1
+          ? condition(name, search.op, search.sk[i], 'A range needs both bounds.')
+          : condition(name, '=', search.sk[i], 'A query cannot skip an attribute of the sort key.'),
+      ),
+  ].join(' AND ');
 }
 
 /** @typedef {{operation: 'Query' | 'Scan', request: Record<string, unknown>}} Read */

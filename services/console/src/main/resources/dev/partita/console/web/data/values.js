@@ -4,6 +4,9 @@
 // {"$BS": ["AQ=="]}. A map that would look like such a mark is wrapped in {"$M": ...}.
 
 const DEPTH_MAX = 100;
+/** Far more than an item of 400 KB needs in either format. */
+const TEXT_LENGTH_MAX = 16_000_000;
+const TYPES = ['S', 'N', 'B', 'BOOL', 'NULL', 'SS', 'NS', 'BS', 'L', 'M'];
 const MARKS = ['$B', '$SS', '$NS', '$BS', '$M'];
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[\w.+-]+/g;
 
@@ -93,6 +96,7 @@ export function valueText(value) {
 
 /** Parses a JSON object into values, without interpreting marks. @param {string} text */
 function parseObject(text) {
+  if (text.length > TEXT_LENGTH_MAX) throw new Error('The text is too long for an item');
   JSON.parse(text); // Reports syntax errors, so that the code below can ignore punctuation.
   const tokens = text.match(TOKEN) ?? [];
   let next = 0;
@@ -174,6 +178,32 @@ function fromTyped(json) {
 /** @param {string} text @param {boolean} typed */
 export const parseItem = (text, typed) =>
   mapValues(parseObject(text), typed ? fromTyped : fromPlain);
+
+/** Whether JSON has the shape of a typed value. @param {Value} json */
+function looksTyped(json) {
+  const names = 'M' in json ? Object.keys(json.M) : [];
+  return names.length === 1 && TYPES.includes(names[0]);
+}
+
+/**
+ * Parses an item in either format, also inside {"Item": ...}. A key cannot be a map, so the
+ * partition key shows the format.
+ *
+ * @param {string} text
+ * @param {string} key the name of the partition key
+ * @param {boolean} expectsTyped decides for text that is partly typed
+ */
+export function recognizeItem(text, key, expectsTyped) {
+  const root = parseObject(text);
+  const inner = Object.keys(root).length === 1 ? attribute(root, 'Item') : undefined;
+  const json = inner && 'M' in inner && attribute(inner.M, key) ? inner.M : root;
+  const values = Object.values(json);
+  const keyValue = attribute(json, key);
+  const typed =
+    (keyValue ? looksTyped(keyValue) : values.every(looksTyped)) ||
+    (expectsTyped && values.some(looksTyped));
+  return { item: mapValues(json, typed ? fromTyped : fromPlain), typed };
+}
 
 /** @param {Value} value @returns {unknown} */
 function canonical(value) {

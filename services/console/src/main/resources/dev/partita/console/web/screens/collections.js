@@ -1,9 +1,9 @@
 // The single-table view: items grouped by item collection, as the table or an index has them.
 
 import { h } from 'preact';
-import { startOf } from '../data/query.js';
-import { indexesOf, keyNames, keyOf, sourceOf, sourceOptions } from '../data/schema.js';
-import { attribute, orderedEntries, valueText } from '../data/values.js';
+import { parametersFor, startOf } from '../data/query.js';
+import { indexesOf, keyNames, keyOf, keyParts, sourceOf, sourceOptions } from '../data/schema.js';
+import { attribute, orderedEntries } from '../data/values.js';
 import { action, segments } from '../ui/controls.js';
 import { a, div, span, tableElement, tbody, td, th, thead, tr } from '../ui/dom.js';
 import { counted, shortened } from '../ui/format.js';
@@ -14,6 +14,7 @@ import { pager } from '../ui/pager.js';
 import { ResultBar } from '../ui/result-actions.js';
 import { go, href, setParameter } from '../ui/route.js';
 import { ItemEditor } from './item-editor.js';
+import { useSavedNotice } from './saved-notice.js';
 
 const PAGE_SIZE = 200;
 const ATTRIBUTES_MAX = 12;
@@ -32,27 +33,24 @@ function attributes(item, keys, first) {
 
 /** @param {Table} table @param {string} index @param {Item[]} items @param {(item: Item) => void} edit */
 function collectionTable(table, index, items, edit) {
-  const keys = keyNames(sourceOf(table, index));
-  const [partition, sort] = keys;
-  /** @type {Map<string, Item[]>} */
-  const collections = new Map();
-  for (const item of items) {
-    const pk = valueText(attribute(item, partition) ?? { S: '' });
-    collections.set(pk, [...(collections.get(pk) ?? []), item]);
-  }
-  /** @param {string} pk @param {number} size */
-  const collectionCell = (pk, size) =>
-    th(
-      { scope: 'rowgroup', rowSpan: size },
-      a(
-        {
-          class: 'value',
-          href: href(['tables', table.TableName, 'items'], { mode: 'query', index, pk }),
-        },
-        shortened(pk, 60),
+  const { partition, sort } = keyParts(sourceOf(table, index));
+  const keys = [...partition, ...sort];
+  const collections = Map.groupBy(items, (item) =>
+    JSON.stringify(partition.map((name) => attribute(item, name))),
+  );
+  /** @param {Item[]} members */
+  function collectionCells(members) {
+    const [first] = members;
+    const query = parametersFor(table, index, first, 'collection');
+    const link = { href: href(['tables', table.TableName, 'items'], query) };
+    return partition.map((name, i) =>
+      th(
+        { scope: 'rowgroup', rowSpan: members.length },
+        a(link, valueView(attribute(first, name), 60)),
+        i === 0 && div('note', counted(members.length, 'item')),
       ),
-      div('note', counted(size, 'item')),
     );
+  }
   return div(
     'scroll',
     tableElement(
@@ -66,14 +64,14 @@ function collectionTable(table, index, items, edit) {
           th({ 'aria-label': 'Actions' }),
         ),
       ),
-      Array.from(collections, ([pk, members]) =>
+      Array.from(collections.values(), (members) =>
         tbody(
           '',
           members.map((item, i) =>
             tr(
               '',
-              i === 0 && collectionCell(pk, members.length),
-              sort && td('', valueView(attribute(item, sort), 60)),
+              i === 0 && collectionCells(members),
+              sort.map((name) => td('', valueView(attribute(item, name), 60))),
               td('', attributes(item, keys, keyNames(table))),
               td(
                 'narrow',
@@ -101,8 +99,14 @@ export function Collections({ table, parameters }) {
     ReturnConsumedCapacity: 'TOTAL',
   };
   const result = useLoad(() => api.call('Scan', request), [index, start]);
+  const notice = useSavedNotice(table, parameters);
   /** @param {Item} item */
-  const edit = (item) => open(h(ItemEditor, { table, item, saved: result.reload, close }));
+  function saved(item) {
+    notice.show(item);
+    result.reload();
+  }
+  /** @param {Item} item */
+  const edit = (item) => open(h(ItemEditor, { table, item, saved, close }));
   /** @param {string} name */
   const set = (name) => go(['tables', table.TableName, 'collections'], name ? { index: name } : {});
   const more = result.data?.LastEvaluatedKey;
@@ -125,5 +129,6 @@ export function Collections({ table, parameters }) {
     ]),
     (start || more) && span('note', 'A collection may continue on another page.'),
     element,
+    notice.element,
   ];
 }

@@ -3,22 +3,28 @@
 import { h } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { deleteItems } from '../data/edit.js';
-import { parametersOf, readOf, searchOf, startOf } from '../data/query.js';
-import { keyNames, sourceOf } from '../data/schema.js';
+import { parametersOf, searchOf, startOf } from '../data/query.js';
+import { keyNames } from '../data/schema.js';
 import { action } from '../ui/controls.js';
 import { Confirmation } from '../ui/dialog.js';
+import { div } from '../ui/dom.js';
 import { counted } from '../ui/format.js';
-import { useApi, useDialog, useLoad } from '../ui/hooks.js';
+import { useApi, useDialog } from '../ui/hooks.js';
 import { itemGrid } from '../ui/item-grid.js';
-import { empty, loaded } from '../ui/layout.js';
+import { empty, errorBox, loaded, note } from '../ui/layout.js';
 import { pager } from '../ui/pager.js';
 import { DownloadDialog, ResultBar } from '../ui/result-actions.js';
 import { href } from '../ui/route.js';
+import { useTimeToLive } from '../ui/time-to-live.js';
+import { CellEditor } from './cell-editor.js';
 import { ItemEditor } from './item-editor.js';
+import { useSavedNotice } from './saved-notice.js';
 import { SearchForm } from './search-form.js';
+import { useSearch } from './search-progress.js';
 import { SimilarItems } from './vectors.js';
 
 /** @typedef {import('../data/query.js').Read} Read */
+/** @typedef {import('../data/order.js').Sort} Sort */
 
 /** @param {Api} api @param {Read} read */
 async function* allPages(api, { operation, request }) {
@@ -35,7 +41,7 @@ async function* allPages(api, { operation, request }) {
 /** @param {Page} page */
 function emptyPage(page) {
   if (page.LastEvaluatedKey)
-    return empty('No matches on this page', 'More items remain: continue with the next page.');
+    return empty('No matches so far', 'More items remain: continue with the next page.');
   return empty(
     'No items',
     page.ScannedCount
@@ -50,18 +56,42 @@ function emptyPage(page) {
  * @param {Read} properties.read
  * @param {Page} properties.page
  * @param {string[]} properties.keys
+ * @param {string | undefined} properties.timeToLive
+ * @param {import('../ui/item-grid.js').Sorting} properties.sorting
+ * @param {(item: Item) => void} properties.announce reports a saved item
  * @param {() => void} properties.refresh
  */
-function Result({ table, read, page, keys, refresh }) {
+function Result({ table, read, page, keys, timeToLive, sorting, announce, refresh }) {
   const api = useApi();
   const { element, open, close } = useDialog();
   const [chosen, select] = useState(/** @type {Item[]} */ ([]));
-  const items = page.Items ?? [];
+  // An edited cell changes its row only: repeating a filtered search could read the whole table.
+  const [edited, setEdited] = useState({ page, items: page.Items ?? [] });
+  const items = edited.page === page ? edited.items : (page.Items ?? []);
   const selected = chosen.filter((item) => items.includes(item));
   const [first] = selected;
   const indexes = table.VectorIndexes;
+  /** @param {Item} item */
+  function saved(item) {
+    announce(item);
+    refresh();
+  }
   /** @param {Item} [item] */
-  const edit = (item) => open(h(ItemEditor, { table, item, saved: refresh, close }));
+  const edit = (item) => open(h(ItemEditor, { table, item, saved, close }));
+  /** @param {Item} item @param {string} name @param {HTMLElement} cell */
+  function editCell(item, name, cell) {
+    if (keyNames(table).includes(name)) return edit(item);
+    /** @param {Item} changed */
+    function replace(changed) {
+      /** @param {Item} other */
+      const current = (other) => (other === item ? changed : other);
+      setEdited((old) => ({ page, items: (old.page === page ? old.items : items).map(current) }));
+      select((old) => old.map(current));
+      announce(changed);
+    }
+    const properties = { table, item, name, items, cell, timeToLive, saved: replace, close };
+    return open(h(CellEditor, properties));
+  }
   const remove = () =>
     h(Confirmation, {
       title: `Delete ${counted(selected.length, 'item')}?`,
@@ -100,24 +130,33 @@ function Result({ table, read, page, keys, refresh }) {
     ),
     items.length === 0
       ? emptyPage(page)
-      : itemGrid(items, keys, { verb: 'Edit', open: edit, selection: { selected, select } }),
+      : itemGrid(items, keys, {
+          verb: 'Edit',
+          open: edit,
+          selection: { selected, select },
+          editCell,
+          sorting,
+          timeToLive,
+          scope: table.TableArn,
+        }),
     element,
   ];
 }
 
 /** @param {import('./table.js').Tab} properties */
 export function Items({ table, parameters, changed }) {
-  const api = useApi();
   const search = searchOf(parameters);
   const query = parametersOf(search).toString();
   const start = parameters.get('start');
   const startKey = startOf(parameters);
   const [runs, setRuns] = useState(0);
-  const result = useLoad(async () => {
-    const keys = [...keyNames(sourceOf(table, search.index)), ...keyNames(table)];
-    const read = readOf(table, search, startKey);
-    return { read, keys, page: await api.call(read.operation, read.request) };
-  }, [query, start, runs]);
+  const { result, progress } = useSearch(table, search, startKey, [query, start, runs]);
+  const timeToLive = useTimeToLive(table);
+  const notice = useSavedNotice(table, parameters);
+  // The order lasts from page to page, but not to another search.
+  const [order, setOrder] = useState({ query, sort: /** @type {Sort | null} */ (null) });
+  /** @type {import('../ui/item-grid.js').Sorting} */
+  const sorting = [order.query === query ? order.sort : null, (sort) => setOrder({ query, sort })];
   /** The address of the page before each visited page. */
   const previous = useRef(/** @type {Map<string, string>} */ (new Map())).current;
   /** @param {import('../data/query.js').Search} wanted @param {Item} [from] */
@@ -150,6 +189,27 @@ export function Items({ table, parameters, changed }) {
       ['Previous page', back, () => location.assign(back ?? '')],
       ['Next page', more, () => next(more)],
     ),
-    loaded(result, (data) => h(Result, { table, ...data, refresh })),
+    progress,
+    (result.data || !progress) &&
+      loaded(result, ({ read, keys, page, error, isCancelled }) => [
+        errorBox(error),
+        (error || isCancelled) &&
+          div(
+            { class: 'notice warning', role: 'status' },
+            'The search stopped before the page was full. The next page continues it.',
+          ),
+        h(Result, {
+          table,
+          read,
+          keys,
+          page,
+          sorting,
+          refresh,
+          timeToLive: timeToLive.data,
+          announce: notice.show,
+        }),
+      ]),
+    timeToLive.error && note(`Time to live is not shown as dates: ${timeToLive.error.message}`),
+    notice.element,
   ];
 }

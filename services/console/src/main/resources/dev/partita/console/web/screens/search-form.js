@@ -7,8 +7,9 @@ import {
   FILTER_OPERATORS,
   KEY_OPERATORS,
   UNARY_OPERATORS,
+  givenValues,
 } from '../data/query.js';
-import { indexesOf, keyNames, keyType, sourceOptions } from '../data/schema.js';
+import { indexesOf, keyParts, keyType, sourceOptions } from '../data/schema.js';
 import {
   action,
   countField,
@@ -19,33 +20,70 @@ import {
 } from '../ui/controls.js';
 import { button, div, form } from '../ui/dom.js';
 import { binder, useForm } from '../ui/hooks.js';
+import { note } from '../ui/layout.js';
 
 /** @typedef {import('../data/query.js').Search} Search */
 /** @typedef {import('../data/query.js').Filter} Filter */
 
-/** @param {Table} table @param {Search} search @param {ReturnType<typeof binder<Search>>} bind */
-function keyRow(table, search, bind) {
-  const index = indexesOf(table).find(({ IndexName }) => IndexName === search.index);
-  const [partition, sort] = keyNames(index ?? table);
+/** The address may name an index that does not exist. @param {Table} table @param {Search} search */
+const keysOf = (table, { index }) =>
+  keyParts(indexesOf(table).find(({ IndexName }) => IndexName === index) ?? table);
+
+/** Drops the key values that were typed for another index. @param {Table} table @param {Search} search @returns {Search} */
+function shownSearch(table, search) {
+  const { partition, sort } = keysOf(table, search);
+  return {
+    ...search,
+    pk: givenValues(search.pk, partition.length),
+    sk: givenValues(search.sk, sort.length),
+  };
+}
+
+/** @param {Table} table @param {Search} search @param {(search: Search) => void} set */
+function keyRows(table, search, set) {
+  const bind = binder(search, set);
+  const { partition, sort } = keysOf(table, search);
   /** @param {string} name */
   const hint = (name) => ({ S: 'String', N: 'Number' })[keyType(table, name)] ?? 'Base64';
-  const isBetween = search.op === 'between';
-  return div(
-    'row fill',
-    textField(`Partition key ${partition}`, bind('pk'), {
+  /** @param {'pk' | 'sk'} key @param {number} position @returns {import('../ui/hooks.js').Binding} */
+  const bindKey = (key, position) => ({
+    value: search[key][position] ?? '',
+    set(value) {
+      const length = Math.max(search[key].length, position + 1);
+      const values = Array.from({ length }, (_, i) => search[key][i] ?? '');
+      set({ ...search, [key]: values.with(position, value) });
+    },
+  });
+  const given = givenValues(search.sk, sort.length).length;
+  const partitionFields = partition.map((name, i) =>
+    textField(`Partition key ${name}`, bindKey('pk', i), {
       required: true,
-      placeholder: hint(partition),
+      placeholder: hint(name),
     }),
-    sort && [
-      selectField('Condition', bind('op'), KEY_OPERATORS),
-      textField(`Sort key ${sort}`, bind('sk'), { placeholder: `${hint(sort)}, optional` }),
-      isBetween && textField('And', bind('sk2'), { required: search.sk !== '' }),
-      selectField('Order', bind('order'), [
-        ['ascending', 'Ascending'],
-        ['descending', 'Descending'],
-      ]),
-    ],
   );
+  const sortFields = sort.map((name, i) =>
+    textField(`Sort key ${name}`, bindKey('sk', i), { placeholder: `${hint(name)}, optional` }),
+  );
+  const upperBound =
+    search.op === 'between' && textField('And', bind('sk2'), { required: given > 0 });
+  const order = selectField('Order', bind('order'), [
+    ['ascending', 'Ascending'],
+    ['descending', 'Descending'],
+  ]);
+  /** @param {string} name */
+  const condition = (name) => selectField(name, bind('op'), KEY_OPERATORS);
+  if (sort.length <= 1) {
+    const range = sort.length === 1 && [condition('Condition'), sortFields, upperBound, order];
+    return div('row fill', partitionFields, range);
+  }
+  const last = sort[Math.max(given, 1) - 1];
+  return [
+    div('row fill', partitionFields),
+    div('row fill', sortFields, condition(`Condition on ${last}`), upperBound, order),
+    note(
+      'Fill in the sort key from the left. The condition applies to the last value; those before it must match exactly.',
+    ),
+  ];
 }
 
 /** @param {Filter} filter @param {(filter: Filter) => void} change @param {() => void} remove */
@@ -82,7 +120,7 @@ export function SearchForm({ table, initial, run }) {
   /** @param {Filter[]} changed */
   const setFilters = (changed) => set({ ...values, filters: changed });
   return form(
-    { class: 'card', onSubmit: submitting(() => run(values)) },
+    { class: 'card', onSubmit: submitting(() => run(shownSearch(table, values))) },
     div(
       'row',
       segments('Operation', bind('mode'), [
@@ -101,7 +139,7 @@ export function SearchForm({ table, initial, run }) {
           ['any', 'Any filter'],
         ]),
     ),
-    values.mode === 'query' && keyRow(table, values, bind),
+    values.mode === 'query' && keyRows(table, values, set),
     filters.map((filter, i) =>
       filterRow(
         filter,

@@ -1,5 +1,6 @@
 // Asks for an access key when the server requires signatures.
 
+import { isError } from '../api/client.js';
 import { DEFAULT_REGION, signIn } from '../api/session.js';
 import { canSign, credentialsOf } from '../api/signature.js';
 import { submitting, textField } from '../ui/controls.js';
@@ -12,6 +13,14 @@ const INSECURE =
   'Browsers can sign requests only over HTTPS or on localhost. Enable TLS on the server, or ' +
   'open the console through an SSH tunnel to localhost.';
 
+/** The server's message lists the canonical request. A wrong clock has the same error type. @param {Error} error @returns {never} */
+function explain(error) {
+  if (isError(error, 'InvalidSignatureException') && error.message.includes('does not match')) {
+    throw new Error('The secret does not match this key.');
+  }
+  throw error;
+}
+
 /** @param {{done: (session: import('../api/session.js').Session) => void}} properties */
 export function SignIn({ done }) {
   const region = useRoute().parameters.get('region') ?? DEFAULT_REGION;
@@ -19,7 +28,7 @@ export function SignIn({ done }) {
   const { busy, error, run } = useAction();
   async function submit() {
     const [id, secret, token] = [values.id, values.secret, values.token].map((text) => text.trim());
-    done(await signIn(await credentialsOf(id, secret, token), values.region));
+    done(await signIn(await credentialsOf(id, secret, token), values.region).catch(explain));
   }
   const fields = [
     textField('Access key ID', bind('id'), {

@@ -6,17 +6,57 @@ import { action, submitting, textField } from './controls.js';
 import { button, dialog, div, form, h2, p } from './dom.js';
 import { useAction } from './hooks.js';
 import { errorBox } from './layout.js';
+import { discardUnsaved } from './unsaved.js';
 
-/** @param {{title: string, close: () => void, wide?: boolean, children?: Children}} properties */
-export function Dialog({ title, close, wide, children }) {
+/** The viewport's margin around a dialog that covers an element, in pixels. */
+const MARGIN = 8;
+
+/** Moves a dialog over an element, as far as it fits the window. @param {HTMLElement} element @param {Element} anchor */
+function place(element, anchor) {
+  const { left, top } = anchor.getBoundingClientRect();
+  /** @param {number} wanted @param {number} room */
+  const pixels = (wanted, room) => `${Math.max(MARGIN, Math.min(wanted, room - MARGIN))}px`;
+  element.style.left = pixels(left, document.documentElement.clientWidth - element.offsetWidth);
+  element.style.top = pixels(top, innerHeight - element.offsetHeight);
+}
+
+/**
+ * @param {object} properties
+ * @param {string} properties.title
+ * @param {() => void} properties.close
+ * @param {boolean} [properties.wide]
+ * @param {Element} [properties.anchor] the dialog covers this element, and a click beside it closes it
+ * @param {Children} [properties.children]
+ */
+export function Dialog({ title, close, wide, anchor, children }) {
   const ref = useRef(/** @type {HTMLDialogElement | null} */ (null));
   useLayoutEffect(() => {
     const element = ref.current;
     element?.showModal();
     return () => element?.close(); // Returns the focus to where it was.
   }, []);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (!element || !anchor) return undefined;
+    place(element, anchor);
+    const observer = new ResizeObserver(() => place(element, anchor));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [anchor]);
+  /** A click on the backdrop has the dialog as its target. @param {MouseEvent} event */
+  function onMouseDown({ target, clientX: x, clientY: y }) {
+    if (!anchor || !ref.current || target !== ref.current) return;
+    const { left, right, top, bottom } = ref.current.getBoundingClientRect();
+    if ((x < left || x > right || y < top || y > bottom) && discardUnsaved()) close();
+  }
+  /** @param {Event} event */
+  function onCancel(event) {
+    if (!event.cancelable || discardUnsaved()) close();
+    else event.preventDefault();
+  }
+  const style = anchor ? 'anchored' : wide ? 'wide' : undefined;
   return dialog(
-    { ref, class: wide ? 'wide' : undefined, 'aria-label': title, onCancel: close },
+    { ref, class: style, 'aria-label': title, onCancel, onMouseDown },
     h2('', title),
     children,
   );

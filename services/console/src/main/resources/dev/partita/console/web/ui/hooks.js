@@ -12,7 +12,7 @@ export const ApiContext = createContext(new Api('', null));
 export const useApi = () => useContext(ApiContext);
 
 /** @param {unknown} thrown */
-const asError = (thrown) => (thrown instanceof Error ? thrown : new Error(String(thrown)));
+export const asError = (thrown) => (thrown instanceof Error ? thrown : new Error(String(thrown)));
 
 /**
  * @template T
@@ -26,7 +26,7 @@ const asError = (thrown) => (thrown instanceof Error ? thrown : new Error(String
  * Loads when `inputs` change, and ignores results for earlier inputs.
  *
  * @template T
- * @param {() => Promise<T>} load
+ * @param {(signal: AbortSignal) => Promise<T>} load the signal aborts when the result is not needed
  * @param {unknown[]} inputs
  * @param {(data: T) => number} [refreshMillis] the pause before loading again; a permanent error stops it
  * @returns {Loading<T>}
@@ -36,16 +36,16 @@ export function useLoad(load, inputs, refreshMillis) {
   const [attempt, setAttempt] = useState(0);
   const [state, setState] = useState(/** @type {{key?: object, data?: T, error?: Error}} */ ({}));
   useEffect(() => {
-    let isCurrent = true;
+    const current = new AbortController();
     let timer = 0;
     async function run() {
       try {
-        const data = await load();
-        if (!isCurrent) return;
+        const data = await load(current.signal);
+        if (current.signal.aborted) return;
         setState({ key, data });
         if (refreshMillis) timer = setTimeout(run, refreshMillis(data));
       } catch (thrown) {
-        if (!isCurrent) return;
+        if (current.signal.aborted) return;
         setState((old) => ({
           key,
           data: old.key === key ? old.data : undefined,
@@ -56,7 +56,7 @@ export function useLoad(load, inputs, refreshMillis) {
     }
     void run();
     return () => {
-      isCurrent = false;
+      current.abort();
       clearTimeout(timer);
     };
   }, [key, attempt]);

@@ -1,13 +1,19 @@
 // Items as a table with a column for each attribute.
 
+import { h } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
 import { columnsOf } from '../data/export.js';
+import { sortedItems } from '../data/order.js';
 import { attribute, typeOf, valueText } from '../data/values.js';
+import { ColumnDialog, useColumns } from './columns.js';
 import { action } from './controls.js';
 import { div, input, span, tableElement, tbody, td, th, thead, tr } from './dom.js';
 import { counted, shortened } from './format.js';
+import { useDialog } from './hooks.js';
 import { note } from './layout.js';
+import { expiryView } from './time-to-live.js';
 
-const COLUMNS_MAX = 40;
+/** @typedef {import('../data/order.js').Sort} Sort */
 
 /** Strings that a browser would show like another string, or that look quoted already. */
 const AMBIGUOUS = /^[ "]| $| {2}|[^\S ]/;
@@ -37,23 +43,95 @@ function checkbox(items, { selected, select }, name) {
   return input({ type: 'checkbox', 'aria-label': name, checked, onChange });
 }
 
+/** A click sorts ascending, then descending, then as read. @param {string} name @param {boolean} isKey @param {Sorting} sorting */
+function columnHeader(name, isKey, [sort, setSort]) {
+  const direction = sort?.name === name ? sort.direction : undefined;
+  const next = () =>
+    setSort(
+      direction === 'descending'
+        ? null
+        : { name, direction: direction ? 'descending' : 'ascending' },
+    );
+  return th(
+    { key: name, class: isKey ? 'key' : '', scope: 'col', 'aria-sort': direction },
+    action(shortened(name, 60), next, {
+      class: 'sort',
+      'aria-label': `Sort by ${shortened(name, 60)}`,
+    }),
+  );
+}
+
+/** @type {Record<string, [rows: number, columns: number] | undefined>} */
+const MOVES = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
+
 /**
- * @param {Item[]} items
- * @param {string[]} keys the first columns
- * @param {{verb: string, open: (item: Item) => void, selection?: Selection}} behavior
+ * Handlers of the table's body: arrows move between cells; Enter, F2 and a double click edit one.
+ *
+ * @param {(row: number, column: number, cell: HTMLElement) => void} edit
+ * @param {number} firstColumn the number of cells before the attributes
  */
-export function itemGrid(items, keys, { verb, open, selection }) {
-  const all = columnsOf(items, keys);
-  const columns = all.slice(0, COLUMNS_MAX);
+function cellEvents(edit, firstColumn) {
+  /** @param {HTMLTableCellElement} cell */
+  const rowOf = (cell) => /** @type {HTMLTableRowElement} */ (cell.parentElement).sectionRowIndex;
+  /** @param {Event} event @returns {HTMLTableCellElement | null} */
+  const cellOf = (event) => /** @type {Element} */ (event.target).closest('td[tabindex]');
+  /** @param {HTMLTableCellElement} cell */
+  const start = (cell) => edit(rowOf(cell), cell.cellIndex - firstColumn, cell);
+  return {
+    /** @param {MouseEvent} event */
+    onDblClick(event) {
+      const cell = cellOf(event);
+      if (cell) start(cell);
+    },
+    /** @param {KeyboardEvent} event */
+    onKeyDown(event) {
+      const cell = cellOf(event);
+      const move = MOVES[event.key];
+      if (!cell || event.altKey || event.metaKey) return;
+      if (move) {
+        const { rows } = /** @type {HTMLTableSectionElement} */ (event.currentTarget);
+        rows[rowOf(cell) + move[0]]?.cells[cell.cellIndex + move[1]]?.focus();
+      } else if (event.key === 'Enter' || event.key === 'F2') {
+        start(cell);
+      } else {
+        return;
+      }
+      event.preventDefault();
+    },
+  };
+}
+
+/** @typedef {[Sort | null, (sort: Sort | null) => void]} Sorting */
+
+/**
+ * @typedef {object} Behavior
+ * @property {string} verb
+ * @property {(item: Item) => void} open
+ * @property {Selection} [selection]
+ * @property {(item: Item, name: string, cell: HTMLElement) => void} [editCell]
+ * @property {Sorting} [sorting] for an order that outlasts the grid
+ * @property {string} [scope] the browser remembers the chosen columns under this name
+ * @property {string} [timeToLive] the attribute that is also shown as a date
+ */
+
+/** @param {Behavior & {items: Item[], keys: string[]}} properties */
+function ItemGrid({ items, keys, verb, open, selection, editCell, timeToLive, ...view }) {
+  const dialog = useDialog();
+  const ownSorting = useState(/** @type {Sort | null} */ (null));
+  const sorting = view.sorting ?? ownSorting;
+  const all = useMemo(() => columnsOf(items, keys), [items, JSON.stringify(keys)]);
+  const { columns, ...choice } = useColumns(all, keys, view.scope);
+  const sort = sorting[0] && columns.includes(sorting[0].name) ? sorting[0] : null;
+  const sorted = useMemo(() => (sort ? sortedItems(items, sort) : items), [items, sort]);
+  const chooseColumns = () =>
+    dialog.open(h(ColumnDialog, { all, keys, ...choice, close: dialog.close }));
   const head = tr(
     '',
     selection && th('narrow', checkbox(items, selection, 'Select all')),
-    th({ class: 'narrow', 'aria-label': 'Actions' }),
-    columns.map((name) =>
-      th({ class: keys.includes(name) ? 'key' : '', scope: 'col' }, shortened(name, 60)),
-    ),
+    th('narrow', action('Columns', chooseColumns, { class: 'link' })),
+    columns.map((name) => columnHeader(name, keys.includes(name), sorting)),
   );
-  const rows = items.map((item, row) =>
+  const rows = sorted.map((item, row) =>
     tr(
       selection?.selected.includes(item) ? 'selected' : '',
       selection && td('narrow', checkbox([item], selection, `Select row ${row + 1}`)),
@@ -61,13 +139,34 @@ export function itemGrid(items, keys, { verb, open, selection }) {
         'narrow',
         action(verb, () => open(item), { class: 'link' }),
       ),
-      columns.map((name) => td('', valueView(attribute(item, name)))),
+      columns.map((name, column) =>
+        td(
+          // Tab stops at the first cell only.
+          { tabIndex: editCell && (row + column === 0 ? 0 : -1) },
+          valueView(attribute(item, name)),
+          name === timeToLive && expiryView(attribute(item, name)),
+        ),
+      ),
     ),
   );
+  const events =
+    editCell &&
+    cellEvents(
+      (row, column, cell) => editCell(sorted[row], columns[column], cell),
+      selection ? 2 : 1,
+    );
   const hidden = all.length - columns.length;
+  const remarks = [
+    sort && `This page is sorted by ${shortened(sort.name, 60)}.`,
+    hidden > 0 && `${counted(hidden, 'more attribute')} not shown.`,
+    editCell && 'To edit a cell, double-click it or press Enter on it.',
+  ].filter(Boolean);
   return [
-    div('scroll', tableElement('items', thead('', head), tbody('', rows))),
-    hidden > 0 &&
-      note(`${counted(hidden, 'more attribute')} not shown. Open an item to see all of it.`),
+    div('scroll grid', tableElement('items', thead('', head), tbody(events ?? '', rows))),
+    remarks.length > 0 && note(remarks.join(' ')),
+    dialog.element,
   ];
 }
+
+/** @param {Item[]} items @param {string[]} keys the first columns @param {Behavior} behavior */
+export const itemGrid = (items, keys, behavior) => h(ItemGrid, { items, keys, ...behavior });

@@ -1,6 +1,7 @@
 // The address: #/tables/NAME/items?region=...&pk=...
 
 import { useEffect, useState } from 'preact/hooks';
+import { discardUnsaved } from './unsaved.js';
 
 /** @typedef {{path: string[], parameters: URLSearchParams}} Route */
 
@@ -12,6 +13,13 @@ function current() {
     parameters: new URLSearchParams(query.join('?')),
   };
 }
+
+// This listener precedes those of the screens, so they never see an address that was refused.
+addEventListener('hashchange', (event) => {
+  if (discardUnsaved()) return;
+  event.stopImmediatePropagation();
+  history.pushState(null, '', event.oldURL);
+});
 
 /** Renders again whenever the address changes. */
 export function useRoute() {
