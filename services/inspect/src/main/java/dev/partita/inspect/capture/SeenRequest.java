@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param body its beginning, if it has more bytes than {@link #BODY_BYTES_MAX}
  * @param source API, DAX or DAX cache
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 record SeenRequest(
     long wallMillis,
     Shape shape,
@@ -57,7 +56,7 @@ record SeenRequest(
     tree.put("ItemsReturned", itemsReturned);
     tree.put("ReadUnits", readHalves / 2.0);
     tree.put("WriteUnits", writeHalves / 2.0);
-    tree.put("Milliseconds", nanos / 1_000 / 1e3);
+    tree.put("Milliseconds", (double) Math.round(nanos / 1e3) / 1e3);
     if (error != null && message != null) {
       tree.put("Error", error);
       tree.put("Message", message);

@@ -160,9 +160,9 @@ class ConsoleTest {
     GridScreens grid = new GridScreens(open(), "Rare").withRows();
     grid.fillPages();
     grid.cancelSearch(count -> {
-      String control = "{'TableName':'Rare','Error':'throttle','Operation':'Scan','Count':%d}";
+      String control = "{'TableName':'Rare','Error':'throttle','Operation':'Scan','Count':" + count + "}";
       assertEquals(
-          200, client.postToAdmin("test-controls/fail", control.formatted(count)).status());
+          200, client.postToAdmin("test-controls/fail", control).status());
     });
   }
 
