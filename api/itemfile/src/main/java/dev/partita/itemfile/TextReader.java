@@ -39,7 +39,7 @@ public final class TextReader extends Reader {
   private boolean lineEndedWithReturn;
 
   /** Reads an uncompressed stream. */
-  TextReader(InputStream in, String name, @Nullable Charset encoding) {
+  public TextReader(InputStream in, String name, @Nullable Charset encoding) {
     this.in = in;
     this.name = name;
     this.encoding = encoding;

@@ -89,6 +89,7 @@ final class CsvItems {
         records.sink().note("skipped a repeated header in " + position.text());
         continue;
       }
+      records.sink().willParse(row.stream().mapToLong(String::length).sum());
       JsonTree item;
       try {
         item = item(row, position);

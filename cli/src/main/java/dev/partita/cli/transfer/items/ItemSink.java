@@ -4,6 +4,12 @@ import java.io.IOException;
 
 /** Receives the records of a file in order. An exception ends the reading. */
 public interface ItemSink {
+  /**
+   * Announces a record of this length before it is parsed. A sink with limited memory may throw an
+   * unchecked exception.
+   */
+  default void willParse(long chars) {}
+
   /** Receives an item in the API's JSON, as UTF-8. */
   void item(Position position, byte[] json) throws IOException;
 

@@ -194,6 +194,7 @@ final class JsonItems {
       records.sink().invalid(position, broken.getMessage() + skipBroken(start, inArray));
       return;
     }
+    records.sink().willParse(json.markedLength());
     JsonTree value;
     try {
       value = json.parseMarked();

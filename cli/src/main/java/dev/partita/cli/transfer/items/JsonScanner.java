@@ -132,6 +132,11 @@ final class JsonScanner {
     release();
   }
 
+  /** The number of characters between the mark and the current position. */
+  int markedLength() {
+    return position - marked;
+  }
+
   /** Parses the text between the mark and the current position. */
   JsonTree parseMarked() throws IOException {
     return parse(buffer, marked, position - marked);

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 final class IncludedFiles {
   private static final int FILES_MAX = 200;
 
-  private final Path template;
+  private final @Nullable Path template;
   private final @Nullable Charset encoding;
   private final Map<Path, JsonTree> contents = new HashMap<>();
 
-  IncludedFiles(Path template, @Nullable Charset encoding) {
+  /** Without a template on disk, no file is read. */
+  IncludedFiles(@Nullable Path template, @Nullable Charset encoding) {
     this.template = template;
     this.encoding = encoding;
   }
@@ -32,6 +33,9 @@ final class IncludedFiles {
    * @param name relative to the template, even if another file includes it
    */
   JsonTree read(String name) throws IOException {
+    if (template == null) {
+      throw new IOException("the template includes the file " + name + "; use partita import");
+    }
     Path file;
     try {
       file = template.toAbsolutePath().resolveSibling(name).normalize();
@@ -52,7 +56,7 @@ final class IncludedFiles {
       String text = TextReader.readAll(file, encoding, SchemaFile.CHARS_MAX);
       List<JsonTree> documents;
       try {
-        documents = text.isBlank() ? List.of() : SchemaFile.parse(text);
+        documents = text.isBlank() ? List.of() : SchemaFile.parse(text, _ -> {});
       } catch (IOException invalid) {
         throw new IOException(name + ": " + invalid.getMessage(), invalid);
       }

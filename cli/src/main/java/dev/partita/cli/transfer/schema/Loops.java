@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /** Expands {@code Fn::ForEach}, of the transform AWS::LanguageExtensions, in one template. */
 final class Loops {
@@ -17,9 +18,11 @@ final class Loops {
   private static final int TEXT_MAX = 1 << 16;
 
   private final References references;
+  private final LongConsumer reserve;
   private int nodes;
 
-  Loops(References references) {
+  Loops(References references, LongConsumer reserve) {
+    this.reserve = reserve;
     this.references = references;
   }
 
@@ -79,6 +82,7 @@ final class Loops {
     if (++nodes > NODES_MAX) {
       throw new IOException("the template's loops expand too much");
     }
+    reserve.accept(References.NODE_BYTES);
     if (node.value() instanceof String text) {
       return inSub ? new JsonTree(replace(text, identifier, value)) : node;
     }
@@ -107,7 +111,7 @@ final class Loops {
   }
 
   /** <code>&amp;{Name}</code> is the value without the characters that a logical id cannot have. */
-  private static String replace(String text, String identifier, String value) throws IOException {
+  private String replace(String text, String identifier, String value) throws IOException {
     String plain = "${" + identifier + "}";
     String stripped = "&{" + identifier + "}";
     if (!text.contains(plain) && !text.contains(stripped)) {
@@ -116,6 +120,9 @@ final class Loops {
     if ((long) text.length() * value.length() > 16L * TEXT_MAX) {
       throw new IOException("the template's loops expand too much");
     }
-    return text.replace(plain, value).replace(stripped, value.replaceAll("[^A-Za-z0-9]", ""));
+    String replaced =
+        text.replace(plain, value).replace(stripped, value.replaceAll("[^A-Za-z0-9]", ""));
+    reserve.accept(2L * replaced.length());
+    return replaced;
   }
 }

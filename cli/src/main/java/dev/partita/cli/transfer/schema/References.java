@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +26,9 @@ final class References {
   private static final int DEPTH_MAX = 200;
   private static final int TEXT_MAX = 1 << 16;
 
+  /** About the heap for one element or member of a tree. */
+  static final int NODE_BYTES = 128;
+
   /** Matches the innermost variable first. */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^${}!][^${}]*+)}");
 
@@ -36,7 +40,8 @@ final class References {
   private final JsonTree template;
   private final @Nullable Deployment deployment;
   private final IncludedFiles files;
-  private final Loops loops = new Loops(this);
+  private final LongConsumer reserve;
+  private final Loops loops;
   private final Map<String, Map<String, JsonTree>> sections = new HashMap<>();
   private final Map<String, Map<String, JsonTree>> expandedSections = new HashMap<>();
   private final Map<String, String> parameters;
@@ -45,13 +50,20 @@ final class References {
   private int steps;
   private int depth;
 
-  /** Adds the names of the parameters that it looks up to {@code used}. */
+  /**
+   * Adds the names of the parameters that it looks up to {@code used}.
+   *
+   * @param reserve receives the bytes by which the template grows
+   */
   References(
       JsonTree template,
       Map<String, String> parameters,
       Set<String> used,
       @Nullable Deployment deployment,
-      IncludedFiles files) {
+      IncludedFiles files,
+      LongConsumer reserve) {
+    this.reserve = reserve;
+    this.loops = new Loops(this, reserve);
     this.template = template;
     this.deployment = deployment;
     this.files = files;
@@ -72,7 +84,18 @@ final class References {
           case null, default -> opened.value();
         };
     depth--;
+    reserve.accept(bytes(resolved));
     return new JsonTree(resolved);
+  }
+
+  /** Includes the elements, because a function that splits a text does not resolve them. */
+  private static long bytes(@Nullable Object value) {
+    return switch (value) {
+      case String text -> NODE_BYTES + 4L * text.length();
+      case Unresolved open -> bytes(open.reference());
+      case List<?> list -> NODE_BYTES * (1L + list.size());
+      case null, default -> NODE_BYTES;
+    };
   }
 
   /**
@@ -125,6 +148,7 @@ final class References {
       if (members.size() == 1 && name.matches("Ref|Condition|Fn::.*")) {
         return function(name, member.getValue());
       }
+      reserve.accept(4L * name.length());
       Object value = resolve(member.getValue()).value();
       if (value != null) {
         resolved.put(name, value);
@@ -247,7 +271,11 @@ final class References {
     String first = at(arguments, 0).text();
     JsonTree second = at(arguments, 1);
     return switch (function) {
-      case "Fn::Join" -> String.join(first, texts(second));
+      case "Fn::Join" -> {
+        List<String> parts = texts(second);
+        reserve.accept(2L * first.length() * parts.size());
+        yield String.join(first, parts);
+      }
       case "Fn::Equals" -> second.is(first);
       case "Fn::Not" -> !first.equals("true");
       case "Fn::And" -> arguments.stream().allMatch(argument -> argument.is("true"));
@@ -319,6 +347,7 @@ final class References {
           result.substring(0, variable.start())
               + (isSub ? inserted.replace("${", "${!") : inserted)
               + result.substring(variable.end());
+      reserve.accept(result.length());
       if (result.length() > TEXT_MAX || ++steps > STEPS_MAX) {
         throw new IOException("the template's references are circular or expand too much");
       }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class SchemaFile {
   private final @Nullable Deployment deployment;
   private final IncludedFiles included;
   private final Consumer<String> notes;
+  private final LongConsumer reserve;
   private final Set<String> usedParameters = new HashSet<>();
   private final List<TableSchema> tables = new ArrayList<>();
 
@@ -52,7 +54,9 @@ public final class SchemaFile {
       Map<String, String> parameters,
       @Nullable Deployment deployment,
       IncludedFiles included,
-      Consumer<String> notes) {
+      Consumer<String> notes,
+      LongConsumer reserve) {
+    this.reserve = reserve;
     this.parameters = parameters;
     this.deployment = deployment;
     this.included = included;
@@ -126,34 +130,61 @@ public final class SchemaFile {
     String text = TextReader.readAll(file, encoding, CHARS_MAX);
     IncludedFiles included = new IncludedFiles(file, encoding);
     SchemaFile schema =
-        new SchemaFile(parameters, deployment, included, note -> notes.accept(file + ": " + note));
+        new SchemaFile(
+            parameters, deployment, included, note -> notes.accept(file + ": " + note), _ -> {});
     try {
-      for (JsonTree value : parse(text)) {
+      return new Content(schema.tablesOf(text), included.paths());
+    } catch (IOException invalid) {
+      throw new IOException(file + ": " + invalid.getMessage(), invalid);
+    }
+  }
+
+  /**
+   * Reads the tables of a text that is not on disk, and therefore cannot include files.
+   *
+   * @param reserve receives estimates of the additional heap that reading needs, in bytes; may
+   *     throw an unchecked exception
+   */
+  public static List<TableSchema> readText(
+      String text,
+      Map<String, String> parameters,
+      Deployment deployment,
+      Consumer<String> notes,
+      LongConsumer reserve)
+      throws IOException {
+    return new SchemaFile(parameters, deployment, new IncludedFiles(null, null), notes, reserve)
+        .tablesOf(text);
+  }
+
+  private List<TableSchema> tablesOf(String text) throws IOException {
+    try {
+      for (JsonTree value : parse(text, reserve)) {
         for (JsonTree document : value.elements().isEmpty() ? List.of(value) : value.elements()) {
-          schema.add(document);
+          add(document);
         }
       }
     } catch (IOException invalid) {
-      boolean isTerraform = TERRAFORM.matcher(text).find();
-      throw new IOException(
-          file + ": " + (isTerraform ? TERRAFORM_ADVICE : invalid.getMessage()), invalid);
+      throw TERRAFORM.matcher(text).find() ? new IOException(TERRAFORM_ADVICE, invalid) : invalid;
     }
-    if (schema.tables.isEmpty() && TERRAFORM.matcher(text).find()) {
-      throw new IOException(file + ": " + TERRAFORM_ADVICE);
+    if (tables.isEmpty() && TERRAFORM.matcher(text).find()) {
+      throw new IOException(TERRAFORM_ADVICE);
     }
     Set<String> unused = new TreeSet<>(parameters.keySet());
-    unused.removeAll(schema.usedParameters);
-    unused.forEach(name -> schema.notes.accept("no table uses the parameter " + name));
-    return new Content(schema.tables, included.paths());
+    unused.removeAll(usedParameters);
+    unused.forEach(name -> notes.accept("no table uses the parameter " + name));
+    return tables;
   }
 
-  static List<JsonTree> parse(String text) throws IOException {
+  static List<JsonTree> parse(String text, LongConsumer reserve) throws IOException {
     String start = text.stripLeading();
     if (start.isEmpty()) {
       throw new IOException("the file is empty");
     }
+    // Each value follows one of these characters. YAML's nodes also keep their positions.
+    long separators = text.chars().filter(c -> ",:-?[{\n".indexOf(c) >= 0).count();
+    reserve.accept(8L * text.length() + 3L * References.NODE_BYTES * separators);
     if (!start.startsWith("{") && !start.startsWith("[")) {
-      return YamlDocuments.parse(text).stream().filter(JsonTree::isThere).toList();
+      return YamlDocuments.parse(text, reserve).stream().filter(JsonTree::isThere).toList();
     }
     try {
       List<JsonTree> values = JsonTree.parseAll(text.getBytes(StandardCharsets.UTF_8));
@@ -178,7 +209,7 @@ public final class SchemaFile {
       table = document.get(wrapper).isThere() ? document.get(wrapper) : table;
     }
     References references =
-        new References(document, parameters, usedParameters, deployment, included);
+        new References(document, parameters, usedParameters, deployment, included, reserve);
     if (table.get("KeySchema").isThere()) {
       described = references.resolve(table);
       tables.add(settings(described, document));

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -31,15 +32,18 @@ final class YamlDocuments {
 
   private static final int DEPTH_MAX = 100;
 
+  private final LongConsumer reserve;
   private int nodes;
 
-  private YamlDocuments() {}
+  private YamlDocuments(LongConsumer reserve) {
+    this.reserve = reserve;
+  }
 
-  static List<JsonTree> parse(String text) throws IOException {
+  static List<JsonTree> parse(String text, LongConsumer reserve) throws IOException {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(NODES_MAX);
     options.setNestingDepthLimit(DEPTH_MAX);
-    YamlDocuments converter = new YamlDocuments();
+    YamlDocuments converter = new YamlDocuments(reserve);
     List<JsonTree> documents = new ArrayList<>();
     try {
       for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
@@ -60,6 +64,8 @@ final class YamlDocuments {
     if (++nodes > NODES_MAX || depth > DEPTH_MAX) {
       throw new IOException("the YAML is too large or too deep once its aliases are expanded");
     }
+    int chars = node instanceof ScalarNode text ? text.getValue().length() : 0;
+    reserve.accept(References.NODE_BYTES + 4L * chars);
     Object value =
         switch (node) {
           case ScalarNode scalar -> Tag.NULL.equals(node.getTag()) ? null : scalar.getValue();
