@@ -60,8 +60,7 @@ final class ShopTable {
     ApiAnswer described = client.send("DescribeTable", named);
     boolean creates = described.errorType().equals("ResourceNotFoundException");
     if (creates) {
-      String members = named.substring(0, named.length() - 1);
-      client.call("CreateTable", members + "," + KEYS_AND_INDEXES + "}");
+      client.call("CreateTable", creation(name));
       described = client.send("DescribeTable", named);
     }
     JsonTree table = described.orThrow().get("Table");
@@ -75,12 +74,24 @@ final class ShopTable {
     }
     JsonTree expiry = client.call("DescribeTimeToLive", named).get("TimeToLiveDescription");
     if (expiry.get("TimeToLiveStatus").is("DISABLED")) {
-      client.call(
-          "UpdateTimeToLive",
-          named.substring(0, named.length() - 1)
-              + ",\"TimeToLiveSpecification\":{\"AttributeName\":\"expires\",\"Enabled\":true}}");
+      client.call("UpdateTimeToLive", expiry(name));
     }
     return creates;
+  }
+
+  /** The request for CreateTable. */
+  static String creation(String name) {
+    return request(name, KEYS_AND_INDEXES);
+  }
+
+  /** The request for UpdateTimeToLive. */
+  static String expiry(String name) {
+    return request(
+        name, "\"TimeToLiveSpecification\":{\"AttributeName\":\"expires\",\"Enabled\":true}");
+  }
+
+  private static String request(String name, String members) {
+    return "{\"TableName\":" + new JsonTree(name).json() + "," + members + "}";
   }
 
   private static List<String> indexes(JsonTree table) {

@@ -1,0 +1,116 @@
+package dev.partita.cli.upload;
+
+import dev.partita.base.Clock;
+import dev.partita.cli.demo.DemoData;
+import dev.partita.cli.transfer.items.ItemFile;
+import dev.partita.cli.transfer.items.Position;
+import dev.partita.cli.transfer.items.TargetTable;
+import dev.partita.cli.transfer.schema.Deployment;
+import dev.partita.cli.transfer.schema.SchemaFile;
+import dev.partita.cli.transfer.schema.TableSchema;
+import dev.partita.client.JsonTree;
+import dev.partita.itemfile.TextReader;
+import dev.partita.server.conversion.Conversion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Converts an {@link UploadRequest}. The response for the kind {@code items} is that of {@link
+ * ConvertedItems}. For {@code schema} and {@code demo} it has {@code Notes} and {@code Tables},
+ * each with its {@code Schema} and, if the source has any, its {@code Items}.
+ */
+public final class Uploads {
+  private static final int TABLES_MAX = 100;
+
+  private final Conversion conversion;
+  private final UploadRequest request;
+  private final UploadedFile file;
+
+  private Uploads(Conversion conversion) throws IOException {
+    this.conversion = conversion;
+    this.request = UploadRequest.parse(conversion.request());
+    this.file = new UploadedFile(conversion, request);
+  }
+
+  /** Writes the response; throws if the request or its file is invalid. */
+  public static void convert(Conversion conversion) throws IOException {
+    Uploads uploads = new Uploads(conversion);
+    switch (uploads.request.text("Kind")) {
+      case "items" -> uploads.items(uploads.request.target(), uploads.request.options());
+      case "schema" -> uploads.schema();
+      case "demo" -> uploads.demo();
+      default -> throw new IOException("Kind must be items, schema or demo");
+    }
+  }
+
+  private void items(TargetTable target, ItemFile.Options options) throws IOException {
+    ConvertedItems items = new ConvertedItems(conversion);
+    try (TextReader text = file.open()) {
+      ItemFile.read(text, target, options, items);
+    } catch (IOException unreadable) {
+      items.finishEarly(unreadable);
+      return;
+    }
+    items.finish();
+  }
+
+  private void schema() throws IOException {
+    Notes notes = new Notes();
+    String text = file.readSchema();
+    Optional<String> account = Optional.of(request.text("Account")).filter(id -> !id.isEmpty());
+    List<TableSchema> tables =
+        SchemaFile.readText(
+            text,
+            request.pairs("Parameters"),
+            new Deployment(request.text("Region"), () -> account),
+            notes::add,
+            conversion::reserve);
+    if (tables.isEmpty()) {
+      throw new IOException(("the file defines no table; " + notes).replaceFirst("; $", ""));
+    }
+    if (tables.size() > TABLES_MAX) {
+      throw conversion.tooLarge("the file defines more than " + TABLES_MAX + " tables");
+    }
+    Set<String> withItems = Set.of();
+    if (text.stripLeading().startsWith("{")) {
+      try (TextReader model = file.open()) {
+        withItems = ItemFile.namedTables(model);
+      }
+    }
+    conversion.write("{\"Notes\":" + notes.json() + ",\"Tables\":[");
+    String separator = "";
+    for (TableSchema table : tables) {
+      conversion.write(separator + "{\"Schema\":" + json(table));
+      if (withItems.contains(table.name())) {
+        conversion.write(",\"Items\":");
+        items(UploadRequest.target(table.request()), ItemFile.Options.DETECT);
+      }
+      conversion.write("}");
+      separator = ",";
+    }
+    conversion.write("]}");
+  }
+
+  private void demo() throws IOException {
+    TableSchema table = DemoData.schema(request.text("TableName"));
+    conversion.write("{\"Notes\":[],\"Tables\":[{\"Schema\":" + json(table) + ",\"Items\":");
+    ConvertedItems items = new ConvertedItems(conversion);
+    long record = 0;
+    for (JsonTree item : DemoData.items(Clock.SYSTEM.wallMillis() / 1000)) {
+      items.item(new Position(++record, 0, false), item.json().getBytes(StandardCharsets.UTF_8));
+    }
+    items.finish();
+    conversion.write("}]}");
+  }
+
+  private static String json(TableSchema table) {
+    return new JsonTree(
+            Map.of(
+                "Request", table.request(), "Updates", table.updates(), "Skipped", table.skipped()))
+        .json();
+  }
+}

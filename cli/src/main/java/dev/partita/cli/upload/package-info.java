@@ -1,0 +1,13 @@
+/**
+ * Gives the console the readers of {@code partita import} and the data of {@code partita demo}. The
+ * node that {@code partita start} runs calls {@link dev.partita.cli.upload.Uploads}.
+ *
+ * <p>Invariants: nothing is stored, and no file of the server is read; memory that depends on the
+ * upload is reserved before it is used.
+ */
+@Internal
+@NullMarked
+package dev.partita.cli.upload;
+
+import dev.partita.base.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+package dev.partita.server.conversion;
+
+import java.io.IOException;
+
+/** Reads an uploaded file. */
+@FunctionalInterface
+public interface Converter {
+  /** For a node that is not started by the program. */
+  Converter NONE =
+      _ -> {
+        throw new IOException("this server was started without the readers of files");
+      };
+
+  /**
+   * Writes the response, as JSON. May block.
+   *
+   * @throws IOException if the request or its file is invalid; the message is for the user
+   */
+  void convert(Conversion conversion) throws IOException;
+}
