@@ -1,6 +1,8 @@
 package dev.partita.cli;
 
 import dev.partita.access.identity.AuthMode;
+import dev.partita.base.Clock;
+import dev.partita.cli.upload.Uploads;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.server.Node;
@@ -13,9 +15,12 @@ import org.jspecify.annotations.Nullable;
 /** The real server. */
 record RunningServer(Node node) implements NodeStarter.RunningNode {
 
-  /** Starts real nodes. */
+  /** Starts real nodes. A method reference would load the readers of uploads at the start. */
   static final NodeStarter STARTER =
-      (configuration, isInitialized) -> new RunningServer(Node.start(configuration, isInitialized));
+      (configuration, isInitialized) ->
+          new RunningServer(
+              Node.start(
+                  configuration, isInitialized, Clock.SYSTEM, upload -> Uploads.convert(upload)));
 
   @Override
   public InetSocketAddress address() {

@@ -21,6 +21,8 @@ import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.clock.ClockWatch;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.IdentityFiles;
+import dev.partita.server.conversion.ConversionEndpoint;
+import dev.partita.server.conversion.Converter;
 import dev.partita.server.dax.DaxNode;
 import dev.partita.server.migration.Format1Migration;
 import dev.partita.server.region.NodeLinks;
@@ -53,6 +55,7 @@ public final class Node implements AutoCloseable {
   private final NodeConfiguration configuration;
   private final BooleanSupplier isInitialized;
   private final ConfirmedClock clock;
+  private final RequestHandler conversions;
   private final RandomSource random = RandomSource.SYSTEM;
 
   /** The home region first. Complete before the HTTP server starts. */
@@ -68,10 +71,15 @@ public final class Node implements AutoCloseable {
   /** The number of tables, and of their items. */
   public record Contents(int tables, long items) {}
 
-  private Node(NodeConfiguration configuration, BooleanSupplier isInitialized, Clock clock) {
+  private Node(
+      NodeConfiguration configuration,
+      BooleanSupplier isInitialized,
+      Clock clock,
+      Converter converter) {
     this.configuration = configuration;
     this.isInitialized = isInitialized;
     this.clock = NodeBasics.confirming(configuration, clock);
+    this.conversions = new ConversionEndpoint(converter, clock);
   }
 
   private void run() throws IOException, InterruptedException, MetadataUnavailableException {
@@ -124,6 +132,7 @@ public final class Node implements AutoCloseable {
         this::address,
         () -> refusedRequests.getAsLong(),
         new Health(readiness(home, gatekeeper)),
+        conversions,
         isInitialized,
         links,
         gatekeeper,
@@ -303,10 +312,20 @@ public final class Node implements AutoCloseable {
   public static Node start(
       NodeConfiguration configuration, BooleanSupplier isInitialized, Clock clock)
       throws IOException {
+    return start(configuration, isInitialized, clock, Converter.NONE);
+  }
+
+  /** As above, with the readers of the files that are uploaded in the console. */
+  public static Node start(
+      NodeConfiguration configuration,
+      BooleanSupplier isInitialized,
+      Clock clock,
+      Converter converter)
+      throws IOException {
     if (!configuration.errors().isEmpty()) {
       throw new IllegalArgumentException(String.join("\n", configuration.errors()));
     }
-    Node node = new Node(configuration, isInitialized, clock);
+    Node node = new Node(configuration, isInitialized, clock, converter);
     try {
       node.run();
       return node;

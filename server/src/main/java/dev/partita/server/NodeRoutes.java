@@ -8,6 +8,7 @@ import dev.partita.http.Responder;
 import dev.partita.http.Route;
 import dev.partita.http.RouteTable;
 import dev.partita.server.admin.AdminEndpoint;
+import dev.partita.server.conversion.ConversionEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,12 +31,14 @@ final class NodeRoutes {
       RequestHandler api,
       RequestHandler health,
       BooleanSupplier isInitialized,
+      RequestHandler conversions,
       RequestHandler admin,
       RequestHandler pages,
       List<Route> services) {
     List<Route> routes = new ArrayList<>();
     routes.add(new Route(NodeRoutes::isForDynamoDb, api));
     routes.add(Route.path(Health.PATH, health));
+    routes.add(new Route(request -> request.path().equals(ConversionEndpoint.PATH), conversions));
     routes.add(Route.path(AdminEndpoint.PATH, admin));
     // A method reference would load the console's classes at the start.
     routes.add(

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param home the directory of the home region, which holds the default object store
  * @param address where the node listens, once it does
  * @param refusedRequests how many requests the HTTP server has refused for overload
+ * @param conversions reads the files that are uploaded in the console
  * @param isInitialized whether the initial data is loaded
  * @param links null if there are no other regions
  * @param access holds the identities of all regions, in the home region
@@ -35,6 +36,7 @@ record NodeShared(
     Supplier<InetSocketAddress> address,
     LongSupplier refusedRequests,
     RequestHandler health,
+    RequestHandler conversions,
     BooleanSupplier isInitialized,
     @Nullable NodeLinks links,
     AccessControl access,

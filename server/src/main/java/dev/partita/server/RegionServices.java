@@ -106,6 +106,7 @@ final class RegionServices {
             new ApiHandler(clients),
             shared.health(),
             shared.isInitialized(),
+            shared.conversions(),
             admin,
             pages(region),
             otherServices(monitoring, access, points, dax));
