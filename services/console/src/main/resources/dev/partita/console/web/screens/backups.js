@@ -153,7 +153,9 @@ function RestoreToTime({ SourceTableName, earliest, latest, close }) {
         step: 0.001,
         required: true,
       }),
-    note(`Restorable from ${time(earliest)} to ${time(latest)}, local time.`),
+    note(
+      `Restorable from ${time(earliest)} to ${time(latest)}, local time (${Intl.DateTimeFormat().resolvedOptions().timeZone}).`,
+    ),
   );
 }
 
