@@ -1,4 +1,4 @@
-// The client of DynamoDB, Streams, CloudWatch and the admin API.
+// The client of DynamoDB, Streams, CloudWatch, Application Auto Scaling and the admin API.
 
 import { SignInExpired, canonicalQuery, signedHeaders } from './signature.js';
 
@@ -48,7 +48,7 @@ function errorOf(response, text) {
 }
 
 /** Ends early if `signal` is aborted. @param {number} millis @param {AbortSignal} signal */
-async function pause(millis, signal) {
+export async function pause(millis, signal) {
   const { promise, resolve } = Promise.withResolvers();
   const timer = setTimeout(resolve, signal.aborted ? 0 : millis);
   signal.addEventListener('abort', resolve);
@@ -114,21 +114,45 @@ export class Api {
    * @param {object} request
    * @returns {Promise<Responses[Operation]>}
    */
-  async call(operation, request) {
-    const isCloudWatch = CLOUDWATCH.includes(operation);
-    const dynamoDb = STREAMS.includes(operation) ? 'DynamoDBStreams_20120810' : 'DynamoDB_20120810';
-    const headers = {
-      'content-type': 'application/x-amz-json-1.0',
-      'x-amz-target': `${isCloudWatch ? 'GraniteServiceVersion20100801' : dynamoDb}.${operation}`,
-    };
-    const unsigned = {
-      method: 'POST',
-      path: '/',
-      query: this.#query({}),
-      headers,
-      body: JSON.stringify(request),
-    };
-    return JSON.parse(await this.#send(unsigned, isCloudWatch ? 'monitoring' : 'dynamodb'));
+  call(operation, request) {
+    return this.request(operation, request);
+  }
+
+  /**
+   * Like `call`, for an operation whose response the caller declares.
+   *
+   * @param {string} operation
+   * @param {object} request
+   */
+  request(operation, request) {
+    if (CLOUDWATCH.includes(operation)) {
+      return this.#json(`GraniteServiceVersion20100801.${operation}`, '1.0', 'monitoring', request);
+    }
+    const prefix = STREAMS.includes(operation) ? 'DynamoDBStreams_20120810' : 'DynamoDB_20120810';
+    return this.#json(`${prefix}.${operation}`, '1.0', 'dynamodb', request);
+  }
+
+  /** Calls Application Auto Scaling. @param {string} operation @param {object} request */
+  scaling(operation, request) {
+    const target = `AnyScaleFrontendService.${operation}`;
+    return this.#json(target, '1.1', 'application-autoscaling', request);
+  }
+
+  /** @param {string} target @param {string} version @param {string} service @param {object} request */
+  async #json(target, version, service, request) {
+    const headers = { 'content-type': `application/x-amz-json-${version}`, 'x-amz-target': target };
+    const body = JSON.stringify(request);
+    const unsigned = { method: 'POST', path: '/', query: this.#query({}), headers, body };
+    // The response to TagResource, for example, is empty.
+    return JSON.parse((await this.#send(unsigned, service)) || '{}');
+  }
+
+  /** Posts to a path of the admin API. @param {string} command @param {string} type @param {string} body */
+  async post(command, type, body) {
+    const path = `/_partita/${command}`;
+    const headers = { 'content-type': type };
+    const request = { method: 'POST', path, query: this.#query({}), headers, body };
+    return JSON.parse(await this.#send(request, 'partita'));
   }
 
   /**

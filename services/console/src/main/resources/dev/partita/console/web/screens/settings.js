@@ -1,4 +1,4 @@
-// A table's capacity, stream, time to live and deletion.
+// The settings of a table, and its deletion.
 
 import { h } from 'preact';
 import { isOnDemand, keySchemaText } from '../data/schema.js';
@@ -10,7 +10,11 @@ import { useAction, useApi, useDialog, useForm, useLoad } from '../ui/hooks.js';
 import { badge, card, errorBox, facts, loaded, note } from '../ui/layout.js';
 import { goAfter } from '../ui/route.js';
 import { CapacityDialog } from './capacity-dialog.js';
+import { EmptyTable } from './empty-table.js';
+import { AutoScaling } from './scaling.js';
+import { Schema } from './schema.js';
 import { STREAM_VIEWS } from './table-fields.js';
+import { Tags } from './tags.js';
 
 /** @typedef {{table: Table, update: (members: object) => Promise<void>}} Section */
 
@@ -140,8 +144,8 @@ function TimeToLive({ table: { TableName } }) {
   );
 }
 
-/** @param {Section} properties */
-function Deletion({ table, update }) {
+/** @param {Section & {changed: () => void}} properties */
+function Deletion({ table, update, changed }) {
   const api = useApi();
   const { element, open, close } = useDialog();
   const { busy, error, run } = useAction();
@@ -162,6 +166,7 @@ function Deletion({ table, update }) {
         () => run(() => update({ DeletionProtectionEnabled: !isProtected })),
         { 'aria-busy': busy },
       ),
+      action('Empty table', () => open(h(EmptyTable, { table, changed, close }))),
       action('Delete table', () => open(confirmation), { class: 'danger', disabled: isProtected }),
     ],
     facts([['Deletion protection', badge(isProtected ? 'ENABLED' : 'DISABLED')]]),
@@ -176,7 +181,7 @@ export function Settings({ table, changed }) {
   /** @param {object} members */
   const update = (members) =>
     api.call('UpdateTable', { TableName: table.TableName, ...members }).then(changed);
-  return div(
+  const cards = div(
     'columns',
     card(
       'General',
@@ -187,8 +192,9 @@ export function Settings({ table, changed }) {
         ['ARN', span('value', table.TableArn)],
       ]),
     ),
-    [Capacity, StreamSettings, TimeToLive, Deletion].map((section) =>
-      h(section, { table, update }),
-    ),
+    [Capacity, StreamSettings, TimeToLive].map((section) => h(section, { table, update })),
+    h(Schema, { table }),
+    h(Deletion, { table, update, changed }),
   );
+  return [cards, h(Tags, { table }), h(AutoScaling, { table })];
 }

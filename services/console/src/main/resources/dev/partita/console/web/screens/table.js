@@ -19,6 +19,7 @@ import { Items } from './items.js';
 import { Replicas } from './replicas.js';
 import { Settings } from './settings.js';
 import { Stream } from './stream.js';
+import { TableTransfers } from './transfer.js';
 
 /**
  * @typedef {object} Tab the properties of every tab
@@ -37,6 +38,7 @@ const TABS = [
   ['cost', 'Cost', Cost],
   ['indexes', 'Indexes', Indexes],
   ['backups', 'Backups', TableBackups],
+  ['transfer', 'Transfer', TableTransfers],
   ['replicas', 'Replicas', Replicas],
   ['settings', 'Settings', Settings],
 ];

@@ -5,12 +5,15 @@ import { useState } from 'preact/hooks';
 import { ApiError } from '../api/client.js';
 import { indexesOf, isDeleting, isOnDemand, keySchemaText } from '../data/schema.js';
 import { action, submitting, textField } from '../ui/controls.js';
-import { a, code, div, form, span } from '../ui/dom.js';
+import { a, div, form, span } from '../ui/dom.js';
 import { bytes, number } from '../ui/format.js';
 import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { badge, empty, heading, listing, loaded } from '../ui/layout.js';
 import { go, href } from '../ui/route.js';
 import { CreateTable } from './create-table.js';
+import { LoadDemo } from './demo.js';
+import { AllTransfers } from './transfer.js';
+import { UploadSchema } from './upload-schema.js';
 
 const PAGE_SIZE = 25;
 
@@ -62,7 +65,11 @@ function TablePage({ names }) {
   );
 }
 
-export function Tables() {
+/** @param {import('../ui/route.js').Route} route */
+export const Tables = ({ parameters }) =>
+  parameters.get('view') === 'transfers' ? h(AllTransfers, {}) : h(TableList, {});
+
+function TableList() {
   const api = useApi();
   const names = useLoad(
     () => tableNames(api),
@@ -78,12 +85,7 @@ export function Tables() {
   /** @param {string[]} all */
   function content(all) {
     if (all.length === 0) {
-      return empty(
-        'No tables yet',
-        'Create one, or run ',
-        code('', 'partita demo'),
-        ' for an example.',
-      );
+      return empty('No tables yet', 'Create one, upload a schema, or load the demo.');
     }
     if (matching.length === 0) return empty('No matching tables', `No name contains "${filter}".`);
     return [
@@ -107,6 +109,11 @@ export function Tables() {
   return [
     heading(
       'Tables',
+      a({ href: href(['tables'], { view: 'transfers' }) }, 'Exports and imports'),
+      action('Load demo', () => dialog.open(h(LoadDemo, { close: dialog.close }))),
+      action('Upload schema', () =>
+        dialog.open(h(UploadSchema, { changed: names.reload, close: dialog.close })),
+      ),
       action('Create table', () => dialog.open(h(CreateTable, { close: dialog.close })), {
         class: 'primary',
       }),
