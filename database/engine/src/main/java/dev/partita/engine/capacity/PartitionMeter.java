@@ -172,7 +172,12 @@ public final class PartitionMeter {
 
   /** The keys that took most of the load of the last half minute. */
   public List<HotKey> hottest(int countMax) {
-    return HotKey.of(samples.since(nanos() - LOAD_NANOS), countMax);
+    return hottestSince(nanos() - LOAD_NANOS, countMax);
+  }
+
+  /** The keys that took most of the load since a reading of {@link #nanos}. */
+  public List<HotKey> hottestSince(long sinceNanos, int countMax) {
+    return HotKey.of(samples.since(sinceNanos), countMax);
   }
 
   /** How long the partition's own limit leaves no write units; 0 or less if there are some. */
