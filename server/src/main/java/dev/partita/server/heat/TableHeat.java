@@ -16,6 +16,9 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metering.SplitHistory;
 import dev.partita.monitoring.scaling.RecentScaling;
+import dev.partita.server.heat.history.HeatRecorder;
+import dev.partita.server.heat.history.HeatWindow;
+import dev.partita.server.heat.history.WindowLoads;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.time.Instant;
@@ -25,13 +28,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Measures for a second how busy the partitions of a table are, on all nodes, and says what would
- * help.
+ * help. On request it adds the history that the nodes have recorded.
  */
 public final class TableHeat {
   private static final int KIND = PeerMessage.HEAT.kind();
@@ -45,7 +50,12 @@ public final class TableHeat {
   private static final double TENTHS = 10;
 
   private static final int TABLE = 1;
+  private static final int START = 2;
+  private static final int END = 3;
+  private static final int STEP = 4;
+
   private static final int PARTITION = 1;
+  private static final int HISTORY = 2;
 
   private final TableCatalog catalog;
   private final Capacities capacities;
@@ -54,6 +64,9 @@ public final class TableHeat {
   private final @Nullable NodeId self;
   private final @Nullable Transport network;
   private final HeatGauge gauge;
+
+  /** Null on a node that keeps no history. */
+  private final @Nullable HeatRecorder recorder;
 
   /**
    * Answers other nodes from now on.
@@ -70,6 +83,21 @@ public final class TableHeat {
       Scheduler scheduler,
       @Nullable NodeId self,
       @Nullable Transport network) {
+    this(catalog, groups, capacities, splits, scaling, scheduler, self, network, null);
+  }
+
+  /** As above, with the history of {@code recorder}. */
+  public TableHeat(
+      TableCatalog catalog,
+      Groups groups,
+      Capacities capacities,
+      SplitHistory splits,
+      RecentScaling scaling,
+      Scheduler scheduler,
+      @Nullable NodeId self,
+      @Nullable Transport network,
+      @Nullable HeatRecorder recorder) {
+    this.recorder = recorder;
     this.catalog = catalog;
     this.capacities = capacities;
     this.splits = splits;
@@ -83,18 +111,50 @@ public final class TableHeat {
   }
 
   private void receive(byte[] body, Transport.Responder responder) {
-    TableDescriptor table = catalog.find(FieldReader.ofRecord(body).text(TABLE));
+    FieldReader question = FieldReader.ofRecord(body);
+    TableDescriptor table = catalog.find(question.text(TABLE));
     if (table == null) {
       responder.answer(new FieldWriter().toRecord());
       return;
     }
+    HeatWindow window =
+        question.has(STEP)
+            ? new HeatWindow(
+                question.integer(START, 0),
+                question.integer(END, 0),
+                (int) question.integer(STEP, 1))
+            : null;
     gauge.measure(
         table,
         heats -> {
           FieldWriter answer = new FieldWriter();
           heats.forEach(heat -> answer.nested(PARTITION, heat.write()));
+          WindowLoads loads = recorded(table, window);
+          if (loads != null) {
+            answer.nested(HISTORY, loads.write());
+          }
           responder.answer(answer.toRecord());
         });
+  }
+
+  private @Nullable WindowLoads recorded(TableDescriptor table, @Nullable HeatWindow window) {
+    if (recorder == null || window == null) {
+      return null;
+    }
+    Set<Integer> resources =
+        maps(table).stream().map(PartitionMap::tableId).collect(Collectors.toSet());
+    return recorder.read(window, resources);
+  }
+
+  /** Those of the table and of its global indexes. */
+  private static List<PartitionMap> maps(TableDescriptor table) {
+    List<PartitionMap> maps = new ArrayList<>(List.of(table.partitionMap()));
+    table.derived().propagatedIndexes().forEach(index -> maps.add(index.partitionMap()));
+    return maps;
+  }
+
+  private static int partitionCount(TableDescriptor table) {
+    return maps(table).stream().mapToInt(map -> map.partitions().size()).sum();
   }
 
   /**
@@ -103,14 +163,25 @@ public final class TableHeat {
    * @param end takes the answer as an object in JSON
    */
   public void measure(TableDescriptor table, Consumer<Map<String, Object>> end) {
+    measure(table, /* historySeconds= */ 0, end);
+  }
+
+  /** As above, with the history of the last {@code historySeconds} unless that is 0. */
+  public void measure(
+      TableDescriptor table, int historySeconds, Consumer<Map<String, Object>> end) {
+    HeatWindow window =
+        recorder == null || historySeconds == 0
+            ? null
+            : recorder.window(historySeconds, partitionCount(table));
     List<NodeId> others = new ArrayList<>();
     for (ClusterNode node : catalog.membership().nodes().values()) {
       if (network != null && node.isMember() && !node.id().equals(self)) {
         others.add(node.id());
       }
     }
-    Measured measured = new Measured(table, others.size() + 1, answer -> addScaling(answer, end));
-    gauge.measure(table, measured::add);
+    Measured measured =
+        new Measured(table, window, others.size() + 1, answer -> addScaling(answer, end));
+    gauge.measure(table, heats -> measured.add(self, heats, recorded(table, window)));
     others.forEach(node -> ask(node, measured));
   }
 
@@ -137,23 +208,33 @@ public final class TableHeat {
   }
 
   private void ask(NodeId node, Measured measured) {
-    int partitions = measured.asked.partitions().size();
-    for (PropagatedIndex index : measured.asked.derived().propagatedIndexes()) {
-      partitions += index.partitionMap().partitions().size();
+    FieldWriter question = new FieldWriter().text(TABLE, measured.asked.name());
+    long cells = partitionCount(measured.asked);
+    HeatWindow window = measured.window;
+    if (window != null) {
+      // A node of an earlier version ignores these fields.
+      question.integer(START, window.start()).integer(END, window.end());
+      question.integer(STEP, window.step());
+      cells *= 1 + window.periods();
     }
-    long answerBytes = ANSWER_BYTES + (long) ANSWER_BYTES_PER_PARTITION * partitions;
-    byte[] question = new FieldWriter().text(TABLE, measured.asked.name()).toRecord();
+    long answerBytes = ANSWER_BYTES + ANSWER_BYTES_PER_PARTITION * cells;
     Objects.requireNonNull(network)
         .send(
             node,
             new Transport.Request(
-                KIND, question, (int) Math.min(ANSWER_BYTES_MAX, answerBytes), TIMEOUT_MILLIS),
+                KIND,
+                question.toRecord(),
+                (int) Math.min(ANSWER_BYTES_MAX, answerBytes),
+                TIMEOUT_MILLIS),
             reply -> {
               if (reply instanceof Transport.Reply.Answer(byte[] body)) {
+                FieldReader answer = FieldReader.ofRecord(body);
                 measured.add(
-                    FieldReader.ofRecord(body).nested(PARTITION).stream()
-                        .map(PartitionHeat::read)
-                        .toList());
+                    node,
+                    answer.nested(PARTITION).stream().map(PartitionHeat::read).toList(),
+                    answer.has(HISTORY)
+                        ? WindowLoads.read(answer.nested(HISTORY).getFirst())
+                        : null);
               } else {
                 measured.miss(node);
               }
@@ -167,15 +248,28 @@ public final class TableHeat {
     private final AtomicInteger missing;
     private final Map<Long, PartitionHeat> heats = new HashMap<>();
     private final List<String> silent = new ArrayList<>();
+    private final @Nullable HeatWindow window;
+    private final WindowLoads loads = new WindowLoads();
+    private final List<String> withoutHistory = new ArrayList<>();
 
-    Measured(TableDescriptor asked, int nodes, Consumer<Map<String, Object>> end) {
+    Measured(
+        TableDescriptor asked,
+        @Nullable HeatWindow window,
+        int nodes,
+        Consumer<Map<String, Object>> end) {
+      this.window = window;
       this.asked = asked;
       this.end = end;
       this.missing = new AtomicInteger(nodes);
     }
 
-    void add(List<PartitionHeat> ofNode) {
+    void add(@Nullable NodeId node, List<PartitionHeat> ofNode, @Nullable WindowLoads recorded) {
       synchronized (heats) {
+        if (recorded != null) {
+          loads.addAll(recorded);
+        } else if (window != null && node != null) {
+          withoutHistory.add(node.text());
+        }
         ofNode.forEach(heat -> heats.merge(heat.partition(), heat, PartitionHeat::plus));
       }
       count();
@@ -221,6 +315,9 @@ public final class TableHeat {
       if (!silent.isEmpty()) {
         answer.put("SilentNodes", silent);
       }
+      if (!withoutHistory.isEmpty()) {
+        answer.put("NodesWithoutHistory", withoutHistory);
+      }
       return answer;
     }
 
@@ -257,6 +354,10 @@ public final class TableHeat {
                       "Partitions",
                       split.partitions()))
               .toList());
+      if (window != null) {
+        fields.put(
+            "History", new HistoryAnswer(name, map, capacities.settings()).of(window, loads, all));
+      }
       return fields;
     }
 
