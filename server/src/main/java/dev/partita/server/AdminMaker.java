@@ -86,7 +86,8 @@ record AdminMaker(
             basics.configuration().cluster() == null
                 ? null
                 : basics.configuration().cluster().self().id(),
-            network),
+            network,
+            flows.heat()),
         basics.scheduler(),
         basics.clock(),
         basics.serviceClock(),

@@ -26,6 +26,7 @@ import dev.partita.engine.transaction.TransactionGroups;
 import dev.partita.engine.transaction.TransactionRecovery;
 import dev.partita.engine.ttl.ExpirySettings;
 import dev.partita.engine.ttl.ExpirySweeper;
+import dev.partita.server.heat.history.HeatRecorder;
 import dev.partita.storage.Durability;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,8 @@ record SideFlows(
     TransactionRecovery recovery,
     ExpirySweeper expirySweeper,
     PartitionSplitter splitter,
-    PartitionMoves moves) {
+    PartitionMoves moves,
+    HeatRecorder heat) {
   private static final int SECRET_BYTES = 32;
   private static final RandomSource SECRETS = () -> new SecureRandom().nextLong();
 
@@ -109,7 +111,20 @@ record SideFlows(
         recovery,
         expirySweeper,
         splitter,
-        moves(basics, groups, controlPlane));
+        moves(basics, groups, controlPlane),
+        recordHeat(basics, catalog));
+  }
+
+  private static HeatRecorder recordHeat(NodeBasics basics, TableCatalog catalog) {
+    long bytesMax =
+        basics.account() == null
+            ? HeatRecorder.BYTES_MAX / basics.regionCount()
+            : HeatRecorder.ACCOUNT_BYTES_MAX;
+    HeatRecorder recorder =
+        new HeatRecorder(
+            catalog, basics.capacities(), basics.clock(), basics.scheduler(), bytesMax);
+    recorder.start();
+    return recorder;
   }
 
   /** A fork has the stored secret of its source, but must reject the source's shard iterators. */

@@ -9,6 +9,7 @@ import dev.partita.peer.PeerNetwork;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.cluster.NodeControl;
 import dev.partita.server.dax.DaxNode;
+import dev.partita.server.heat.history.HeatWindow;
 import dev.partita.vector.VectorService;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,12 +90,13 @@ public final class AdminCommands implements AutoCloseable {
         "heat",
         new AdminCommand(
             "GET",
-            List.of("TableName"),
+            List.of("TableName", "HistorySeconds"),
             (parameters, reply) ->
                 parts
                     .heat()
                     .measure(
                         Tables.serving(parts.catalog(), parameters.text("TableName")),
+                        parameters.number("HistorySeconds", 0, HeatWindow.SECONDS_MAX, 0),
                         reply::done)));
     StatusCommand status = new StatusCommand(parts, replicas, this::activity);
     byName.put("status", AdminCommand.get(status));
