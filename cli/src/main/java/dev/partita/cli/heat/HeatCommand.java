@@ -6,6 +6,7 @@ import dev.partita.cli.options.ServerAddress;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
+import dev.partita.server.heat.history.HeatWindow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Spec;
     name = "heat",
     description = {
       "Shows which partitions and keys of a table are busy, what is throttled, and what helps.",
+      "Also shows what was throttled in the last 15 minutes.",
       "On a terminal, refreshes every second, until Ctrl-C."
     },
     footer = {"", "Exit code: 0, 1 if the command failed, 2 for wrong options."})
@@ -48,7 +50,7 @@ public final class HeatCommand implements Callable<Integer> {
   @Option(names = "--once", description = "Measures for one second, and ends.")
   private boolean isOnce;
 
-  @Option(names = "--json", description = "Prints one measurement as JSON.")
+  @Option(names = "--json", description = "Prints one measurement and the last 15 minutes as JSON.")
   private boolean isJson;
 
   @Option(
@@ -86,7 +88,7 @@ public final class HeatCommand implements Callable<Integer> {
       String question = "heat?table=" + URLEncoder.encode(table, StandardCharsets.UTF_8);
       out.print(isLive ? CLEAR : "");
       do {
-        String answer = client.get(question);
+        String answer = ask(client, question);
         if (isJson) {
           out.print(answer);
         } else {
@@ -102,6 +104,17 @@ public final class HeatCommand implements Callable<Integer> {
     } catch (IllegalArgumentException wrong) {
       command.getErr().println("partita heat: " + endpoint + " is not an address");
       return 2;
+    }
+  }
+
+  private static String ask(AdminClient client, String question) throws IOException {
+    try {
+      return client.get(question + "&HistorySeconds=" + HeatWindow.SECONDS_MAX);
+    } catch (IOException failed) {
+      if (String.valueOf(failed.getMessage()).contains("unknown parameter HistorySeconds")) {
+        return client.get(question); // A server of an earlier version keeps no history.
+      }
+      throw failed;
     }
   }
 

@@ -30,12 +30,14 @@ final class HeatReport {
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
 
   private final Surroundings surroundings;
+  private final boolean isEnforced;
   private final double readUnitsMax;
   private final double writeUnitsMax;
   private final StringBuilder text = new StringBuilder();
 
   private HeatReport(Map<String, Object> heat, Surroundings surroundings) {
     this.surroundings = surroundings;
+    this.isEnforced = "enforced".equals(heat.get("Capacity"));
     this.readUnitsMax = number(heat, "PartitionReadUnitsMax");
     this.writeUnitsMax = number(heat, "PartitionWriteUnitsMax");
   }
@@ -48,7 +50,6 @@ final class HeatReport {
 
   private void add(Map<String, Object> heat) {
     boolean isOnDemand = "PAY_PER_REQUEST".equals(heat.get("BillingMode"));
-    boolean isEnforced = "enforced".equals(heat.get("Capacity"));
     addResource("table " + heat.get("TableName"), heat);
     text.append(
         surroundings.faint(
@@ -69,6 +70,9 @@ final class HeatReport {
     }
     if (heat.get("SilentNodes") instanceof List<?> silent) {
       text.append("\nNo response from node ").append(silent).append('\n');
+    }
+    if (heat.get("NodesWithoutHistory") instanceof List<?> nodes) {
+      text.append("\nNo history from node ").append(nodes).append('\n');
     }
     if (heat.get("Advice") instanceof List<?> advice) {
       advice.forEach(
@@ -103,14 +107,32 @@ final class HeatReport {
     if (!splits.isEmpty()) {
       text.append("  last split: ").append(time(splits.getLast())).append('\n');
     }
+    if (resource.get("History") instanceof Map<?, ?> history) {
+      text.append(PastReport.of(objects(history, "Periods"), isEnforced, surroundings));
+    }
   }
 
-  private static String shown(@Nullable Object text) {
+  static String shown(@Nullable Object text) {
     return Printable.line(String.valueOf(text));
   }
 
   private static String time(Map<String, Object> event) {
-    return TIME.format(Instant.parse(String.valueOf(event.get("Time"))));
+    return time(instant(event));
+  }
+
+  static String time(Instant instant) {
+    return TIME.format(instant);
+  }
+
+  static Instant instant(Map<String, Object> event) {
+    return Instant.parse(String.valueOf(event.get("Time")));
+  }
+
+  /** The throttles a second of a partition. */
+  static double throttled(Map<String, Object> partition) {
+    return partition.get("Throttled") instanceof Map<?, ?> reasons
+        ? reasons.values().stream().mapToDouble(HeatReport::number).sum()
+        : 0;
   }
 
   private static String units(Map<String, Object> resource, String name) {
@@ -127,13 +149,9 @@ final class HeatReport {
    */
   private record Row(Map<String, Object> partition, String end) {
     double units() {
-      return number(partition, "ReadUnits") + number(partition, "WriteUnits") + throttled();
-    }
-
-    double throttled() {
-      return partition.get("Throttled") instanceof Map<?, ?> reasons
-          ? reasons.values().stream().mapToDouble(HeatReport::number).sum()
-          : 0;
+      return number(partition, "ReadUnits")
+          + number(partition, "WriteUnits")
+          + throttled(partition);
     }
 
     String hashes() {
@@ -179,7 +197,7 @@ final class HeatReport {
                   bar(writes / writeUnitsMax),
                   String.format(Locale.ROOT, "%,.1f", reads),
                   bar(reads / readUnitsMax),
-                  String.format(Locale.ROOT, "%,.1f", row.throttled()),
+                  String.format(Locale.ROOT, "%,.1f", throttled(partition)),
                   keys(partition)));
         });
     return cells;
@@ -191,7 +209,7 @@ final class HeatReport {
     return "#".repeat(full) + ".".repeat(BAR_MAX - full);
   }
 
-  private static String keys(Map<String, Object> partition) {
+  static String keys(Map<String, Object> partition) {
     double all = number(partition, "ReadUnits") + number(partition, "WriteUnits");
     return String.join(
         "  ",
@@ -217,7 +235,7 @@ final class HeatReport {
     return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", rest, units[unit]);
   }
 
-  private static double number(Map<?, ?> object, String name) {
+  static double number(Map<?, ?> object, String name) {
     return number(object.get(name));
   }
 
@@ -226,7 +244,7 @@ final class HeatReport {
   }
 
   @SuppressWarnings("unchecked") // what a JSON object is read as
-  private static List<Map<String, Object>> objects(Map<String, Object> object, String name) {
+  static List<Map<String, Object>> objects(Map<?, ?> object, String name) {
     return object.get(name) instanceof List<?> list ? (List<Map<String, Object>>) list : List.of();
   }
 }

@@ -23,4 +23,28 @@ class HeatReportTest {
     assertTrue(report.contains("\\u001b[31mred\\nnext 90%"), report);
     assertFalse(report.contains("\u001b") || report.contains("cold"), report);
   }
+
+  private static Map<String, Object> period(String time, double throttled, String key) {
+    Map<String, Object> partition =
+        Map.of(
+            "FirstHash", "4".repeat(16),
+            "LastHash", "7".repeat(16),
+            "WriteUnits", 10,
+            "Throttled", Map.of("TableWriteKeyRangeThroughputExceeded", throttled),
+            "HottestKeys", List.of(Map.of("Key", key, "Units", 10)));
+    return Map.of(
+        "Time", time, "Seconds", 5, "Partitions", List.of(partition), "Advice", List.of(key));
+  }
+
+  @Test
+  void theHistoryCountsAllThrottlesAndShowsTheWorstPeriod() {
+    List<Map<String, Object>> periods =
+        List.of(
+            period("2026-01-01T12:00:00Z", 30, "\u001bworst"),
+            period("2026-01-01T12:00:05Z", 0.4, "mild"));
+    String report = PastReport.of(periods, /* isEnforced= */ true, Surroundings.NONE);
+    assertTrue(report.matches("(?s).*152 throttled between \\S+:00 and \\S+:10\n.*"), report);
+    assertTrue(report.contains("4444-7777") && report.contains("then: \\u001bworst"), report);
+    assertFalse(report.contains("\u001b") || report.contains("mild"), report);
+  }
 }
