@@ -9,6 +9,9 @@ export const RANGES = [
   { name: '30d', label: 'Last 30 days', seconds: 30 * 86_400, period: 3600 },
 ];
 
+/** Only charts offer this range: it is too short for an estimate of costs. */
+export const FIVE_MINUTES = { name: '5m', label: 'Last 5 minutes', seconds: 300, period: 60 };
+
 /** @typedef {(typeof RANGES)[number]} Range */
 /** @typedef {(number | null)[]} Series a value for each period; null where there is none */
 /** @typedef {{name: string, statistic: string, dimensions: Record<string, string>}} Metric */

@@ -1,10 +1,17 @@
 // Charts of a table's capacity, throttling and latency.
 
 import { h } from 'preact';
-import { rangeNamed, readMetrics, resourceDimensions } from '../api/metrics.js';
+import { missingNodes, readHeat } from '../api/heat.js';
+import {
+  FIVE_MINUTES,
+  RANGES,
+  rangeNamed,
+  readMetrics,
+  resourceDimensions,
+} from '../api/metrics.js';
 import { sourceOptions } from '../data/schema.js';
 import { Chart } from '../ui/chart.js';
-import { parameter, rangeField, selectField } from '../ui/controls.js';
+import { parameter, selectField } from '../ui/controls.js';
 import { div } from '../ui/dom.js';
 import { useApi, useLoad } from '../ui/hooks.js';
 import { card, empty, loaded, note } from '../ui/layout.js';
@@ -31,6 +38,44 @@ const OPERATIONS = [
 const hasData = (series) => series.some((value) => value !== null);
 
 /**
+ * @typedef {{times: number[], reads: Series, writes: Series, readThrottles: Series, writeThrottles:
+ *   Series}} Rates
+ */
+
+/**
+ * The rates of the last five minutes from the heat history, which has a finer step than CloudWatch.
+ *
+ * @param {Api} api @param {string} TableName @param {string} index
+ * @returns {Promise<{rates?: Rates, remark: string}>}
+ */
+async function readFineRates(api, TableName, index) {
+  try {
+    const { heat, columns, step } = await readHeat(api, TableName, index, FIVE_MINUTES.seconds);
+    const missing = missingNodes(heat);
+    if (missing.length > 0) throw new Error(`No history from ${missing.join(', ')}`);
+    if (step >= FIVE_MINUTES.period) throw new Error('The table has too many partitions.');
+    /** @param {string} access */
+    const throttled = (access) =>
+      columns.map(({ Partitions }) =>
+        Partitions.flatMap((partition) => Object.entries(partition.Throttled))
+          .filter(([reason]) => reason.includes(access))
+          .reduce((sum, [, count]) => sum + count, 0),
+      );
+    const rates = {
+      times: columns.map((column) => column.time),
+      reads: columns.map((column) => column.ReadUnits),
+      writes: columns.map((column) => column.WriteUnits),
+      readThrottles: throttled('Read'),
+      writeThrottles: throttled('Write'),
+    };
+    return { rates, remark: `Units and throttles have a step of ${step} s, latency of a minute.` };
+  } catch (error) {
+    const reason = /** @type {Error} */ (error).message;
+    return { remark: `The step is a minute, because the heat history cannot be used (${reason}).` };
+  }
+}
+
+/**
  * @param {Api} api @param {string} TableName @param {string} index @param {string} latency a statistic
  * @param {import('../api/metrics.js').Range} range
  */
@@ -48,39 +93,60 @@ async function readCharts(api, TableName, index, latency, range) {
       dimensions: { TableName, Operation },
     })),
   ];
-  const { times, series } = await readMetrics(api, 'AWS/DynamoDB', metrics, range);
+  const [{ times, series }, fine] = await Promise.all([
+    readMetrics(api, 'AWS/DynamoDB', metrics, range),
+    range === FIVE_MINUTES ? readFineRates(api, TableName, index) : undefined,
+  ]);
   const [reads, readLimit, readThrottles, writes, writeLimit, writeThrottles, ...latencies] =
     series;
   /** @param {Series} sums */
   const perSecond = (sums) => sums.map((sum) => (sum ?? 0) / range.period);
+  const rates = fine?.rates ?? {
+    times,
+    reads: perSecond(reads),
+    writes: perSecond(writes),
+    readThrottles: perSecond(readThrottles),
+    writeThrottles: perSecond(writeThrottles),
+  };
+  /** @param {Series} values @returns {Series} */
+  const atRateTimes = (values) =>
+    rates.times.map(
+      (time) => values[Math.max(0, Math.floor((time - times[0]) / range.period))] ?? null,
+    );
   /** @param {Series} consumed @param {Series} provisioned */
   const capacity = (consumed, provisioned) => [
-    { label: 'Consumed', values: perSecond(consumed) },
+    { label: 'Consumed', values: consumed },
     ...(provisioned.some(Boolean)
-      ? [{ label: 'Provisioned', values: provisioned, dashed: true }]
+      ? [{ label: 'Provisioned', values: atRateTimes(provisioned), dashed: true }]
       : []),
   ];
   const throttles = [
-    { label: 'Reads', values: perSecond(readThrottles) },
-    { label: 'Writes', values: perSecond(writeThrottles) },
+    { label: 'Reads', values: rates.readThrottles },
+    { label: 'Writes', values: rates.writeThrottles },
   ];
   const operations = latencies.map((values, i) => ({ label: OPERATIONS[i], values }));
-  return [
-    { title: 'Read units per second', times, lines: capacity(reads, readLimit) },
-    { title: 'Write units per second', times, lines: capacity(writes, writeLimit) },
-    { title: 'Throttle events per second', times, lines: throttles },
+  const charts = [
+    { title: 'Read units per second', times: rates.times, lines: capacity(rates.reads, readLimit) },
+    {
+      title: 'Write units per second',
+      times: rates.times,
+      lines: capacity(rates.writes, writeLimit),
+    },
+    { title: 'Throttle events per second', times: rates.times, lines: throttles },
     {
       title: `Latency of the table in ms (${latency})`,
       times,
       lines: operations.filter(({ values }) => hasData(values)),
     },
   ];
+  return { charts, remark: fine?.remark };
 }
 
 /** @param {import('./table.js').Tab} properties */
 export function Charts({ table, parameters }) {
   const api = useApi();
-  const range = rangeNamed(parameters.get('range'));
+  const chosen = parameter(parameters, 'range');
+  const range = chosen.value === FIVE_MINUTES.name ? FIVE_MINUTES : rangeNamed(chosen.value);
   const [index, latency] = [
     parameter(parameters, 'index'),
     parameter(parameters, 'latency', 'p99'),
@@ -88,12 +154,16 @@ export function Charts({ table, parameters }) {
   const charts = useLoad(
     () => readCharts(api, table.TableName, index.value, latency.value, range),
     [range, index.value, latency.value],
-    () => 15_000,
+    () => (range === FIVE_MINUTES ? 2000 : 15_000),
   );
   return [
     div(
       'row',
-      rangeField(parameters),
+      selectField(
+        'Time range',
+        { value: range.name, set: chosen.set },
+        [FIVE_MINUTES, ...RANGES].map(({ name, label }) => [name, label]),
+      ),
       table.GlobalSecondaryIndexes &&
         selectField('Table or index', index, sourceOptions(table.GlobalSecondaryIndexes)),
       selectField('Latency', latency, ['p50', 'p99', 'Average', 'Maximum']),
@@ -101,7 +171,7 @@ export function Charts({ table, parameters }) {
     loaded(charts, (data) =>
       div(
         'columns',
-        data.map((chart) =>
+        data.charts.map((chart) =>
           card(
             chart.title,
             null,
@@ -113,7 +183,8 @@ export function Charts({ table, parameters }) {
       ),
     ),
     note(
-      'The last point covers an unfinished period. Unless capacity is enforced, throttle events are those that AWS would have had.',
+      'The last point covers an unfinished period. Unless capacity is enforced, throttle events are those that AWS would have had. ',
+      charts.data?.remark,
     ),
   ];
 }

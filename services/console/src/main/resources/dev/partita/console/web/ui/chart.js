@@ -20,11 +20,16 @@ const TEXT = '#7d8596';
 const GRID = { stroke: '#8882', width: 1 };
 const HEIGHT = 200;
 
-/** Ticks on a 24-hour clock, with the date at the first tick of each day. @param {number[]} ticks */
+/**
+ * Ticks on a 24-hour clock, with the date at the first tick of each day.
+ *
+ * @param {number[]} ticks
+ */
 function timeLabels(ticks) {
   const parts = ticks.map((tick) => time(tick).split(' '));
+  const length = ticks.some((tick) => tick % 60 !== 0) ? 8 : 5;
   return parts.map(([date, clock], i) =>
-    date === parts[i - 1]?.[0] ? clock.slice(0, 5) : `${clock.slice(0, 5)}\n${date}`,
+    date === parts[i - 1]?.[0] ? clock.slice(0, length) : `${clock.slice(0, length)}\n${date}`,
   );
 }
 
@@ -41,7 +46,7 @@ const options = (lines, width) => ({
       stroke: TEXT,
       grid: GRID,
       ticks: GRID,
-      space: 80,
+      space: 70,
       values: (_plot, ticks) => timeLabels(ticks),
     },
     {
@@ -61,7 +66,11 @@ const options = (lines, width) => ({
       dash: dashed ? [6, 4] : undefined,
       spanGaps: dashed,
       // A value between two gaps has no line and would be invisible.
-      points: { show: values.includes(null), size: 5, fill: COLORS[i % COLORS.length] },
+      points: {
+        show: dashed ? values.filter((v) => v !== null).length === 1 : values.includes(null),
+        size: 5,
+        fill: COLORS[i % COLORS.length],
+      },
       value: (/** @type {uPlot} */ _plot, /** @type {number | null} */ value) => number(value),
     })),
   ],
