@@ -1,22 +1,29 @@
-// What every result offers: its cost, its CLI command and its download.
+// What every result offers: its cost, its CLI command, its code and its download.
 
 import { h } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { store, stored } from '../api/storage.js';
+import { PROGRAMS } from '../data/code.js';
 import { cliCommand, csv, jsonLines } from '../data/export.js';
-import { action, selectField } from './controls.js';
+import { action, segments, selectField } from './controls.js';
 import { Dialog, FormDialog } from './dialog.js';
 import { div, pre, span } from './dom.js';
 import { counted, number } from './format.js';
 import { useApi, useDialog, useForm } from './hooks.js';
-import { note } from './layout.js';
+import { errorBox, note } from './layout.js';
 
 const DOWNLOAD_ITEMS_MAX = 100_000;
 const DOWNLOAD_CHARACTERS_MAX = 64 * 2 ** 20;
 
-/** Text to read and copy. @param {{title: string, text: string, close: () => void}} properties */
-export function TextDialog({ title, text, close }) {
+/**
+ * Text to read and copy.
+ *
+ * @param {{title: string, text: string, close: () => void, children?: Children}} properties
+ */
+export function TextDialog({ title, text, close, children }) {
   const ref = useRef(/** @type {HTMLPreElement | null} */ (null));
   const [outcome, setOutcome] = useState('');
+  useEffect(() => setOutcome(''), [text]);
   async function copy() {
     try {
       await navigator.clipboard.writeText(text);
@@ -29,6 +36,7 @@ export function TextDialog({ title, text, close }) {
   return h(
     Dialog,
     { title, close, wide: true },
+    children,
     pre({ ref, tabIndex: 0 }, text),
     div(
       'row end',
@@ -39,6 +47,50 @@ export function TextDialog({ title, text, close }) {
   );
 }
 
+/**
+ * A request as a program.
+ *
+ * @param {{sent: import('../data/code.js').Sent, close: () => void}} properties
+ */
+function CodeDialog({ sent, close }) {
+  const { region, credentials, account } = useApi();
+  const languages = Object.keys(PROGRAMS);
+  const [value, setValue] = useState(() => {
+    const last = stored('localStorage', 'language', '');
+    return languages.find((language) => language === last) ?? languages[0];
+  });
+  /** @param {string} language */
+  function set(language) {
+    store('localStorage', 'language', language);
+    setValue(language);
+  }
+  const key = credentials ? undefined : account || 'partita';
+  let text = '';
+  let error;
+  try {
+    text = PROGRAMS[value](sent, { endpoint: location.origin, region, key });
+  } catch (thrown) {
+    error = /** @type {Error} */ (thrown);
+  }
+  return h(
+    TextDialog,
+    { title: 'Code', text, close },
+    div(
+      'row between',
+      segments(
+        'Language',
+        { value, set },
+        languages.map((language) => [language, language]),
+      ),
+      note(
+        'The program reads to the last page.',
+        credentials && ' The SDK finds your credentials as usual.',
+      ),
+    ),
+    errorBox(error),
+  );
+}
+
 /** Items returned against items read. PartiQL does not report the latter. @param {Page} page */
 function countsText({ Items = [], ScannedCount }) {
   const returned = `${number(Items.length)} returned`;
@@ -46,7 +98,7 @@ function countsText({ Items = [], ScannedCount }) {
 }
 
 /**
- * The line above a result: what it read and cost, its actions, and its CLI command.
+ * The line above a result: what it read and cost, its actions, its CLI command and its code.
  *
  * @param {object} properties
  * @param {{operation: string, request: Record<string, unknown>}} properties.sent
@@ -69,7 +121,12 @@ export function ResultBar({ sent, page, isWrite, children }) {
   return div(
     'row between',
     span({ role: 'status' }, summary.filter(Boolean).join(' · ')),
-    div('row', children, action('Copy as CLI', showCommand)),
+    div(
+      'row',
+      children,
+      action('Copy as CLI', showCommand),
+      action('Copy as code', () => open(h(CodeDialog, { sent, close }))),
+    ),
     element,
   );
 }
