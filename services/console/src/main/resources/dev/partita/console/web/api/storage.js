@@ -19,12 +19,14 @@ export function stored(area, name, fallback) {
  * @param {'localStorage' | 'sessionStorage'} area
  * @param {string} name
  * @param {unknown} value null removes the entry
+ * @returns {boolean} false if the storage is disabled or full
  */
 export function store(area, name, value) {
   try {
     if (value === null) window[area].removeItem(`partita.${name}`);
     else window[area].setItem(`partita.${name}`, JSON.stringify(value));
+    return true;
   } catch {
-    // The value then lasts only until the page is reloaded.
+    return false;
   }
 }

@@ -3,26 +3,23 @@
 import { h } from 'preact';
 import { useState } from 'preact/hooks';
 import { store, stored } from '../api/storage.js';
-import { itemText } from '../data/values.js';
-import { action, submitOnControlEnter, submitting } from '../ui/controls.js';
-import { Confirmation } from '../ui/dialog.js';
-import { button, div, form, li, span, textarea, ul } from '../ui/dom.js';
-import { shortened } from '../ui/format.js';
+import { scanOf, targetOf, verbOf } from '../data/partiql.js';
+import { action, submitting } from '../ui/controls.js';
+import { Confirmation, FormDialog } from '../ui/dialog.js';
+import { button, div, form, li, p, span, ul } from '../ui/dom.js';
+import { counted, shortened } from '../ui/format.js';
 import { useAction, useApi, useDialog } from '../ui/hooks.js';
-import { itemGrid } from '../ui/item-grid.js';
-import { card, empty, errorBox, heading, note } from '../ui/layout.js';
-import { DownloadDialog, ResultBar, TextDialog } from '../ui/result-actions.js';
+import { card, errorBox, heading, note } from '../ui/layout.js';
+import { savedQueries } from '../ui/saved-queries.js';
+import { StatementEditor } from '../ui/statement-editor.js';
+import { describe, useNames } from './partiql-names.js';
+import { Result, useExecution } from './partiql-result.js';
 
 const HISTORY_MAX = 50;
-const PAGE_SIZE = 100;
 const STATEMENT_LENGTH_MAX = 8192;
 
-/** The first keyword, after comments. @param {string} statement */
-const verbOf = (statement) =>
-  statement
-    .replace(/\/\*.*?\*\/|--[^\n]*/gs, ' ')
-    .match(/[a-z]+/i)?.[0]
-    .toUpperCase();
+/** A filtered scan of more items than this asks before it runs. */
+const UNASKED_SCAN_ITEMS_MAX = 1000;
 
 /** The history of a signed-in user ends with the tab. @param {Api} api */
 function useHistory(api) {
@@ -40,97 +37,102 @@ function useHistory(api) {
   return { statements, add, clear: () => set([]) };
 }
 
-/** @typedef {{Statement: string, NextToken?: string, Limit?: number, ReturnConsumedCapacity: string}} Execution */
-
-/** @param {{request: Execution, page: Page, next: () => void}} properties */
-function Result({ request, page, next }) {
-  const { element, open, close } = useDialog();
-  const items = page.Items ?? [];
-  const isSelect = verbOf(request.Statement) === 'SELECT';
+/** @param {import('../data/partiql.js').Scan} scan */
+function scanWarning({ keys, isFiltered, itemCount, instead }) {
+  const all = itemCount ? `all ${counted(itemCount, 'item')}` : 'all items';
   return [
-    h(
-      ResultBar,
-      { sent: { operation: 'ExecuteStatement', request }, page, isWrite: !isSelect },
-      page.NextToken && action('Next page', next),
-      items.length > 0 &&
-        action('Download', () =>
-          open(h(DownloadDialog, { name: 'result', items, keys: [], close })),
-        ),
-    ),
-    items.length > 0
-      ? itemGrid(items, [], {
-          verb: 'View',
-          open: (item) =>
-            open(h(TextDialog, { title: 'Item', text: itemText(item, false, []), close })),
-        })
-      : isSelect &&
-        empty(
-          'No items',
-          page.NextToken ? 'More items remain: continue with the next page.' : 'Nothing matches.',
-        ),
-    isSelect && note('PartiQL does not report how many items a statement read.'),
-    element,
-  ];
+    `This statement is a scan: it does not compare the partition key ${keys.join(' and ')} with = or IN.`,
+    isFiltered && `It may read ${all}, however few match.`,
+    instead && `FROM ${instead} makes it a query.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** @param {string} text */
+function checked(text) {
+  const statement = text.trim();
+  if (!statement) throw new Error('The statement is empty.');
+  if (statement.length > STATEMENT_LENGTH_MAX)
+    throw new Error('A statement has at most 8,192 characters.');
+  return statement;
 }
 
 export function PartiQl() {
   const api = useApi();
   const history = useHistory(api);
   const [text, setText] = useState('');
-  const [result, setResult] = useState(
-    /** @type {{request: Execution, page: Page} | null} */ (null),
+  const known = useNames(api, text);
+  const running = useExecution(api, (items, statement) =>
+    known.learn(items, targetOf(statement).table),
   );
   const { busy, error, run } = useAction();
   const { element, open, close } = useDialog();
-  /** @param {Execution} request */
-  async function execute(request) {
-    setResult(null);
-    setResult({ request, page: await api.call('ExecuteStatement', request) });
-  }
-  function submit() {
-    const Statement = text.trim();
-    const verb = verbOf(Statement);
-    const start = () =>
-      run(() => {
-        if (Statement.length > STATEMENT_LENGTH_MAX)
-          throw new Error('A statement has at most 8,192 characters.');
-        history.add(Statement);
-        return execute({
-          Statement,
-          Limit: verb === 'SELECT' ? PAGE_SIZE : undefined,
-          ReturnConsumedCapacity: 'TOTAL',
-        });
-      });
-    if (verb !== 'DELETE') return start();
-    const question = { title: 'Run this DELETE?', text: shortened(Statement, 500), verb: 'Delete' };
-    return open(h(Confirmation, { ...question, submit: start, close }));
+  const { table, attributes } = known.names;
+  const scan = table && scanOf(text, table);
+  // A new statement ends a SELECT that is reading, but must not hide the outcome of a write.
+  const isWriting = running.execution?.isReading && running.execution.request.Limit === undefined;
+  async function submit() {
+    const statement = checked(text);
+    const verb = verbOf(statement);
+    function start() {
+      history.add(statement);
+      running.start(statement);
+    }
+    if (verb === 'DELETE') {
+      const question = {
+        title: 'Run this DELETE?',
+        text: shortened(statement, 500),
+        verb: 'Delete',
+      };
+      return open(h(Confirmation, { ...question, submit: start, close }));
+    }
+    // A user who may not describe the table may still run the statement.
+    const latest =
+      verb === 'SELECT' && (await describe(api, targetOf(statement).table).catch(() => undefined));
+    const planned = latest ? scanOf(statement, latest) : null;
+    if (!planned?.isFiltered || (planned.itemCount ?? 0) <= UNASKED_SCAN_ITEMS_MAX) return start();
+    const question = { title: 'Run this scan?', verb: 'Scan', submit: start, close };
+    return open(h(FormDialog, question, p('', scanWarning(planned))));
   }
   return [
-    heading('PartiQL'),
-    form(
-      { class: 'card', onSubmit: submitting(submit) },
-      textarea({
-        'aria-label': 'Statement',
-        rows: 5,
-        required: true,
-        spellcheck: false,
-        placeholder: `SELECT * FROM "shop" WHERE pk = 'CUSTOMER#ada'`,
-        value: text,
-        onInput: (event) => setText(event.currentTarget.value),
-        onKeyDown: submitOnControlEnter,
+    heading(
+      'PartiQL',
+      savedQueries({
+        scope: 'partiql',
+        current: () => checked(text),
+        open: (value) => setText(String(value)),
       }),
+    ),
+    form(
+      { class: 'card', onSubmit: submitting(() => isWriting || run(submit)) },
+      h(StatementEditor, { value: text, set: setText, names: known.names }),
       div(
-        'row',
-        button({ class: 'primary', 'aria-busy': busy }, 'Run'),
-        span('note', 'Ctrl+Enter'),
+        'row between',
+        div(
+          'row',
+          button({ class: 'primary', 'aria-busy': busy || isWriting }, 'Run'),
+          span('note', 'Ctrl+Enter'),
+        ),
+        table &&
+          div(
+            'row',
+            attributes.length > 0 &&
+              span(
+                { class: 'note', role: 'status' },
+                `${counted(attributes.length, 'attribute')} known`,
+              ),
+            action('Sample attribute names', () => run(known.sample), {
+              class: 'link',
+              title: 'Scans 25 items',
+            }),
+          ),
       ),
+      scan && div({ class: 'notice warning', role: 'status' }, scanWarning(scan)),
+      known.error && note(`Completion and scan warnings are incomplete: ${known.error.message}`),
     ),
     errorBox(error),
-    result &&
-      h(Result, {
-        ...result,
-        next: () => run(() => execute({ ...result.request, NextToken: result.page.NextToken })),
-      }),
+    h(Result, running),
     card(
       'History',
       history.statements.length > 0 && action('Clear', history.clear),

@@ -1,0 +1,153 @@
+// Runs a statement until a page is full, and shows that page.
+
+import { h } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { verbOf } from '../data/partiql.js';
+import { itemText } from '../data/values.js';
+import { action } from '../ui/controls.js';
+import { div, span } from '../ui/dom.js';
+import { counted, number } from '../ui/format.js';
+import { useDialog } from '../ui/hooks.js';
+import { itemGrid } from '../ui/item-grid.js';
+import { empty, errorBox, note } from '../ui/layout.js';
+import { pager } from '../ui/pager.js';
+import { DownloadDialog, ResultBar, TextDialog } from '../ui/result-actions.js';
+
+const PAGE_SIZE = 100;
+
+/** Each request of a page reads twice as many items as the last, up to this number. */
+const READ_ITEMS_MAX = 6400;
+
+/**
+ * @typedef {object} Execution
+ * @property {{Statement: string, Limit?: number, ReturnConsumedCapacity: string}} request
+ * @property {Item[]} items those beyond the page wait for the next one
+ * @property {string} [token] where to continue
+ * @property {number} requests the responses for this page so far
+ * @property {number} units consumed for this page
+ * @property {boolean} isReading
+ * @property {Error} [error] that ended the reading
+ * @property {Error} [retried] the last error of a request that is being retried
+ */
+
+/** @param {Execution} execution */
+const isUnfinished = ({ items, token }) => token !== undefined && items.length < PAGE_SIZE;
+
+/** @param {Api} api @param {(items: Item[], statement: string) => void} seen */
+export function useExecution(api, seen) {
+  const [execution, show] = useState(/** @type {Execution | null} */ (null));
+  const cancellation = useRef(new AbortController());
+  useEffect(() => () => cancellation.current.abort(), []);
+  /** @param {Execution} from */
+  async function read(from) {
+    cancellation.current.abort();
+    cancellation.current = new AbortController();
+    const { signal } = cancellation.current;
+    let now = from;
+    /** @param {Partial<Execution>} changes */
+    function update(changes) {
+      now = { ...now, retried: undefined, ...changes };
+      if (!signal.aborted) show(now);
+    }
+    const retrying = api.forTask({ signal, retrying: (retried) => update({ retried }) });
+    update({ isReading: true, error: undefined });
+    try {
+      do {
+        const { request, token, requests } = now;
+        const Limit = request.Limit && Math.min(READ_ITEMS_MAX, request.Limit * 2 ** requests);
+        // Only a SELECT has a token, and is safe to repeat.
+        const page = await (token ? retrying : api).call('ExecuteStatement', {
+          ...request,
+          Limit,
+          NextToken: token,
+        });
+        seen(page.Items ?? [], request.Statement);
+        update({
+          items: [...now.items, ...(page.Items ?? [])],
+          token: page.NextToken,
+          requests: requests + 1,
+          units: now.units + (page.ConsumedCapacity?.CapacityUnits ?? 0),
+        });
+      } while (isUnfinished(now) && !signal.aborted);
+      update({ isReading: false });
+    } catch (error) {
+      update({ isReading: false, error: /** @type {Error} */ (error) });
+    }
+  }
+  return {
+    execution,
+    /** @param {string} Statement */
+    start(Statement) {
+      const Limit = verbOf(Statement) === 'SELECT' ? PAGE_SIZE : undefined;
+      const request = { Statement, Limit, ReturnConsumedCapacity: 'TOTAL' };
+      void read({ request, items: [], requests: 0, units: 0, isReading: true });
+    },
+    resume: () => execution && read(execution),
+    cancel() {
+      cancellation.current.abort();
+      show((now) => now && { ...now, isReading: false, retried: undefined });
+    },
+    next() {
+      if (!execution) return;
+      const rest = { ...execution, items: execution.items.slice(PAGE_SIZE), requests: 0, units: 0 };
+      if (isUnfinished(rest)) void read(rest);
+      else show(rest);
+    },
+  };
+}
+
+/**
+ * The running count. Its one button keeps the focus.
+ *
+ * @param {Execution} execution
+ * @param {() => void} cancel
+ * @param {() => void} resume
+ */
+function progress({ items, requests, units, isReading, retried }, cancel, resume) {
+  const counts = `${number(items.length)} found in ${counted(requests, 'request')}, ${counted(units, 'read unit')}`;
+  return div(
+    'notice warning',
+    span(
+      { role: 'status' },
+      isReading ? `Reading: ${counts}.` : `Stopped before the end: ${counts}.`,
+      retried && ` Retrying after: ${retried.message}`,
+    ),
+    isReading ? action('Cancel', cancel) : action('Keep reading', resume),
+  );
+}
+
+/** @param {ReturnType<typeof useExecution>} properties */
+export function Result({ execution, cancel, resume, next }) {
+  const { element, open, close } = useDialog();
+  if (!execution) return null;
+  const { request, token, isReading, error } = execution;
+  const isSelect = request.Limit !== undefined;
+  const items = execution.items.slice(0, PAGE_SIZE);
+  const hasBegun = execution.requests > 0 || token !== undefined || items.length > 0;
+  const hasMore = !isUnfinished(execution) && (token || execution.items.length > PAGE_SIZE);
+  const page = { Items: items, ConsumedCapacity: { CapacityUnits: execution.units } };
+  if (!hasBegun)
+    return errorBox(error) ?? (isReading && div({ class: 'loading', role: 'status' }, 'Running…'));
+  return [
+    errorBox(error),
+    isUnfinished(execution) && progress(execution, cancel, resume),
+    h(
+      ResultBar,
+      { sent: { operation: 'ExecuteStatement', request }, page, isWrite: !isSelect },
+      pager(['Next page', hasMore, next]),
+      items.length > 0 &&
+        action('Download', () =>
+          open(h(DownloadDialog, { name: 'result', items, keys: [], close })),
+        ),
+    ),
+    items.length > 0
+      ? itemGrid(items, [], {
+          verb: 'View',
+          open: (item) =>
+            open(h(TextDialog, { title: 'Item', text: itemText(item, false, []), close })),
+        })
+      : isSelect && !token && empty('No items', 'The statement has read to the end.'),
+    isSelect && note('PartiQL does not report how many items a statement read.'),
+    element,
+  ];
+}
