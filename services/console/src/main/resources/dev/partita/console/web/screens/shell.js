@@ -4,10 +4,11 @@ import { h } from 'preact';
 import { useEffect, useErrorBoundary, useMemo, useRef, useState } from 'preact/hooks';
 import { Api } from '../api/client.js';
 import { store, stored } from '../api/storage.js';
+import { testControls } from '../api/test-controls.js';
 import { AddressError } from '../data/query.js';
 import { action, field, selectField } from '../ui/controls.js';
 import { a, aside, div, img, input, main, nav, span } from '../ui/dom.js';
-import { ApiContext } from '../ui/hooks.js';
+import { ApiContext, useLoad } from '../ui/hooks.js';
 import { empty, errorBox } from '../ui/layout.js';
 import { go, href, useRoute } from '../ui/route.js';
 import { AccountField } from './accounts.js';
@@ -19,6 +20,7 @@ import { PartiQl } from './partiql.js';
 import { Regions } from './regions.js';
 import { TableScreen } from './table.js';
 import { Tables } from './tables.js';
+import { TestControls } from './test-controls.js';
 
 /** @typedef {import('../ui/route.js').Route} Route */
 
@@ -31,6 +33,7 @@ const SCREENS = [
   ['dax', 'DAX', Dax],
   ['cluster', 'Cluster', Cluster],
   ['regions', 'Regions', Regions],
+  ['test-controls', 'Test controls', TestControls],
 ];
 
 const REGION = /^[a-z0-9-]{1,63}$/;
@@ -95,6 +98,9 @@ export function Shell({ session, signOut }) {
   const region = route.parameters.get('region') || session.region;
   const account = session.account && (route.parameters.get('account') || session.account);
   const api = useMemo(() => new Api(region, credentials, account), [region, credentials, account]);
+  // Fails if the controls are off or the user may not see them.
+  const controls = useLoad(() => testControls(api), [api]);
+  const listed = SCREENS.filter(([, , screen]) => screen !== TestControls || controls.data);
   const content = useRef(/** @type {HTMLElement | null} */ (null));
   const [section = 'tables', table] = route.path;
   useEffect(() => {
@@ -111,7 +117,7 @@ export function Shell({ session, signOut }) {
       account && h(AccountField, { value: account, path: route.path }),
       nav(
         { 'aria-label': 'Main' },
-        SCREENS.map(([path, title]) =>
+        listed.map(([path, title]) =>
           a({ href: href([path]), 'aria-current': path === section ? 'page' : undefined }, title),
         ),
         a({ href: '/docs/use/console.md', target: '_blank' }, 'Manual ↗'),
