@@ -1,0 +1,180 @@
+package dev.partita.conformance.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.conformance.CommandRun;
+import dev.partita.conformance.Patience;
+import dev.partita.conformance.RawClient;
+import dev.partita.conformance.ServerProcess;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** PartiQL, generated code, the history of heat and the test controls, in one browser. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class QueryScreensTest {
+  private Chromium browser;
+  private Page page;
+  private ServerProcess server;
+  private RawClient client;
+  private StatementScreens statements;
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws Exception {
+    server =
+        ServerProcess.launch(
+            directory.resolve("data"), "--in-memory", "--test-controls", "--partition-limit=10");
+    browser = new Chromium(directory.resolve("profile"));
+    page = new Page(browser, directory.resolve("downloads"));
+    assertTrue(server.awaitReady(), () -> server.output().toString());
+    client = new RawClient(server.address());
+    statements = new StatementScreens(page.open(server.address()), browser, client);
+  }
+
+  @AfterEach
+  void noScriptFailed() {
+    page.leave();
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    for (AutoCloseable started : new AutoCloseable[] {browser, client, server}) {
+      if (started != null) {
+        started.close();
+      }
+    }
+  }
+
+  private void create(String table) {
+    page.call(
+        "CreateTable",
+        """
+        {'TableName':'%s','BillingMode':'PAY_PER_REQUEST',
+         'KeySchema':[{'AttributeName':'id','KeyType':'HASH'}],
+         'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}]}
+        """
+            .formatted(table));
+  }
+
+  private int put(String table, int size) {
+    String item = "{'id':{'S':'launch-day'},'x':{'S':'%s'}}".formatted("x".repeat(size));
+    return client.post("PutItem", "{'TableName':'%s','Item':%s}".formatted(table, item)).status();
+  }
+
+  @Test
+  void completesStatements() {
+    statements.complete();
+  }
+
+  @Test
+  void recognizesScans() {
+    statements.recognizeScans();
+  }
+
+  @Test
+  void aFilteredStatementFillsItsPage() {
+    statements.fillPages();
+  }
+
+  @Test
+  void aFilteredStatementCanBeCancelledAndResumed() {
+    statements.cancelAndResume();
+  }
+
+  @Test
+  void savesQueries() {
+    statements.saveQueries();
+  }
+
+  @Test
+  void theGeneratedCodeRuns(@TempDir Path directory) throws Exception {
+    new GeneratedPrograms(page, directory).copyAndRun();
+  }
+
+  @Test
+  void aThrottledBurstIsVisibleAfterwards() throws Exception {
+    create("Burst");
+    client.postToAdmin("test-controls/capacity", "{'TableName':'Burst','Limits':'enforced'}");
+    for (int throttled = 0; throttled < 25; ) {
+      throttled += put("Burst", 50_000) == 200 ? 0 : 1;
+    }
+    Patience.await(
+        "the burst is recorded",
+        () -> client.getFromAdmin("heat?table=Burst&HistorySeconds=900").text().contains("Rows"));
+    client.postToAdmin("test-controls/split-partitions", "{'TableName':'Burst'}");
+
+    page.go("/tables/Burst/heat?range=15m").see("8 partitions over time");
+    CommandRun run =
+        CommandRun.of("heat", "Burst", "--once", "--endpoint", server.address().toString());
+    assertEquals(0, run.exitCode(), run.output());
+    assertTrue(run.output().contains("writes 0.0 of"), run.output());
+    assertTrue(
+        run.output().matches("(?s).*last 15 minutes: 25 throttled between .*id=launch-day.*"),
+        run.output());
+
+    assertEquals(
+        "25", page.evaluate("document.querySelectorAll('.figures dd')[3].innerText").asText());
+    assertFalse(page.evaluate("document.body.innerText").asText().contains("launch-day"));
+    page.click("Most throttled").see("id=launch-day").inspect("heat-past");
+    page.click("Live").gone("id=launch-day");
+    assertEquals(400, client.getFromAdmin("heat?table=Burst&HistorySeconds=901").status());
+
+    page.go("/tables/Burst/charts?range=5m").see("a step of 2 s").inspect("charts-5m");
+    // In a step of a minute, 25 throttles would be less than one a second.
+    String chart = page.evaluate("document.querySelectorAll('.chart')[2].ariaLabel").asText();
+    assertTrue(chart.matches(".*Reads up to 0, Writes up to [1-9].*"), chart);
+  }
+
+  @Test
+  void setsAndRemovesTestControls() {
+    create("Flaky");
+    client.postToAdmin("test-controls/reset", "{}");
+    page.click("Test controls").see("No control is active");
+    page.fill("Table", "Nothing").click("Apply").see("there is no table Nothing");
+    page.fill("Table", "Flaky").fill("Operation", "PutItem").fill("Count", "3").click("Apply");
+    page.see("throttle, next 3 PutItem requests");
+    assertEquals(400, put("Flaky", 1));
+    page.see("next 2 PutItem requests");
+    page.fill("Control", "split-partitions").click("Apply").see("Split partitions: 4");
+    for (String control :
+        "delay-indexes capacity hold-transactions stale-reads shift-clock like-aws hold-moves"
+            .concat(" cap-writes")
+            .split(" ", -1)) {
+      page.fill("Control", control).click("Apply").see("Applied: ");
+    }
+    awaitActive(9);
+    page.see("60 min ahead").inspect("test-controls");
+    for (int left = 8; left >= 0; left--) {
+      page.evaluate("document.querySelector('tbody button').click()");
+      awaitActive(left);
+    }
+    assertEquals(200, put("Flaky", 1));
+    page.click("Apply").see("100 a second").click("Reset all").see("No control is active");
+  }
+
+  private void awaitActive(int count) {
+    Patience.await(
+        count + " controls are active",
+        () -> page.evaluate("document.querySelectorAll('tbody tr').length").asInt() == count);
+  }
+
+  @Test
+  void hidesTestControlsThatAreOff(@TempDir Path directory) {
+    try (ServerProcess plain = ServerProcess.start(directory, "--in-memory")) {
+      page.open(plain.address()).go("/test-controls").see("Test controls are off");
+      String navigation = page.evaluate("document.querySelector('nav').innerText").asText();
+      assertFalse(navigation.contains("Test controls"), navigation);
+      page.leave();
+    } finally {
+      page.open(server.address());
+    }
+  }
+}
