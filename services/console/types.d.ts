@@ -278,4 +278,6 @@ interface AdminResponses {
   cluster: ClusterStatus;
   heat: TableHeat;
   regions: RegionStatus;
+  requests: import('./screens/requests.js').RequestPage;
+  advice: import('./screens/advisor.js').AdviceReport;
 }

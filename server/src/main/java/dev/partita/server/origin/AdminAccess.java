@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Every request from a page of another origin is refused. A POST also needs a content type or
  *       a header that a page may only send after a preflight, and preflights are refused.
- *   <li>Pages of the server itself, which are the console, may set test controls. Their other POSTs
- *       are refused too.
+ *   <li>Pages of the server itself, which are the console, may set test controls and clear the
+ *       inspector. Their other POSTs are refused too.
  *   <li>The Host header must name this machine or the address that the server listens on. Otherwise
  *       a page could make its own name point to this machine (DNS rebinding).
  * </ul>
@@ -29,6 +29,7 @@ public final class AdminAccess {
 
   private static final String JSON = "application/json";
   private static final String TEST_CONTROLS = "/_partita/test-controls/";
+  private static final String CLEAR_REQUESTS = "/_partita/requests/clear";
 
   private final String listenHost;
   private final boolean everyAddress;
@@ -48,7 +49,7 @@ public final class AdminAccess {
     if (request.verification() != null) {
       return null; // A foreign page has no credentials.
     }
-    if (request.isFromPage() && !isTestControlOfConsole(request)) {
+    if (request.isFromPage() && !isAllowedToConsole(request)) {
       return "requests from web pages are refused here";
     }
     List<String> hosts = request.headerValues("Host");
@@ -68,10 +69,10 @@ public final class AdminAccess {
   /**
    * A page that rebinds its name has its own origin too, but fails the check of the Host header.
    */
-  private static boolean isTestControlOfConsole(HttpRequest request) {
+  private static boolean isAllowedToConsole(HttpRequest request) {
     String own = (request.isSecure() ? "https://" : "http://") + request.header("Host");
     String site = request.header("Sec-Fetch-Site");
-    return request.path().startsWith(TEST_CONTROLS)
+    return (request.path().startsWith(TEST_CONTROLS) || request.path().equals(CLEAR_REQUESTS))
         && request.headerValues("Origin").equals(List.of(own))
         && (site == null || site.equals("same-origin"));
   }

@@ -25,7 +25,8 @@ class AdminAccessTest {
   }
 
   @Test
-  void theConsoleMaySetTestControlsAndNothingElse() {
+  void theConsoleMaySetTestControlsAndClearRequests() {
+    assertNull(refusal("requests/clear", HOST, OWN, "same-origin"));
     assertNull(refusal(RESET, HOST, OWN, "same-origin"));
     for (String path : List.of("iam/set-mode", "cluster/remove", "test-controls-x")) {
       assertNotNull(refusal(path, HOST, OWN, "same-origin"), path);

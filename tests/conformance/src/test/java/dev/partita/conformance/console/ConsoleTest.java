@@ -56,6 +56,7 @@ class ConsoleTest {
         ServerProcess.launch(
             directory.resolve("data"),
             "--test-controls",
+            "--inspect",
             "--partition-limit=10",
             "--dax",
             "--dax-port=" + daxPort);
@@ -160,10 +161,15 @@ class ConsoleTest {
     GridScreens grid = new GridScreens(open(), "Rare").withRows();
     grid.fillPages();
     grid.cancelSearch(count -> {
-      String control = "{'TableName':'Rare','Error':'throttle','Operation':'Scan','Count':" + count + "}";
-      assertEquals(
-          200, client.postToAdmin("test-controls/fail", control).status());
+      String control =
+          "{'TableName':'Rare','Error':'throttle','Operation':'Scan','Count':" + count + "}";
+      assertEquals(200, client.postToAdmin("test-controls/fail", control).status());
     });
+  }
+
+  @Test
+  void showsRequestsAndAdvice() {
+    new InspectorScreens(open(), client).followAndAdvise();
   }
 
   @Test
@@ -193,6 +199,8 @@ class ConsoleTest {
   void createsAndQueriesIndexesWithSeveralKeyAttributes() {
     IndexKeyScreens screens = new IndexKeyScreens(open());
     screens.query();
+    page.click("Save query").fill("Name", "q").submit("Save").fill("Partition key r", "9");
+    assertEquals("1", page.click("Saved queries").submit("q").value("Partition key r"));
     screens.groupCollections();
     screens.addIndex();
   }

@@ -93,6 +93,7 @@ class AdvisorTest {
             "'FilterExpression':'#n = :v AND sk >"
                 + ""
                 + ""
+                + ""
                 + " :v','ExpressionAttributeNames':{'#n':'g'},'ExpressionAttributeValues':{':v':{'S':'7'}}");
     good.createIndexed(ALL).fill(200, item).query("g", 7, ",'IndexName':'byG'");
     good.call("Scan", "'Select':'COUNT','Limit':1");

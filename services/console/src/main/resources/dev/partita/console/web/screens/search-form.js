@@ -8,6 +8,8 @@ import {
   KEY_OPERATORS,
   UNARY_OPERATORS,
   givenValues,
+  searchJson,
+  searchOfJson,
 } from '../data/query.js';
 import { indexesOf, keyParts, keyType, sourceOptions } from '../data/schema.js';
 import {
@@ -21,6 +23,7 @@ import {
 import { button, div, form } from '../ui/dom.js';
 import { binder, useForm } from '../ui/hooks.js';
 import { note } from '../ui/layout.js';
+import { savedQueries } from '../ui/saved-queries.js';
 
 /** @typedef {import('../data/query.js').Search} Search */
 /** @typedef {import('../data/query.js').Filter} Filter */
@@ -152,6 +155,11 @@ export function SearchForm({ table, initial, run }) {
       button('primary', 'Run'),
       action('Add filter', () => setFilters([...filters, EMPTY_FILTER]), {
         disabled: filters.length >= FILTERS_MAX,
+      }),
+      savedQueries({
+        scope: table.TableArn,
+        current: () => searchJson(shownSearch(table, values)),
+        open: (json) => set(searchOfJson(json)),
       }),
     ),
   );

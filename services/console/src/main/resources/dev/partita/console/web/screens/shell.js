@@ -12,12 +12,14 @@ import { ApiContext, useLoad } from '../ui/hooks.js';
 import { empty, errorBox } from '../ui/layout.js';
 import { go, href, useRoute } from '../ui/route.js';
 import { AccountField } from './accounts.js';
+import { Advisor } from './advisor.js';
 import { Alarms } from './alarms.js';
 import { AllBackups } from './backups.js';
 import { Cluster } from './cluster.js';
 import { Dax } from './dax.js';
 import { PartiQl } from './partiql.js';
 import { Regions } from './regions.js';
+import { Requests } from './requests.js';
 import { TableScreen } from './table.js';
 import { Tables } from './tables.js';
 import { TestControls } from './test-controls.js';
@@ -28,6 +30,8 @@ import { TestControls } from './test-controls.js';
 const SCREENS = [
   ['tables', 'Tables', Tables],
   ['partiql', 'PartiQL', PartiQl],
+  ['requests', 'Requests', Requests],
+  ['advisor', 'Advisor', Advisor],
   ['backups', 'Backups', AllBackups],
   ['alarms', 'Alarms', Alarms],
   ['dax', 'DAX', Dax],

@@ -1,0 +1,130 @@
+// The recent requests of all nodes, live.
+
+import { h } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import { action, textField } from '../ui/controls.js';
+import { Dialog } from '../ui/dialog.js';
+import { code, div, pre, span } from '../ui/dom.js';
+import { bytes, localIso, number, shortened } from '../ui/format.js';
+import { useApi, useDialog, useLoad } from '../ui/hooks.js';
+import { empty, facts, heading, listing, note } from '../ui/layout.js';
+import { inspected, resource, useClearing } from './inspector.js';
+
+const KEPT_MAX = 1000;
+const SHOWN_MAX = 200;
+
+/**
+ * @typedef {import('./inspector.js').Shape & {Time: number, Expressions: string, Source: string,
+ *   ItemsRead: number, ItemsReturned: number, ReadUnits: number, WriteUnits: number,
+ *   Milliseconds: number, Error?: string, Message?: string, Body: string, BodyBytes: number,
+ *   Node: string}} SeenRequest
+ * @typedef {{Requests: SeenRequest[], SilentNodes: string[]}} RequestPage
+ */
+
+/** @param {SeenRequest} request */
+function body({ Body, BodyBytes }) {
+  try {
+    return JSON.stringify(JSON.parse(Body), null, 2);
+  } catch {
+    return new TextEncoder().encode(Body).length < BodyBytes ? `${Body}…` : Body;
+  }
+}
+
+/** @param {SeenRequest} request */
+const units = ({ ReadUnits, WriteUnits }) =>
+  [ReadUnits && `${number(ReadUnits)} read`, WriteUnits && `${number(WriteUnits)} write`]
+    .filter(Boolean)
+    .join(', ') || '–';
+
+/** @param {SeenRequest} request */
+const items = ({ ItemsRead, ItemsReturned }) =>
+  ItemsRead ? `${number(ItemsReturned)} of ${number(ItemsRead)}` : '–';
+
+/** @param {{request: SeenRequest, close: () => void}} properties */
+const Details = ({ request, close }) =>
+  h(
+    Dialog,
+    { title: `${request.Operation} ${resource(request)}`, close, wide: true },
+    facts([
+      ['Time', localIso(request.Time).replace('T', ' ')],
+      ['Received by', `${request.Node}, ${request.Source}`],
+      ['Items returned of read', items(request)],
+      ['Units', units(request)],
+      ['Body', bytes(request.BodyBytes)],
+      ['Result', request.Error ? `${request.Error}: ${request.Message}` : 'Success'],
+    ]),
+    request.Expressions && pre('', request.Expressions),
+    pre({ tabIndex: 0 }, body(request)),
+    div('row end', action('Close', close)),
+  );
+
+/** @param {SeenRequest} request */
+const searched = (request) =>
+  [request.Operation, resource(request), request.Expressions, request.Error, request.Body]
+    .join(' ')
+    .toLowerCase();
+
+export function Requests() {
+  const api = useApi();
+  const { element, open, close } = useDialog();
+  const [filter, setFilter] = useState('');
+  const [paused, setPaused] = useState(/** @type {RequestPage | undefined} */ (undefined));
+  const last = useRef(paused);
+  async function load() {
+    const page = await api.admin('requests', { Limit: String(filter ? KEPT_MAX : SHOWN_MAX) });
+    return (last.current = page);
+  }
+  const live = useLoad(
+    () => (paused ? Promise.resolve(paused) : load()),
+    [paused, Boolean(filter)],
+    () => 1000,
+  );
+  const clearing = useClearing(() => (paused ? setPaused(undefined) : live.reload()));
+  return [
+    heading(
+      'Requests',
+      textField('Filter', { value: filter, set: setFilter }, { type: 'search' }),
+      action(paused ? 'Resume' : 'Pause', () => setPaused(paused ? undefined : last.current)),
+      clearing.button,
+    ),
+    clearing.error,
+    inspected(live, (page) => {
+      const wanted = filter.toLowerCase();
+      const rows = page.Requests.filter((request) => !wanted || searched(request).includes(wanted));
+      if (rows.length === 0) {
+        return filter
+          ? empty('No request matches', `The newest ${number(KEPT_MAX)} of each node are searched.`)
+          : empty('No requests yet', 'Run your application. The console’s own are not shown.');
+      }
+      return [
+        listing(rows.slice(-SHOWN_MAX).toReversed(), [
+          ['Time', (request) => localIso(request.Time).slice(11), 'narrow'],
+          [
+            'Operation',
+            (request) => [
+              action(request.Operation || '–', () => open(h(Details, { request, close })), {
+                class: 'link name',
+              }),
+              request.Source !== 'API' && div('note', request.Source),
+            ],
+            'narrow',
+          ],
+          ['Table', resource],
+          [
+            'Request',
+            (request) => [
+              code('', shortened(request.Expressions || request.Body, 120)),
+              request.Error && div('', span('badge bad', request.Error)),
+            ],
+            'wrapping',
+          ],
+          ['Items', items, 'narrow'],
+          ['Units', units, 'narrow'],
+          ['ms', (request) => number(request.Milliseconds), 'number'],
+        ]),
+        rows.length >= SHOWN_MAX && note(`The newest ${SHOWN_MAX} are shown.`),
+      ];
+    }),
+    element,
+  ];
+}

@@ -1,0 +1,47 @@
+package dev.partita.conformance.console;
+
+import dev.partita.conformance.RawClient;
+
+/** The screens Requests and Advisor. */
+record InspectorScreens(Page page, RawClient client) {
+  private static final String MARKUP = "<img src=x onerror=alert(1)>";
+
+  private void send(String operation, String members) {
+    client.post(operation, "{'TableName':'Seen'," + members + "}");
+  }
+
+  void followAndAdvise() {
+    page.go("/requests").click("Clear");
+    page.call(
+        "CreateTable",
+        """
+        {'TableName':'Seen','BillingMode':'PAY_PER_REQUEST',
+         'KeySchema':[{'AttributeName':'id','KeyType':'HASH'}],
+         'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}]}
+        """);
+    page.go("/tables/Seen").see("No items").go("/requests").see("No requests yet");
+
+    send("PutItem", "'Item':{'id':{'S':'a'},'email':{'S':'ada@example.com'}}");
+    send("GetItem", "'Key':{'id':{'N':'1'}}");
+    send(
+        "Scan",
+        "'FilterExpression':'email = :e','ExpressionAttributeValues':{':e':{'S':'"
+            + MARKUP
+            + "'}}");
+    page.see("FILTER email = '" + MARKUP)
+        .see("ValidationException")
+        .see("0 of 1")
+        .inspect("requests");
+    page.fill("Filter", "validation")
+        .gone("PutItem")
+        .click("GetItem")
+        .see("does not match the schema");
+    page.screenshot("request").click("Close").fill("Filter", "").see("PutItem").click("Pause");
+    send("DeleteItem", "'Key':{'id':{'S':'a'}}");
+    page.click("Resume").see("DeleteItem");
+
+    page.go("/advisor").see("Add a global index with the partition key email").see("$1.64");
+    page.fill("Requests a second of each", "100").see("$164.25").see("Too little traffic");
+    page.inspect("advisor").click("Clear").see("No requests yet");
+  }
+}
