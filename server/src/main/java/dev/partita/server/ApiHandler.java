@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Passes HTTP requests for DynamoDB to the entry that all protocols share. */
 final class ApiHandler implements RequestHandler {
   private static final AsciiString HOST = AsciiString.cached("host");
-  private static final AsciiString ORIGIN = AsciiString.cached("origin");
+  private static final AsciiString CONSOLE = AsciiString.cached("x-partita-console");
   private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
   private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
 
@@ -72,13 +72,9 @@ final class ApiHandler implements RequestHandler {
   }
 
   private record ApiExchange(HttpRequest request, Responder responder) implements WireCallback {
-    /** Only the console is a page of this server's own origin. */
     @Override
     public Source source() {
-      String origin = request.header(ORIGIN);
-      return origin != null && origin.endsWith("://" + request.header(HOST))
-          ? Source.CONSOLE
-          : Source.CLIENT;
+      return request.header(CONSOLE) == null ? Source.CLIENT : Source.CONSOLE;
     }
 
     @Override

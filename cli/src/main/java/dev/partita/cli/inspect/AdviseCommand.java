@@ -84,6 +84,9 @@ public final class AdviseCommand implements Callable<Integer> {
   public Integer call() {
     CommandLine command = Objects.requireNonNull(spec, "not parsed").commandLine();
     List<String> rules = Arrays.stream(Rule.values()).map(Rule::label).toList();
+    if (failOn.isEmpty() && command.getParseResult().hasMatchedOption("--fail-on")) {
+      throw new ParameterException(command, "--fail-on needs a rule");
+    }
     for (String rule : failOn) {
       if (!rule.equals(ALL) && !rules.contains(rule)) {
         throw new ParameterException(
@@ -123,11 +126,11 @@ public final class AdviseCommand implements Callable<Integer> {
     }
     if (Responses.count(report, "Untracked") > 0) {
       gaps.add(
-          "there was no room for the patterns of some requests; raise"
-              + " --memory, or use partita requests --clear");
+          "there was no room for some patterns; check parts of the run,"
+              + " with partita requests --clear between them");
     }
-    if (!failOn.isEmpty() && Responses.count(report, "Requests") == 0) {
-      gaps.add("the server has seen no requests");
+    if (!failOn.isEmpty() && report.get("Units").number().signum() == 0) {
+      gaps.add("the server has seen no reads or writes of items");
     }
     gaps.forEach(gap -> err.println(PREFIX + gap));
     List<String> failed =

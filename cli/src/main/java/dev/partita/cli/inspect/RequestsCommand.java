@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
     })
 public final class RequestsCommand implements Callable<Integer> {
   private static final String PREFIX = "partita requests: ";
+  private static final String UNREACHABLE = "unreachable";
   private static final int LIMIT_MAX = 1_000;
   private static final long POLL_MILLIS = 250;
   private static final int BODY_CHARACTERS_MAX = 200;
@@ -96,16 +97,38 @@ public final class RequestsCommand implements Callable<Integer> {
                   ? client.post("requests/clear", Map.of())
                   : client.get("requests?Limit=" + Objects.requireNonNullElse(limit, 50)));
       String silence = show(page, "", command);
-      while (follows && !command.getOut().checkError()) {
-        Thread.sleep(page.get("More").json().equals("true") ? 0 : POLL_MILLIS);
-        String after = URLEncoder.encode(page.get("Next").text(), StandardCharsets.UTF_8);
-        page = Responses.parse(client.get("requests?Limit=" + LIMIT_MAX + "&After=" + after));
-        silence = show(page, silence, command);
+      if (follows) {
+        follow(client, page.get("Next").text(), silence, command);
       }
       return silence.isEmpty() ? 0 : 1;
     } catch (IOException failed) {
       command.getErr().println(PREFIX + Printable.line(String.valueOf(failed.getMessage())));
       return 1;
+    }
+  }
+
+  /** Continues after a restart of the server, until the output is closed. */
+  private void follow(AdminClient client, String start, String silenceAtStart, CommandLine command)
+      throws InterruptedException {
+    String next = start;
+    String problem = silenceAtStart;
+    boolean hasMore = false;
+    while (!command.getOut().checkError()) {
+      Thread.sleep(hasMore ? 0 : POLL_MILLIS);
+      hasMore = false;
+      try {
+        String after = URLEncoder.encode(next, StandardCharsets.UTF_8);
+        JsonTree page =
+            Responses.parse(client.get("requests?Limit=" + LIMIT_MAX + "&After=" + after));
+        problem = show(page, problem, command);
+        next = page.get("Next").text();
+        hasMore = Boolean.TRUE.equals(page.get("More").value());
+      } catch (IOException failed) {
+        if (!problem.equals(UNREACHABLE)) {
+          command.getErr().println(PREFIX + Printable.line(failed.getMessage() + "; retrying"));
+        }
+        problem = UNREACHABLE;
+      }
     }
   }
 

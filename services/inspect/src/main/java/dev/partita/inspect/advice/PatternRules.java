@@ -48,7 +48,8 @@ record PatternRules(AccessPattern pattern, @Nullable TableUse table, Findings fi
 
   /** A scan that returns most of a large table is not worth an index. */
   private void scan(ReadPlan plan, TableUse use) {
-    if (pattern.count(Count.ITEMS_READ) >= ITEMS_MIN && !discardsMost()) {
+    long scans = Math.max(1, pattern.count(Count.EXECUTED) - pattern.count(Count.NEXT_PAGES));
+    if (pattern.count(Count.ITEMS_READ) / scans >= ITEMS_MIN && !discardsMost()) {
       return;
     }
     ResourceUse serving =

@@ -44,6 +44,12 @@ public final class Report {
         new TableRules(table, byTable.getOrDefault(name, List.of()), findings).apply());
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("Requests", patterns.stream().mapToLong(each -> each.count(Count.REQUESTS)).sum());
+    report.put(
+        "Units",
+        patterns.stream()
+            .mapToDouble(
+                each -> each.units(Count.READ_HALF_UNITS) + each.units(Count.WRITE_HALF_UNITS))
+            .sum());
     report.put("Untracked", traffic.untracked());
     report.put("Rate", rate);
     report.put("Patterns", patterns.stream().map(each -> row(each, rate)).toList());

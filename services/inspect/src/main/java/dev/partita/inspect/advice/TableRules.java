@@ -95,7 +95,8 @@ record TableRules(TableUse table, List<AccessPattern> patterns, Findings finding
     // An update that moves a row costs two units, however small it is.
     boolean hasLargeRows = index.writeHalfUnits() > 2 * 2 * index.writes();
     boolean returnsLittle =
-        sum(reads, Count.RETURNED_BYTES) < 1_024 * sum(reads, Count.ITEMS_RETURNED);
+        reads.stream().allMatch(read -> read.plan() != null && read.plan().showsSizes())
+            && sum(reads, Count.RETURNED_BYTES) < 1_024 * sum(reads, Count.ITEMS_RETURNED);
     if (paid >= 2 * least || (hasLargeRows && returnsLittle)) {
       findings.advise(
           Rule.PROJECTION,
@@ -150,7 +151,11 @@ record TableRules(TableUse table, List<AccessPattern> patterns, Findings finding
         table.minuteReads().keySet().stream().mapToLong(Long::parseLong).summaryStatistics();
     long span = minutes.getCount() == 0 ? 0 : minutes.getMax() - minutes.getMin() + 1;
     if (!findings.suffices(
-        Rule.CAPACITY_MODE, table.name(), span, MINUTES_MIN, "minutes of traffic")) {
+        Rule.CAPACITY_MODE,
+        table.name(),
+        minutes.getCount(),
+        MINUTES_MIN,
+        "minutes with traffic")) {
       return;
     }
     double reads = mean(table.minuteReads(), span);

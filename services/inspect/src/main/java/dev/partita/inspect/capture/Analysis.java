@@ -59,6 +59,7 @@ final class Analysis {
   String table = "";
   String index = "";
   @Nullable ReadPlan plan;
+  boolean isAboutTables;
   boolean isWrite;
   boolean isConsistent;
   boolean isUpdate;
@@ -112,9 +113,11 @@ final class Analysis {
         all.transactStatements().forEach(one -> statement(one.statement(), one.parameters()));
       }
       case OperationRequest<?> other -> {
+        isAboutTables = !other.operation().readsItems();
         other.tables().forEach(this::addTable);
         SentMembers members = context instanceof SentRequest sent ? sent.members() : null;
-        index = members == null ? "" : Objects.requireNonNullElse(members.text("IndexName"), "");
+        String name = members == null ? null : members.text("IndexName");
+        index = name == null ? "" : ExpressionText.shortened(name, NAME_CHARACTERS_MAX);
       }
       default -> {}
     }

@@ -96,7 +96,12 @@ final class ExpressionText {
         value(null);
       } else if (next == '"' || isInWord(next)) {
         end = next == '"' ? after(statement, "\"", end) : wordEnd(statement, end);
-        text.append(statement, index, end);
+        String word = statement.substring(index, end);
+        if (word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false")) {
+          value(null);
+        } else {
+          text.append(word);
+        }
       } else {
         plain(next);
       }

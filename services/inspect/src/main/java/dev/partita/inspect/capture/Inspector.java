@@ -3,6 +3,7 @@ package dev.partita.inspect.capture;
 import dev.partita.base.Clock;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.inspect.traffic.Count;
+import dev.partita.inspect.traffic.ReadPlan;
 import dev.partita.inspect.traffic.Traffic;
 import dev.partita.model.CapacityUnits;
 import dev.partita.model.Item;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Records the requests that one region or account receives on this node. Thread-safe. */
@@ -27,6 +29,15 @@ public final class Inspector implements RequestObserver, AutoCloseable {
 
   private static final int OPERATION_CHARACTERS_MAX = 64;
   private static final long MINUTE_MILLIS = 60_000;
+
+  /** Assumed for the keys of an index row, which a response need not contain. */
+  private static final int KEY_BYTES = 256;
+
+  /** A cheaper scan may pay mostly for its partitions. */
+  private static final int SCAN_HALF_UNITS_MIN = 32;
+
+  private static final Pattern REMOVAL = Pattern.compile("(?i)\\bremove ");
+  private static final Pattern ASSIGNMENT = Pattern.compile("(?i)\\b(set|add) ");
 
   /** Errors of requests whose keys have reached their partitions. */
   private static final Set<String> ERRORS_OF_KEYS =
@@ -98,42 +109,52 @@ public final class Inspector implements RequestObserver, AutoCloseable {
   void add(Observed observed, SeenRequest seen, Result result) {
     Analysis asked = observed.analysis;
     long minute = serviceClock.wallMillis() / MINUTE_MILLIS;
-    long neededBytes = 0;
+    long returnedBytes = 0;
     if (!asked.index.isEmpty()) {
-      neededBytes = result.items().stream().mapToLong(Item::size).sum();
+      returnedBytes = result.items().stream().mapToLong(Item::size).sum();
     }
     synchronized (this) {
       if (isClosed) {
         return;
       }
       recent.add(seen);
-      PatternTally pattern = tallies.add(seen, seen.error() == null ? asked.plan : null);
+      PatternTally pattern = tallies.add(seen, asked);
       if (pattern == null) {
         return;
       }
       if (observed.isCacheHit) {
         pattern.add(Count.CACHE_HITS, 1);
         pattern.add(Count.NEXT_PAGES, asked.isNextPage);
-      } else if (seen.error() == null) {
-        tallies.accessed(asked.accesses);
+      } else if (!seen.hasFailed()) {
+        tallies.accessed(asked);
         tallies.executed(pattern, asked, result, minute);
-        pattern.add(Count.RETURNED_BYTES, neededBytes);
-        // Items that a filter discards would be as small as those that it returns.
-        long rowBytes = neededBytes * result.itemsRead() / Math.max(1, result.itemsReturned());
-        pattern.add(
-            Count.NEEDED_HALF_UNITS,
-            Result.halves(CapacityUnits.read(rowBytes, asked.isConsistent)));
+        pattern.add(Count.RETURNED_BYTES, returnedBytes);
+        pattern.add(Count.NEEDED_HALF_UNITS, needed(asked, seen, returnedBytes));
         compareWrite(pattern, observed, seen, result);
       } else if (ERRORS_OF_KEYS.contains(seen.error())) {
-        tallies.accessed(asked.accesses);
+        tallies.accessed(asked);
       }
     }
+  }
+
+  /** What a read would cost with a smaller projection; what it did cost if that is unknown. */
+  private static long needed(Analysis asked, SeenRequest seen, long returnedBytes) {
+    ReadPlan plan = asked.plan;
+    if (plan == null
+        || !plan.showsSizes()
+        || (plan.isScan() && seen.readHalves() < SCAN_HALF_UNITS_MIN)) {
+      return seen.readHalves();
+    }
+    long rowBytes = KEY_BYTES + returnedBytes / Math.max(1, seen.itemsReturned());
+    return Math.min(
+        seen.readHalves(),
+        Result.halves(CapacityUnits.read(rowBytes * seen.itemsRead(), asked.isConsistent)));
   }
 
   private void compareWrite(
       PatternTally pattern, Observed observed, SeenRequest seen, Result result) {
     Capacity table = result.capacities().isEmpty() ? null : result.capacities().getFirst().table();
-    if (table != null && observed.analysis.isUpdate) {
+    if (table != null && observed.analysis.isUpdate && !onlyRemoves(seen.shape().text())) {
       Tallies.updated(pattern, seen.bodyBytes(), table.capacityUnits());
     } else if (table != null && observed.largeItem != null) {
       tallies.put(
@@ -142,6 +163,11 @@ public final class Inspector implements RequestObserver, AutoCloseable {
           observed.largeItem,
           table.capacityUnits());
     }
+  }
+
+  /** What it removes may be most of the item. */
+  private static boolean onlyRemoves(String pattern) {
+    return REMOVAL.matcher(pattern).find() && !ASSIGNMENT.matcher(pattern).find();
   }
 
   /**

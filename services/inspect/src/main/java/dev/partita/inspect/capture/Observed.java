@@ -100,7 +100,7 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
       read += Result.readHalves(capacity, analysis.isWrite);
       all += Result.halves(capacity.capacityUnits());
     }
-    String type = error == null ? null : error.type().qualifiedName();
+    String type = error == null ? "" : error.type().qualifiedName();
     SeenRequest seen =
         new SeenRequest(
             inspector.clock.wallMillis(),
@@ -117,10 +117,8 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
             read,
             all - read,
             inspector.clock.monotonicNanos() - startNanos,
-            type == null ? null : type.substring(type.indexOf('#') + 1),
-            error == null
-                ? null
-                : ExpressionText.shortened(error.message(), MESSAGE_CHARACTERS_MAX));
+            type.substring(type.indexOf('#') + 1),
+            error == null ? "" : ExpressionText.shortened(error.message(), MESSAGE_CHARACTERS_MAX));
     try {
       inspector.add(this, seen, result);
     } catch (RuntimeException defect) {

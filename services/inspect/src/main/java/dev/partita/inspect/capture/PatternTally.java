@@ -22,8 +22,8 @@ final class PatternTally {
 
   @Nullable ReadPlan plan;
 
-  PatternTally(SeenRequest first) {
-    this.shape = first.shape();
+  PatternTally(Shape shape, SeenRequest first) {
+    this.shape = shape;
     this.example =
         first.expressions().isEmpty()
             ? ExpressionText.shortened(first.bodyText(), ExpressionText.CHARACTERS_MAX / 4)
@@ -33,7 +33,7 @@ final class PatternTally {
 
   /** An upper bound of the memory for the pattern of a request, without its plan. */
   static int bytes(SeenRequest first) {
-    return OVERHEAD_BYTES + first.bytes() - first.body().length + ExpressionText.CHARACTERS_MAX / 2;
+    return OVERHEAD_BYTES + first.bytes() - first.body().length;
   }
 
   void add(Count count, long amount) {
@@ -51,7 +51,7 @@ final class PatternTally {
     add(Count.READ_HALF_UNITS, request.readHalves());
     add(Count.WRITE_HALF_UNITS, request.writeHalves());
     latencies.add(request.nanos() / 1e6);
-    if (request.error() != null) {
+    if (request.hasFailed()) {
       errors.merge(request.error(), 1L, Long::sum);
     }
   }

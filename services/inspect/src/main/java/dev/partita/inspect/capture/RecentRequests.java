@@ -1,17 +1,27 @@
 package dev.partita.inspect.capture;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 
-/** The latest requests of a node, by number. Not thread-safe. */
+/**
+ * The latest requests of a node, by number. They are encoded in chunks that are reused: as objects,
+ * each would survive a young collection and be promoted. Not thread-safe.
+ */
 final class RecentRequests {
-  private final ArrayDeque<SeenRequest> kept = new ArrayDeque<>();
+  /** More than the largest request, whose texts are all limited. */
+  private static final int CHUNK_BYTES = 32 << 10;
+
+  private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
   private final InspectorPool.Share memory;
 
   /** The number of the first request since the start or the last clearing. */
   private long first;
 
   private long next;
+
+  private record Chunk(long firstNumber, ByteBuffer bytes) {}
 
   /** Numbers begin at the time in microseconds, so that they also increase across a restart. */
   RecentRequests(InspectorPool.Share memory, long wallMillis) {
@@ -29,33 +39,51 @@ final class RecentRequests {
   record Page(List<SeenRequest> requests, long next, long dropped, boolean hasMore) {}
 
   void add(SeenRequest request) {
-    int bytes = request.bytes();
-    long freed = 0;
-    while (!kept.isEmpty() && !memory.hasRoom(bytes - freed)) {
-      freed += kept.remove().bytes();
+    if (chunks.isEmpty() || chunks.getLast().bytes.remaining() < request.bytes()) {
+      boolean grows = chunks.isEmpty() || memory.hasRoom(CHUNK_BYTES);
+      memory.add(grows ? CHUNK_BYTES : 0);
+      chunks.add(
+          new Chunk(
+              next, grows ? ByteBuffer.allocate(CHUNK_BYTES) : chunks.remove().bytes.clear()));
     }
-    memory.add(bytes - freed);
-    kept.add(request);
+    request.writeTo(chunks.getLast().bytes);
     next++;
+  }
+
+  private long oldest() {
+    return chunks.isEmpty() ? next : chunks.getFirst().firstNumber;
   }
 
   /** The newest requests. */
   Page newest(int limit) {
-    return from(next - Math.min(limit, kept.size()), limit);
+    return from(Math.max(oldest(), next - limit), limit);
   }
 
   /** The requests from a number on. A number from before a clock was set back means the first. */
   Page from(long number, int limit) {
     long wanted = number > next ? first : Math.max(number, first);
-    long oldest = next - kept.size();
-    long start = Math.max(wanted, oldest);
-    List<SeenRequest> requests = kept.stream().skip(start - oldest).limit(limit).toList();
-    long end = start + requests.size();
+    long start = Math.max(wanted, oldest());
+    long end = Math.min(next, start + limit);
+    List<SeenRequest> requests = new ArrayList<>();
+    long chunkEnd = next;
+    for (Chunk chunk : chunks.reversed()) {
+      ByteBuffer bytes = chunk.bytes.duplicate().flip();
+      int place = 0;
+      for (long each = chunk.firstNumber;
+          chunkEnd > start && each < Math.min(end, chunkEnd);
+          each++) {
+        SeenRequest request = SeenRequest.readFrom(bytes);
+        if (each >= start) {
+          requests.add(place++, request);
+        }
+      }
+      chunkEnd = chunk.firstNumber;
+    }
     return new Page(requests, end, start - wanted, end < next);
   }
 
   void clear() {
-    kept.clear();
+    chunks.clear();
     memory.clear();
     first = next;
   }

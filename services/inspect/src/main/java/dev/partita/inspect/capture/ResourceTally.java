@@ -17,7 +17,7 @@ import java.util.Map;
 final class ResourceTally {
   static final int BYTES = 4_000;
 
-  private static final int KEYS = 8;
+  private static final int KEYS = ResourceUse.KEYS;
 
   private final String[] keys = new String[KEYS];
   private final long[] counts = new long[KEYS];
@@ -50,8 +50,9 @@ final class ResourceTally {
     return key;
   }
 
-  void wrote(double units) {
-    writes++;
+  /** Of a request with {@code items}, each that had a row here cost at least a unit. */
+  void wrote(int items, double units) {
+    writes += Math.min(items, (long) Math.ceil(units));
     writeHalves += Result.halves(units);
   }
 

@@ -1,16 +1,17 @@
 package dev.partita.inspect.capture;
 
 import dev.partita.inspect.traffic.Shape;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One request, as it is kept.
  *
  * @param expressions with their values
  * @param body its beginning, if it has more bytes than {@link #BODY_BYTES_MAX}
+ * @param error empty after a success
  * @param source API, DAX or DAX cache
  */
 record SeenRequest(
@@ -26,19 +27,75 @@ record SeenRequest(
     long readHalves,
     long writeHalves,
     long nanos,
-    @Nullable String error,
-    @Nullable String message) {
+    String error,
+    String message) {
   static final int BODY_BYTES_MAX = 2_048;
 
-  private static final int OVERHEAD_BYTES = 320;
+  /** The numbers, the lengths, and the short texts. */
+  private static final int OVERHEAD_BYTES = 512;
 
+  /** An upper bound of what {@link #writeTo} writes. */
   int bytes() {
     int characters =
         shape.text().length()
             + shape.table().length()
+            + shape.index().length()
             + expressions.length()
-            + (message == null ? 0 : message.length());
-    return OVERHEAD_BYTES + body.length + 2 * characters;
+            + message.length();
+    return OVERHEAD_BYTES + body.length + 3 * characters;
+  }
+
+  void writeTo(ByteBuffer out) {
+    out.putLong(wallMillis);
+    write(out, shape.operation(), shape.table(), shape.index(), shape.text(), expressions);
+    out.putShort((short) body.length).put(body).putInt(bodyBytes);
+    write(out, source);
+    out.put((byte) (isScan ? 1 : 0)).putInt(itemsRead).putInt(itemsReturned);
+    out.putLong(readHalves).putLong(writeHalves).putLong(nanos);
+    write(out, error, message);
+  }
+
+  private static void write(ByteBuffer out, String... texts) {
+    for (String text : texts) {
+      if (text.isEmpty()) {
+        out.putShort((short) 0);
+      } else {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        out.putShort((short) bytes.length).put(bytes);
+      }
+    }
+  }
+
+  static SeenRequest readFrom(ByteBuffer in) {
+    return new SeenRequest(
+        in.getLong(),
+        new Shape(text(in), text(in), text(in), text(in)),
+        text(in),
+        array(in),
+        in.getInt(),
+        text(in),
+        in.get() == 1,
+        in.getInt(),
+        in.getInt(),
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        text(in),
+        text(in));
+  }
+
+  private static byte[] array(ByteBuffer in) {
+    byte[] bytes = new byte[in.getShort()];
+    in.get(bytes);
+    return bytes;
+  }
+
+  private static String text(ByteBuffer in) {
+    return new String(array(in), StandardCharsets.UTF_8);
+  }
+
+  boolean hasFailed() {
+    return !error.isEmpty();
   }
 
   String bodyText() {
@@ -57,7 +114,7 @@ record SeenRequest(
     tree.put("ReadUnits", readHalves / 2.0);
     tree.put("WriteUnits", writeHalves / 2.0);
     tree.put("Milliseconds", (double) Math.round(nanos / 1e3) / 1e3);
-    if (error != null && message != null) {
+    if (hasFailed()) {
       tree.put("Error", error);
       tree.put("Message", message);
     }

@@ -6,7 +6,6 @@ import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.inspect.traffic.TableUse;
-import dev.partita.model.KeySchema;
 import dev.partita.model.api.Capacity;
 import dev.partita.model.api.ConsumedCapacity;
 import dev.partita.model.api.ProjectionType;
@@ -79,8 +78,9 @@ final class TableTally {
     return OVERHEAD_BYTES + (1 + indexes.size()) * ResourceTally.BYTES - before;
   }
 
-  KeySchema key() {
-    return own.key();
+  /** A hash of the item, which differs in a later table of the same name. */
+  int identity(Access access) {
+    return 31 * access.identity(own.key()) + tableId;
   }
 
   void accessed(Access access) {
@@ -92,30 +92,31 @@ final class TableTally {
     }
   }
 
-  void consumed(ConsumedCapacity capacity, boolean isWrite, long minute) {
+  void consumed(ConsumedCapacity capacity, Analysis asked, long minute) {
     int slot = Math.floorMod(minute, MINUTES);
     if (minutes[slot] != minute) {
       minutes[slot] = minute;
       reads[slot] = 0;
       writes[slot] = 0;
     }
-    long read = Result.readHalves(capacity, isWrite);
+    long read = Result.readHalves(capacity, asked.isWrite);
     long written = Result.halves(capacity.capacityUnits()) - read;
     reads[slot] += read;
     writes[slot] += written;
     if (written > 0) {
-      own.wrote(capacity.table() == null ? 0 : capacity.table().capacityUnits());
-      wrote(capacity.localSecondaryIndexes());
-      wrote(capacity.globalSecondaryIndexes());
+      int items = Math.max(1, asked.accesses.size());
+      own.wrote(items, capacity.table() == null ? 0 : capacity.table().capacityUnits());
+      wrote(items, capacity.localSecondaryIndexes());
+      wrote(items, capacity.globalSecondaryIndexes());
     }
   }
 
-  private void wrote(@Nullable Map<String, Capacity> byIndex) {
+  private void wrote(int items, @Nullable Map<String, Capacity> byIndex) {
     if (byIndex != null) {
       byIndex.forEach((index, capacity) -> {
         ResourceTally tally = indexes.get(index);
         if (tally != null) {
-          tally.wrote(capacity.capacityUnits());
+          tally.wrote(items, capacity.capacityUnits());
         }
       });
     }

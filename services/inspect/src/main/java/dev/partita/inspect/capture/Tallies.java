@@ -9,7 +9,6 @@ import dev.partita.inspect.traffic.Traffic;
 import dev.partita.model.api.ConsumedCapacity;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ final class Tallies {
   private final Map<Shape, PatternTally> patterns = new LinkedHashMap<>();
   private final Map<String, TableTally> tables = new LinkedHashMap<>();
 
-  /** The pattern that has left each item unprocessed, by {@link Access#identity}. */
+  /** The pattern that has left each item unprocessed, by {@link #retry}. */
   private final Map<Integer, PatternTally> unprocessed = new HashMap<>();
 
   private @Nullable LargePuts largePuts;
@@ -41,15 +40,19 @@ final class Tallies {
   }
 
   /** Counts a request, and returns its pattern; null if there is no room for that. */
-  @Nullable PatternTally add(SeenRequest request, @Nullable ReadPlan plan) {
-    PatternTally pattern = patterns.get(request.shape());
+  @Nullable PatternTally add(SeenRequest request, Analysis asked) {
+    // Tests create tables by the hundreds; the names would use up the room for patterns.
+    Shape shape =
+        asked.isAboutTables ? new Shape(request.shape().operation(), "", "", "") : request.shape();
+    ReadPlan plan = request.hasFailed() ? null : asked.plan;
+    PatternTally pattern = patterns.get(shape);
     if (pattern == null) {
       if (!take(PatternTally.bytes(request))) {
         untracked++;
         return null;
       }
-      pattern = new PatternTally(request);
-      patterns.put(request.shape(), pattern);
+      pattern = new PatternTally(shape, request);
+      patterns.put(shape, pattern);
     }
     if (plan != null && pattern.plan == null) {
       pattern.plan = take(plan.bytes()) ? plan : null;
@@ -66,13 +69,16 @@ final class Tallies {
   }
 
   /** Counts the keys of a request that has reached its table. */
-  void accessed(List<Access> accesses) {
-    for (Access access : accesses) {
+  void accessed(Analysis asked) {
+    for (Access access : asked.accesses) {
       TableTally table = table(access.table());
       if (table != null) {
         table.accessed(access);
+        if (largePuts != null && asked.isWrite && !access.isPut()) {
+          largePuts.forget(table.identity(access));
+        }
         PatternTally earlier =
-            unprocessed.isEmpty() ? null : unprocessed.remove(access.identity(table.key()));
+            unprocessed.isEmpty() ? null : unprocessed.remove(retry(table, access, asked));
         if (earlier != null) {
           earlier.add(Count.RESENT_ITEMS, 1);
           memory.add(-UNPROCESSED_BYTES);
@@ -81,12 +87,17 @@ final class Tallies {
     }
   }
 
+  /** A read does not repeat a write. */
+  private static int retry(TableTally table, Access access, Analysis asked) {
+    return 2 * table.identity(access) + (asked.isWrite ? 1 : 0);
+  }
+
   /** Counts what a successful request has done. */
   void executed(PatternTally pattern, Analysis asked, Result result, long minute) {
     for (ConsumedCapacity capacity : result.capacities()) {
       TableTally table = table(capacity.tableName());
       if (table != null) {
-        table.consumed(capacity, asked.isWrite, minute);
+        table.consumed(capacity, asked, minute);
       }
     }
     pattern.add(Count.EXECUTED, 1);
@@ -99,7 +110,7 @@ final class Tallies {
       TableTally table = table(left.table());
       if (table != null && unprocessed.size() < UNPROCESSED_MAX && take(UNPROCESSED_BYTES)) {
         pattern.add(Count.UNPROCESSED_ITEMS, 1);
-        if (unprocessed.put(left.identity(table.key()), pattern) != null) {
+        if (unprocessed.put(retry(table, left, asked), pattern) != null) {
           memory.add(-UNPROCESSED_BYTES);
         }
       }
@@ -121,7 +132,7 @@ final class Tallies {
     }
     if (table != null && largePuts != null) {
       largePuts
-          .put(access.identity(table.key()), item)
+          .put(table.identity(access), item)
           .ifPresent(changed -> largeWrite(pattern, changed, units));
     }
   }

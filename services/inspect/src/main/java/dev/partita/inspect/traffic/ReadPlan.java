@@ -33,6 +33,11 @@ public record ReadPlan(
               json.member("Projected", listOf(TEXT), ReadPlan::projected),
               json.member("ReturnsAll", FLAG, ReadPlan::returnsAll)));
 
+  /** Whether responses contain all that it needs of a row, beyond the keys. */
+  public boolean showsSizes() {
+    return projected.containsAll(filtered);
+  }
+
   /** An upper bound of its memory. */
   public int bytes() {
     return Stream.of(equal, ranges, filtered, projected)

@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * @param index empty for the table itself
  * @param projection ALL, INCLUDE or KEYS_ONLY
- * @param writes requests that wrote to it
+ * @param writes at least the items that were written to it
  * @param keys lower bounds of the accesses to its most frequent partition keys
  * @param hasOtherKeys whether there were accesses to keys that {@code keys} lacks
  */
@@ -30,6 +30,9 @@ public record ResourceUse(
     long accesses,
     Map<String, Long> keys,
     boolean hasOtherKeys) {
+  /** How many keys a node counts. */
+  public static final int KEYS = 8;
+
   static final RecordCodec<ResourceUse> CODEC =
       new RecordCodec<>(json ->
           new ResourceUse(
@@ -50,6 +53,7 @@ public record ResourceUse(
   }
 
   ResourceUse plus(ResourceUse other) {
+    Map<String, Long> both = Traffic.sum(keys, other.keys);
     return new ResourceUse(
         index,
         partitionKey,
@@ -59,7 +63,7 @@ public record ResourceUse(
         writes + other.writes,
         writeHalfUnits + other.writeHalfUnits,
         accesses + other.accesses,
-        Traffic.sum(keys, other.keys),
-        hasOtherKeys || other.hasOtherKeys);
+        both,
+        hasOtherKeys || other.hasOtherKeys || both.size() > KEYS);
   }
 }

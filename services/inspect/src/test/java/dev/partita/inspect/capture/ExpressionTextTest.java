@@ -25,7 +25,8 @@ class ExpressionTextTest {
   @Test
   void statementsThatDifferInLiteralsHaveOneShape() {
     Random random = new Random(1);
-    List<String> literals = List.of("?", "7", "-1.5e-3", "''", "'it''s -- \"1\"'", "`{a:1}`");
+    List<String> literals =
+        List.of("?", "TRUE", "7", "-1.5e-3", "''", "'it''s -- \"1\"'", "`{a:1}`");
     for (int round = 0; round < 1_000; round++) {
       Object[] values = random.ints(4, 0, literals.size()).mapToObj(literals::get).toArray();
       assertEquals(

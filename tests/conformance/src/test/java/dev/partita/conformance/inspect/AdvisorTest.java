@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -94,6 +95,7 @@ class AdvisorTest {
                 + ""
                 + ""
                 + ""
+                + ""
                 + " :v','ExpressionAttributeNames':{'#n':'g'},'ExpressionAttributeValues':{':v':{'S':'7'}}");
     good.createIndexed(ALL).fill(200, item).query("g", 7, ",'IndexName':'byG'");
     good.call("Scan", "'Select':'COUNT','Limit':1");
@@ -113,6 +115,31 @@ class AdvisorTest {
         json(passed.output()).findValuesAsText("MonthlyDollars").contains("32.85"),
         passed.output());
     assertEquals(2, advise("--fail-on=scans").exitCode());
+  }
+
+  @Test
+  void smallFixturesNeitherHideNorInventFaults() {
+    bad.create().fill(2, n -> key(n, 0) + text("g", n));
+    for (int round = 0; round < 60; round++) {
+      bad.call("Scan", "'FilterExpression':'g = :v','ExpressionAttributeValues':{':v':{'S':'1'}}");
+    }
+    good.createIndexed(ALL)
+        .fill(300, n -> key(n + "k".repeat(40), 0) + text("g", n % 20) + text("title", n));
+    String keys =
+        IntStream.range(0, 8)
+            .mapToObj(n -> "{'S':'" + n + "k".repeat(40) + "'}")
+            .collect(Collectors.joining(","));
+    String select =
+        "SELECT * FROM " + good.table() + " WHERE pk IN [?,?,?,?,?,?,?,?] AND title IS NOT MISSING";
+    for (int round = 0; round < 20; round++) {
+      json(
+          client.post(
+              "ExecuteStatement", "{'Statement':'" + select + "','Parameters':[" + keys + "]}"));
+      good.query("g", round, ",'IndexName':'byG','ProjectionExpression':'title'");
+      good.call("PutItem", "'Item':{" + key(round / 10, 0) + text("at", round) + pad(8_000) + "}");
+      good.call("DeleteItem", "'Key':{" + key(round / 10, 0) + "}");
+    }
+    assertOnlyTheFirstGets("scan", "Read 120 items");
   }
 
   @Test
@@ -201,7 +228,9 @@ class AdvisorTest {
     bad.create();
     good.create();
     for (int n = 0; n <= 10; n++) {
-      bad.call("PutItem", "'Item':{" + key("a", 0) + text("seen", n) + pad(20_000) + "}");
+      bad.call(
+          "PutItem",
+          "'Item':{" + key("a", 0) + text("status", n) + text("body", "x".repeat(20_000)) + "}");
       good.call("PutItem", "'Item':{" + key("a", 0) + text("seen", n) + pad(20_000 + n) + "}");
     }
     assertOnlyTheFirstGets("large-item", "10 writes changed");
@@ -249,6 +278,7 @@ class AdvisorTest {
       if (application.equals(good)) {
         json(client.post("BatchWriteItem", "{'RequestItems':" + left + "}"));
       }
+      IntStream.range(0, 25).forEach(n -> application.call("GetItem", "'Key':{" + key(n, 0) + "}"));
     }
     assertOnlyTheFirstGets("unprocessed", "of which 0 were sent again");
   }

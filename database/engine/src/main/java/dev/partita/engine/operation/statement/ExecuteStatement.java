@@ -171,7 +171,7 @@ public final class ExecuteStatement {
       if (page.items() != null) {
         items.addAll(page.items());
       }
-      scanned += page.scannedCount();
+      scanned = page.scannedCount(); // Of all parts so far.
       usage.add(PageReader.usage(read.source(), page));
       lastKey = page.lastEvaluatedKey();
       if (lastKey == null) {

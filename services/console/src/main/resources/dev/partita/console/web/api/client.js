@@ -189,7 +189,7 @@ export class Api {
     try {
       response = await fetch(request.path + (request.query && `?${request.query}`), {
         method: request.method,
-        headers,
+        headers: { ...headers, 'x-partita-console': 'true' }, // The inspector ignores these.
         body: request.body || null,
         cache: 'no-store',
         signal: AbortSignal.timeout(TIMEOUT_MILLIS),
