@@ -107,7 +107,9 @@ record Region(
     TestControls controls = basics.controls();
     // The node that runs a backfill does not see the requests of other nodes.
     BackfillPace pace =
-        new BackfillPace(configuration.cluster() == null ? reads::expectsShort : () -> true);
+        new BackfillPace(
+            configuration.cluster() == null ? reads::expectsShort : () -> true,
+            Runtime.getRuntime().availableProcessors());
     Duration least = configuration.transitionDelay();
     ControlPlane controlPlane =
         parts.open(

@@ -8,10 +8,11 @@ import java.util.function.BooleanSupplier;
  * faster than they are flushed, which stops all writes of the group.
  *
  * @param expectsShortRequests whether such requests are about
+ * @param processors of a node; each adds a megabyte a second
  */
-public record BackfillPace(BooleanSupplier expectsShortRequests) {
+public record BackfillPace(BooleanSupplier expectsShortRequests, int processors) {
   /** Never slows a backfill. */
-  public static final BackfillPace UNLIMITED = new BackfillPace(() -> false);
+  public static final BackfillPace UNLIMITED = new BackfillPace(() -> false, 1);
 
   private static final long CHUNK_BYTES = 256 << 10;
   private static final long PACED_CHUNK_BYTES = 32 << 10;
@@ -19,7 +20,7 @@ public record BackfillPace(BooleanSupplier expectsShortRequests) {
   /** Smaller items are limited by the writer's time for each item, not by their bytes. */
   private static final long FREE_BYTES_PER_ITEM = 512;
 
-  private static final long BYTES_PER_MILLISECOND = 4 << 10;
+  private static final long BYTES_PER_MILLISECOND = 1 << 10;
 
   /** The size at which the next chunk ends. */
   public long chunkBytes() {
@@ -29,6 +30,8 @@ public record BackfillPace(BooleanSupplier expectsShortRequests) {
   /** How long to wait after sending a chunk. */
   public long pauseMillis(int items, long itemBytes) {
     long charged = itemBytes - items * FREE_BYTES_PER_ITEM;
-    return charged > 0 && expectsShortRequests.getAsBoolean() ? charged / BYTES_PER_MILLISECOND : 0;
+    return charged > 0 && expectsShortRequests.getAsBoolean()
+        ? charged / (BYTES_PER_MILLISECOND * processors)
+        : 0;
   }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -25,6 +26,8 @@ public final class ReadThreads<K> {
 
   /** How long after a short request the next one is expected. */
   private static final long SHORT_EXPECTED_NANOS = 2_000_000_000;
+
+  private static final long SCAN_PAUSE_NANOS = 200_000;
 
   private final Executor threads;
   private final int threadCount;
@@ -129,12 +132,12 @@ public final class ReadThreads<K> {
     }
     try {
       turn.read.run();
+      if (isScan.test(turn.flow.key()) && expectsShort()) {
+        // Without a pause, a thread that wakes on this processor waits for a whole time slice.
+        LockSupport.parkNanos(Math.min(clock.monotonicNanos() - began, SCAN_PAUSE_NANOS));
+      }
     } finally {
       ended(turn.flow, began, clock.monotonicNanos());
-    }
-    if (isScan.test(turn.flow.key()) && expectsShort()) {
-      // Otherwise a thread that wakes on this processor waits for the end of a scheduler slice.
-      Thread.yield();
     }
   }
 

@@ -137,7 +137,7 @@ final class TestNode implements AutoCloseable {
             RandomSource.SYSTEM,
             TestNode::fatal,
             new ControlPlaneSettings(
-                _ -> transitionDelay, Duration.ZERO, new BackfillPace(() -> hasClients)));
+                _ -> transitionDelay, Duration.ZERO, new BackfillPace(() -> hasClients, 4)));
     propagation.start(catalog, groups);
     opened.start(maySufferLoss);
     return opened;
