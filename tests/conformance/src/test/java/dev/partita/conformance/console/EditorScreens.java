@@ -121,6 +121,8 @@ final class EditorScreens {
 
     page.answer("confirm", true, () -> page.press("Escape", 27, false)).drive("closed");
     page.click("Create item").click("Form").fill("Value of id", "draft");
+    page.call("DeleteTable", "{'TableName':'" + table + "'}");
+    assertEquals("draft", page.see("was deleted or replaced").value("Value of id"));
     page.answer("confirm", true, () -> page.go("/tables")).see("Create table");
   }
 }

@@ -1,7 +1,7 @@
 // One table: its heading and tabs.
 
 import { h } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { isError } from '../api/client.js';
 import { isDeleting, keySchemaText } from '../data/schema.js';
 import { a, nav, span } from '../ui/dom.js';
@@ -9,6 +9,7 @@ import { bytes, counted } from '../ui/format.js';
 import { useApi, useLoad } from '../ui/hooks.js';
 import { badge, empty, heading, loaded } from '../ui/layout.js';
 import { href } from '../ui/route.js';
+import { hasUnsaved } from '../ui/unsaved.js';
 import { TableBackups } from './backups.js';
 import { Charts } from './charts.js';
 import { Collections } from './collections.js';
@@ -56,18 +57,22 @@ const isChanging = (table) =>
 /** @param {import('../ui/route.js').Route} route */
 export function TableScreen({ path: [, TableName, selected = 'items'], parameters }) {
   const api = useApi();
-  const description = useLoad(
-    () =>
-      api.call('DescribeTable', { TableName }).then(
-        (response) => response.Table,
-        (error) => {
-          if (isError(error, 'ResourceNotFoundException')) return null;
-          throw error;
-        },
-      ),
-    [TableName],
-    (table) => (isChanging(table) ? 500 : 5000),
-  );
+  const created = useRef(/** @type {number | undefined} */ (undefined));
+  async function describe() {
+    const table = await api.call('DescribeTable', { TableName }).then(
+      (response) => response.Table,
+      (error) => {
+        if (isError(error, 'ResourceNotFoundException')) return null;
+        throw error;
+      },
+    );
+    // After an error the tab stays on the screen, and its editor with it.
+    if (hasUnsaved() && (!table || isDeleting(table) || table.CreationDateTime !== created.current))
+      throw new Error(`The table ${TableName} was deleted or replaced.`);
+    return table;
+  }
+  const description = useLoad(describe, [TableName], (table) => (isChanging(table) ? 500 : 5000));
+  created.current = description.data?.CreationDateTime;
   // Keeps the item count in the heading in step with the tab's content.
   useEffect(() => {
     if (description.data) description.reload();

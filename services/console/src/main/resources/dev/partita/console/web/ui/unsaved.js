@@ -5,6 +5,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 /** For each editor with unsaved input, the function that closes it. @type {Set<() => void>} */
 const editors = new Set();
 
+export const hasUnsaved = () => editors.size > 0;
+
 /** Closes the editors with unsaved input if the user agrees. Returns whether none is left. */
 export function discardUnsaved() {
   if (editors.size === 0) return true;
