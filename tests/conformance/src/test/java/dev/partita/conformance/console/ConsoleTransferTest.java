@@ -163,6 +163,10 @@ class ConsoleTransferTest {
     page.fill("Encoding", "windows-1252").fill("CSV column types", "price=N");
     page.fill("CSV decimal separator", "comma").see("<b>Café</b>").see("1.5 N");
     page.see("3 items to write").see("line 3: ").see("first in line 6").inspect("upload-preview");
+    page.see("With the key of an earlier record: 1 record, first in line 5");
+    // The browser sends this when its file chooser is dismissed.
+    page.evaluate(
+        "document.querySelector('[type=file]').dispatchEvent(new Event('cancel',{bubbles:1}))");
     assertEquals(0, count("Prices"));
     page.click("Upload").see("Finished, but incomplete. Wrote 3 of 5 records to Prices.");
     page.see("line 3: ").see("line 6: ").inspect("upload-partial").submit("Close");

@@ -61,6 +61,15 @@ function cell(value) {
   }
 }
 
+/** The records whose key an earlier one has. @param {FileItems['Records']} records @param {string[]} keys */
+function repeated(records, keys) {
+  const seen = new Set();
+  return records.filter(({ Item, Key }) => {
+    const key = keys.map((name) => attribute(Item ?? Key, name));
+    return key.every(Boolean) && seen.size === seen.add(JSON.stringify(key)).size;
+  });
+}
+
 /** @param {Table} table @param {FileItems} items */
 function preview(table, items) {
   const { Records, Unreadable, Notes } = items;
@@ -75,6 +84,12 @@ function preview(table, items) {
   if (keyless.length > 0) {
     left.push(
       `Without the table's key: ${counted(keyless.length, 'item')}, first in ${keyless[0].At}`,
+    );
+  }
+  const repeats = repeated(Records, keys);
+  if (repeats.length > 0) {
+    left.push(
+      `With the key of an earlier record: ${counted(repeats.length, 'record')}, first in ${repeats[0].At}. Only one record per key remains.`,
     );
   }
   /** @type {import('../ui/layout.js').Column<number>[]} */

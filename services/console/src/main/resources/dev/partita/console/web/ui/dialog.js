@@ -51,6 +51,7 @@ export function Dialog({ title, close, wide, anchor, children }) {
   }
   /** @param {Event} event */
   function onCancel(event) {
+    if (event.target !== ref.current) return; // A file field's event of this name bubbles.
     if (!event.cancelable || discardUnsaved()) close();
     else event.preventDefault();
   }

@@ -14,6 +14,8 @@ export const fileField = (set) =>
       type: 'file',
       required: true,
       onChange: (event) => set(event.currentTarget.files?.[0]),
+      // Choosing the same file again is reported as no change, although its content may be new.
+      onCancel: (event) => set(event.currentTarget.files?.[0]),
     }),
   );
 
