@@ -316,6 +316,7 @@ class ConsoleTest {
       assertEquals(200, admin.postToAdmin("accounts/fork?Account=" + fork, "{}").status());
       page.open(accounts.address()).see("No tables yet").see("Account");
       new ItemScreens(page, "Shared").withOrders();
+      page.click("Copy as CLI").see("AWS_ACCESS_KEY_ID=000000000000").submit("Close");
       page.fill("Account", fork).see("There is no table Shared").click("Tables");
       page.see("No tables yet").inspect("accounts");
       assertEquals(fork, page.value("Account"));

@@ -59,8 +59,8 @@ const kebab = (name) => name.replace(/\B[A-Z]/g, '-$&').toLowerCase();
 /** The CLI takes a leading "-" for an option, and loads values like file://... @param {unknown} value */
 const needsJson = (value) => typeof value === 'string' && /[^ -~]|^-|^\w+:\/\//.test(value);
 
-/** @param {string} operation @param {Record<string, unknown>} request @param {string} region */
-export function cliCommand(operation, request, region) {
+/** @param {string} operation @param {Record<string, unknown>} request @param {Api} api */
+export function cliCommand(operation, request, { region, account }) {
   const members = Object.entries(request).filter(([, value]) => value !== undefined);
   const options = members.some(([, value]) => needsJson(value))
     ? [`--cli-input-json ${quoted(asciiJson(request))}`]
@@ -69,5 +69,7 @@ export function cliCommand(operation, request, region) {
         return `--${kebab(name)} ${quoted(typeof value === 'string' ? value : asciiJson(value))}`;
       });
   const target = `--endpoint-url ${quoted(location.origin)} --region ${quoted(region)} --no-paginate`;
-  return [`aws dynamodb ${kebab(operation)}`, target, ...options].join(' \\\n  ');
+  // The access key selects the account.
+  const key = account ? [`AWS_ACCESS_KEY_ID=${quoted(account)} AWS_SECRET_ACCESS_KEY=partita`] : [];
+  return [...key, `aws dynamodb ${kebab(operation)}`, target, ...options].join(' \\\n  ');
 }

@@ -20,9 +20,10 @@ export function EmptyTable({ table, changed, close }) {
     return deleteAll(api, job, table, deleted);
   }
   const where = table.Replicas?.length ? 'in all its regions' : `in ${api.region}`;
+  const account = api.account ? ` of account ${api.account}` : '';
   return h(Confirmation, {
     title: `Empty table ${name}?`,
-    text: `All items of the table ${where} are deleted; its settings stay. Each deletion consumes capacity and appears in the stream. This cannot be undone.`,
+    text: `All items of the table ${where}${account} are deleted; its settings stay. Each deletion consumes capacity and appears in the stream. This cannot be undone.`,
     name,
     verb: 'Delete all items',
     submit: () => startJob(`Emptying ${name}`, run, changed),

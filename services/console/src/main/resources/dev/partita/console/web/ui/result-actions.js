@@ -115,7 +115,7 @@ export function ResultBar({ sent, page, isWrite, children }) {
     units !== undefined && counted(units, isWrite ? 'write unit' : 'read unit'),
   ];
   function showCommand() {
-    const text = cliCommand(sent.operation, sent.request, api.region);
+    const text = cliCommand(sent.operation, sent.request, api);
     open(h(TextDialog, { title: 'AWS CLI command', text, close }));
   }
   return div(
