@@ -179,6 +179,14 @@ final class GridScreens {
     page.submit("Remove attribute");
     assertFalse(get(1).has("price"));
     assertEquals("10," + LARGE + "2,", column("price"));
+
+    page.drive("doubleClickCell", "price", 2);
+    page.press("Enter", 13, false).drive("closed");
+    assertFalse(get(1).has("price"));
+
+    page.click("Sort by name").drive("doubleClickCell", "name", 0);
+    page.fill("Value of name", "last").submit("Save");
+    assertEquals("last,item 1,item 2", column("name"));
   }
 
   void editExpiryAsADate() {

@@ -23,13 +23,13 @@ function firstDraft(item, name, items) {
   return emptyDraft(example ? typeOf(example) : 'S');
 }
 
-/** Enter saves; Shift+Enter starts a new line. @param {KeyboardEvent} event */
-function saveOnEnter(event) {
+/** Shift+Enter starts a new line. @param {() => void} enter @returns {(event: KeyboardEvent) => void} */
+const onEnter = (enter) => (event) => {
   const { key, shiftKey, isComposing, target } = event;
   if (key !== 'Enter' || shiftKey || isComposing || target instanceof HTMLButtonElement) return;
   event.preventDefault();
-  /** @type {HTMLFormElement} */ (event.currentTarget).requestSubmit();
-}
+  enter();
+};
 
 /**
  * @param {object} properties
@@ -48,7 +48,8 @@ export function CellEditor({ table, item, name, items, cell, timeToLive, saved, 
   const [draft, set] = useState(first);
   const { busy, error, run } = useAction();
   const ref = useRef(/** @type {HTMLFormElement | null} */ (null));
-  const finish = useUnsaved(JSON.stringify(draft) !== JSON.stringify(first), close);
+  const isEdited = JSON.stringify(draft) !== JSON.stringify(first);
+  const finish = useUnsaved(isEdited, close);
   useLayoutEffect(() => {
     /** @type {HTMLElement | null | undefined} */
     const control = ref.current?.querySelector('.value-content > *');
@@ -62,6 +63,8 @@ export function CellEditor({ table, item, name, items, cell, timeToLive, saved, 
       finish();
     });
   const onSubmit = submitting(() => save(() => valueOf(draft, name)));
+  // Pressing Enter twice on an empty cell must not add an empty attribute.
+  const onKeyDown = onEnter(() => (isEdited ? ref.current?.requestSubmit() : close()));
   return h(
     Dialog,
     {
@@ -70,7 +73,7 @@ export function CellEditor({ table, item, name, items, cell, timeToLive, saved, 
       close,
     },
     form(
-      { ref, class: 'stack', onSubmit, onKeyDown: saveOnEnter },
+      { ref, class: 'stack', onSubmit, onKeyDown },
       h(ValueFields, { draft, set, path: name, depth: 1, isExpiry: name === timeToLive }),
       errorBox(error),
       div(

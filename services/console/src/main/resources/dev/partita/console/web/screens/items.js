@@ -135,6 +135,7 @@ function Result({ table, read, page, keys, timeToLive, sorting, announce, refres
           open: edit,
           selection: { selected, select },
           editCell,
+          page,
           sorting,
           timeToLive,
           scope: table.TableArn,

@@ -109,6 +109,7 @@ function cellEvents(edit, firstColumn) {
  * @property {(item: Item) => void} open
  * @property {Selection} [selection]
  * @property {(item: Item, name: string, cell: HTMLElement) => void} [editCell]
+ * @property {Page} [page] while it is the same, edited items keep their rows, and so the focus
  * @property {Sorting} [sorting] for an order that outlasts the grid
  * @property {string} [scope] the browser remembers the chosen columns under this name
  * @property {string} [timeToLive] the attribute that is also shown as a date
@@ -122,7 +123,11 @@ function ItemGrid({ items, keys, verb, open, selection, editCell, timeToLive, ..
   const all = useMemo(() => columnsOf(items, keys), [items, JSON.stringify(keys)]);
   const { columns, ...choice } = useColumns(all, keys, view.scope);
   const sort = sorting[0] && columns.includes(sorting[0].name) ? sorting[0] : null;
-  const sorted = useMemo(() => (sort ? sortedItems(items, sort) : items), [items, sort]);
+  const order = useMemo(
+    () => sort && sortedItems(items, sort).map((item) => items.indexOf(item)),
+    [view.page ?? items, sort],
+  );
+  const sorted = order?.map((position) => items[position]) ?? items;
   const chooseColumns = () =>
     dialog.open(h(ColumnDialog, { all, keys, ...choice, close: dialog.close }));
   const head = tr(

@@ -18,6 +18,17 @@ const MEMBERS_PER_STEP = 100;
 /** A value with more members, such as a vector, starts collapsed. */
 const EXPANDED_SIZE_MAX = 50;
 
+const ROWS_MAX = 6;
+/** About as many as fit a row of the cell editor. */
+const ROW_CHARACTERS = 45;
+
+/** @param {string} text */
+const rowsOf = (text) =>
+  Math.min(
+    ROWS_MAX,
+    Math.max(text.split('\n', ROWS_MAX).length, Math.ceil(text.length / ROW_CHARACTERS)),
+  );
+
 /** @param {string} name @param {import('./hooks.js').Binding} binding @param {[string, string][]} options @param {boolean} [disabled] */
 const choice = (name, { value, set }, options, disabled) =>
   select(
@@ -42,7 +53,7 @@ function scalarFields(draft, type, path, set, isExpiry) {
   return [
     textarea({
       'aria-label': name,
-      rows: Math.min(6, draft.text.split('\n', 6).length),
+      rows: rowsOf(draft.text),
       spellcheck: false,
       placeholder: { N: 'Number', B: 'Base64' }[type],
       value: draft.text,
