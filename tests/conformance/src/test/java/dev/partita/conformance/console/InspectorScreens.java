@@ -1,5 +1,7 @@
 package dev.partita.conformance.console;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.partita.conformance.RawClient;
 
 /** The screens Requests and Advisor. */
@@ -37,8 +39,10 @@ record InspectorScreens(Page page, RawClient client) {
         .click("GetItem")
         .see("does not match the schema");
     page.screenshot("request").click("Close").fill("Filter", "").see("PutItem").click("Pause");
-    send("DeleteItem", "'Key':{'id':{'S':'a'}}");
+    send("DeleteItem", "'Key':{'id':{'S':'" + "a".repeat(200) + "'}}");
     page.click("Resume").see("DeleteItem");
+    String overflow = "(e => e.scrollWidth - e.clientWidth)(document.querySelector('.scroll'))";
+    assertEquals(0, page.evaluate(overflow).asInt());
 
     page.go("/advisor").see("Add a global index with the partition key email").see("$1.64");
     page.fill("Requests a second of each", "100").see("$164.25").see("Too little traffic");
