@@ -141,7 +141,9 @@ public final class RequestRouter {
       Images images,
       int queuedBytes,
       OutcomeCallback callback) {
-    readPool.itemRequested();
+    if (callback.isWholeRequest()) {
+      readPool.itemRequested(); // Nobody waits for the single writes of a batch.
+    }
     PartitionPlacement placement = placement(table, key);
     group(placement.group())
         .submit(

@@ -51,6 +51,8 @@ final class StatementScreens {
 
   void complete() {
     page.go("/partiql").fill("Statement", "SELECT * FROM People");
+    page.go("/tables").go("/partiql");
+    assertEquals("SELECT * FROM People", page.value("Statement"));
     page.click("Sample attribute names").see("3 attributes known").fill("Statement", "");
     completeTo("sel", "SELECT keyword");
     completeTo("* fr", "FROM keyword");

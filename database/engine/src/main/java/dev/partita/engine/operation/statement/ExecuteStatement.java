@@ -260,6 +260,11 @@ public final class ExecuteStatement {
           public boolean isAbandoned() {
             return callback.isAbandoned();
           }
+
+          @Override
+          public boolean isWholeRequest() {
+            return true;
+          }
         });
   }
 }

@@ -55,4 +55,5 @@ export async function signIn(credentials, region) {
 export function signOut() {
   store('sessionStorage', 'session', null);
   store('sessionStorage', 'history', null);
+  store('sessionStorage', 'draft', null);
 }

@@ -47,7 +47,7 @@ export async function updateItem(api, table, before, after) {
       AttributeUpdates: members(changed, after, { Action: 'DELETE' }),
       Expected: members(names, before, { Exists: false }),
     }),
-    'Not saved: the item was changed or deleted after you opened it. Copy your edits, then reload it.',
+    'Not saved: the item was changed or deleted after you opened it. Copy your edits, then load it again.',
   );
 }
 

@@ -1,7 +1,7 @@
 // Runs PartiQL statements. They never come from the address, so a link cannot change data.
 
 import { h } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { store, stored } from '../api/storage.js';
 import { scanOf, targetOf, verbOf } from '../data/partiql.js';
 import { action, submitting } from '../ui/controls.js';
@@ -61,7 +61,8 @@ function checked(text) {
 export function PartiQl() {
   const api = useApi();
   const history = useHistory(api);
-  const [text, setText] = useState('');
+  const [text, setText] = useState(() => stored('sessionStorage', 'draft', ''));
+  useLayoutEffect(() => void store('sessionStorage', 'draft', text), [text]);
   const known = useNames(api, text);
   const running = useExecution(api, (items, statement) =>
     known.learn(items, targetOf(statement).table),
