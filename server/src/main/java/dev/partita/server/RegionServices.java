@@ -75,14 +75,8 @@ final class RegionServices {
             ? database
             : new ForeignArns(database, region.name(), global.links().regions());
     RequestCounter requests = new RequestCounter(checked, points, basics.clock());
-    InspectorWiring inspector =
-        basics.configuration().get(Settings.INSPECT) ? InspectorWiring.start(parts, region) : null;
-    JsonProtocol protocol =
-        new JsonProtocol(
-            requests,
-            operations,
-            /* bindsLazily= */ account != null,
-            inspector == null ? null : inspector.observer());
+    InspectorWiring inspector = startInspector(parts);
+    JsonProtocol protocol = protocol(requests, inspector);
     WireHandler entry = link == null ? protocol : link.forwarding(protocol, operations, catalog);
     monitoring.connect(entry);
     this.clients =
@@ -110,6 +104,19 @@ final class RegionServices {
             admin,
             pages(region),
             otherServices(monitoring, access, points, dax));
+  }
+
+  private @Nullable InspectorWiring startInspector(Parts parts) {
+    boolean isOn = region.basics().configuration().get(Settings.INSPECT);
+    return isOn ? InspectorWiring.start(parts, region) : null;
+  }
+
+  private JsonProtocol protocol(Database database, @Nullable InspectorWiring inspector) {
+    return new JsonProtocol(
+        database,
+        operations,
+        /* bindsLazily= */ region.basics().account() != null,
+        inspector == null ? null : inspector.observer());
   }
 
   private @Nullable DaxNode startDax(

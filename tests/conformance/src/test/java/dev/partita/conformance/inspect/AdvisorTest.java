@@ -92,12 +92,8 @@ class AdvisorTest {
         .call(
             "Scan",
             "'FilterExpression':'#n = :v AND sk >"
-                + ""
-                + ""
-                + ""
-                + ""
-                + ""
- + " :v','ExpressionAttributeNames':{'#n':'g'},'ExpressionAttributeValues':{':v':{'S':'7'}}");
+                + " :v','ExpressionAttributeNames':{'#n':'g'},"
+                + "'ExpressionAttributeValues':{':v':{'S':'7'}}");
     good.createIndexed(ALL).fill(200, item).query("g", 7, ",'IndexName':'byG'");
     good.call("Scan", "'Select':'COUNT','Limit':1");
     assertOnlyTheFirstGets("scan", "index with the partition key g and the sort key sk");
