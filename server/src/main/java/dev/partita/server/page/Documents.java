@@ -103,6 +103,9 @@ final class Documents {
             (node, _, attributes) -> {
               if (node instanceof Link link && !hasTarget(base, link.getDestination())) {
                 attributes.remove("href");
+              } else if (node instanceof Link link && !link.getDestination().contains(":")) {
+                // The start page shows a section under another path.
+                attributes.put("href", base.resolve(link.getDestination()).toString());
               } else if (node instanceof Image) {
                 attributes.remove("src");
                 attributes.put("hidden", "");
