@@ -203,7 +203,7 @@ class CloudWatchTest {
             r.namespace(NAMESPACE)
                 .metricName(metric)
                 .startTime(now.minus(Duration.ofMinutes(1)))
-                .endTime(now)
+                .endTime(now.plus(Duration.ofMinutes(30))) // The server's clock is ahead.
                 .period(60)
                 .statistics(Statistic.MAXIMUM))
         .datapoints()
