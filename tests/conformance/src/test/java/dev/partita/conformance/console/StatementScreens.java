@@ -150,7 +150,8 @@ final class StatementScreens {
   void saveQueries() {
     String name = "<img src=x> __proto__";
     String statement = "SELECT * FROM People WHERE id = 'p1'";
-    page.go("/partiql").click("Save query").fill("Name", name).click("Save");
+    page.go("/partiql").fill("Statement", "");
+    page.click("Save query").fill("Name", name).click("Save");
     page.see("The statement is empty").submit("Cancel").fill("Statement", "SELECT 1");
     page.click("Save query").fill("Name", name).submit("Save").see("Saved as " + name);
     page.fill("Statement", statement).click("Save query").fill("Name", name).submit("Replace");
