@@ -2,6 +2,9 @@ package dev.partita.http;
 
 import dev.partita.base.Invariant;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * Limits the bytes that all connections together may hold. Each event loop borrows bytes in blocks,
@@ -22,6 +25,8 @@ final class ByteBudget {
   private final SlowClients slowClients;
   private final AtomicLong borrowed = new AtomicLong();
   private final AtomicLong lent = new AtomicLong();
+  private final AtomicLong rendering = new AtomicLong();
+  private final Lock overdraft = new ReentrantLock();
 
   /**
    * @param shares the number of event loops
@@ -43,7 +48,27 @@ final class ByteBudget {
    * may {@link Share#adopt} them later. May be called by any thread.
    */
   boolean borrowForLargeBody(long bytes) {
-    return borrow(bytes, largeBodyBytesMax);
+    return borrow(bytes, largeBodyBytesMax - rendering.get());
+  }
+
+  /**
+   * Runs {@code work}, which needs {@code bytes} temporarily. They count against large bodies only.
+   * If they do not fit, it runs when no other such work does, so that a response of any size can be
+   * rendered.
+   */
+  <T> T render(long bytes, Supplier<T> work) {
+    boolean fits = rendering.addAndGet(bytes) + borrowed.get() <= largeBodyBytesMax;
+    if (!fits) {
+      overdraft.lock();
+    }
+    try {
+      return work.get();
+    } finally {
+      rendering.addAndGet(-bytes);
+      if (!fits) {
+        overdraft.unlock();
+      }
+    }
   }
 
   private boolean borrow(long bytes, long max) {

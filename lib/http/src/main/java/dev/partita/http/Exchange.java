@@ -25,6 +25,12 @@ final class Exchange implements Responder {
   /** Enough for a page of small items. Larger responses take turns by connection. */
   private static final long EARLY_BYTES_MAX = 4 << 20;
 
+  /** The number of threads limits the memory for rendering responses up to this size. */
+  private static final long UNCHARGED_RENDERING_BYTES_MAX = 2 << 20;
+
+  /** The text is written in chunks, which are then joined. */
+  private static final int RENDERING_COPIES = 2;
+
   /** Replaces the source of a response after rendering, because the source may be large. */
   private static final ResponseSource RENDERED =
       () -> {
@@ -276,7 +282,18 @@ final class Exchange implements Responder {
    * @param produced the response if it is already rendered
    */
   PreparedResponse prepare(@Nullable HttpResponse produced) {
-    HttpResponse response = produced == null ? produce() : produced;
+    if (produced != null) {
+      return finish(produced);
+    }
+    return responseBytes <= UNCHARGED_RENDERING_BYTES_MAX
+        ? finish(produce())
+        : connection
+            .loop()
+            .sharedBudget()
+            .render(RENDERING_COPIES * responseBytes, () -> finish(produce()));
+  }
+
+  private PreparedResponse finish(HttpResponse response) {
     return PreparedResponse.of(response, coding(response)).withChecksum();
   }
 
