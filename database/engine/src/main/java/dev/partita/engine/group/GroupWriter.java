@@ -49,8 +49,6 @@ final class GroupWriter {
   private static final int GATHERED_CALLERS_MIN = 3;
 
   private static final int WRITE_SET_BYTES_MAX = 4 << 20;
-  private static final Outcome DISK_FULL =
-      new Outcome.Unavailable(AppendOutcome.Reason.DISK_FULL.text());
 
   private final ReplicationLog log;
   private final Leadership leadership;
@@ -81,7 +79,7 @@ final class GroupWriter {
   /** Whether a step is running or will run. */
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
-  private volatile Outcome notLeader = new Outcome.NotLeader(null);
+  private volatile Outcome.NotLeader notLeader = new Outcome.NotLeader(null);
 
   /**
    * A writer over {@code state}, which matches the store.
@@ -176,9 +174,12 @@ final class GroupWriter {
       }
       boolean isShortOfSpace = log.isShortOfSpace();
       if (leadership.isOver()) {
-        refuse(_ -> true, isShortOfSpace ? DISK_FULL : notLeader);
+        // If another node leads, this node's disk is no reason to fail a write.
+        Outcome.NotLeader redirect = notLeader;
+        boolean isStuck = isShortOfSpace && redirect.hint() == null;
+        refuse(_ -> true, isStuck ? Outcome.Unavailable.DISK_FULL : redirect);
       } else if (isShortOfSpace) {
-        refuse(command -> !command.isUrgent(), DISK_FULL);
+        refuse(command -> !command.isUrgent(), Outcome.Unavailable.DISK_FULL);
       }
       if (pending.isEmpty()) {
         executor.execute(this::step);

@@ -2,6 +2,7 @@ package dev.partita.engine.group;
 
 import dev.partita.engine.capacity.Throttle;
 import dev.partita.model.api.ApiError;
+import dev.partita.replication.AppendOutcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,9 @@ public sealed interface Outcome {
    *
    * @param reason a message for the sender of the write
    */
-  record Unavailable(String reason) implements Outcome {}
+  record Unavailable(String reason) implements Outcome {
+    public static final Outcome DISK_FULL = new Unavailable(AppendOutcome.Reason.DISK_FULL.text());
+  }
 
   /**
    * What the command needs cannot be read; nothing changed.

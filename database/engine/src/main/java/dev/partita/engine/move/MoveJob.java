@@ -13,7 +13,6 @@ import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.replication.AppendOutcome;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -321,7 +320,7 @@ final class MoveJob {
     int target = move.target().value();
     if (outcome instanceof Outcome.OfMove(MoveReply.Rejected(String reason))) {
       abandon(reason);
-    } else if (outcome.equals(new Outcome.Unavailable(AppendOutcome.Reason.DISK_FULL.text()))) {
+    } else if (outcome.equals(Outcome.Unavailable.DISK_FULL)) {
       abandon("the disk of group %d is full".formatted(target));
     } else if (now - since > TimeUnit.SECONDS.toNanos(TARGET_PATIENCE_SECONDS)) {
       abandon(

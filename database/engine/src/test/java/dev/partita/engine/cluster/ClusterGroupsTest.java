@@ -28,6 +28,7 @@ import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.SideFlow;
 import dev.partita.engine.group.StoredItem;
+import dev.partita.engine.group.TestWrites;
 import dev.partita.engine.hedge.ReplicaSelector;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.DerivedData;
@@ -338,5 +339,48 @@ class ClusterGroupsTest {
     assertEquals(new Outcome.NotLeader("b"), sweep(groups.find(FIRST)));
     c.logs.getFirst().lead();
     assertInstanceOf(Outcome.WrongPartition.class, sweep(groups.find(FIRST)));
+  }
+
+  private Outcome write(ClusterGroups groups, TableDescriptor table) {
+    PlacedKey key = keys(table).getFirst();
+    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    groups
+        .find(FIRST)
+        .submit(
+            new GroupCommand.WriteItem(
+                key.partition(),
+                table.tableId(),
+                table.schemaVersion(),
+                key.key(),
+                TestWrites.COUNT,
+                10,
+                outcome::complete));
+    for (int steps = 0; steps < 10; steps++) {
+      scheduler.advance(Duration.ofMillis(50));
+      c.scheduler.advance(Duration.ofMillis(50));
+    }
+    return outcome.resultNow();
+  }
+
+  @Test
+  void aFollowerWithAFullDiskNamesTheLeader() {
+    TableDescriptor table = b.create("t", 1, DerivedData.NONE);
+    b.putItem(table, item("new"));
+    c.logs.getFirst().follow("b");
+    c.logs.getFirst().setShortOfSpace(true);
+    ClusterGroups groups = seenFromA();
+    assertEquals(new Outcome.NotLeader("b"), write(groups, table));
+    assertInstanceOf(Outcome.Applied.class, write(groups, table));
+  }
+
+  @Test
+  void aFullReplicaThatKnowsNoLeaderIsNotAskedForever() {
+    TableDescriptor table = b.create("t", 1, DerivedData.NONE);
+    b.putItem(table, item("new"));
+    c.logs.getFirst().follow(null);
+    c.logs.getFirst().setShortOfSpace(true);
+    ClusterGroups groups = seenFromA();
+    assertEquals(new Outcome.Unavailable("the disk is full"), write(groups, table));
+    assertInstanceOf(Outcome.Applied.class, write(groups, table));
   }
 }
