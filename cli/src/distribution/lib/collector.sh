@@ -54,6 +54,12 @@ size_young_generation() {
     *-Xm[ns]* | *HeapSize=* | *NewSize=* | *NewRatio=* | *SurvivorRatio=* | *TenuringThreshold=*) return 0 ;;
   esac
   young=$((heap / 3))
+  if [ "$young" -gt 40 ] && is_cluster_node; then
+    # Log entries survive, so a pause grows with the entries since the last one.
+    heap_option="$heap_option -Xms96m -XX:NewSize=40m -XX:MaxNewSize=40m -XX:SurvivorRatio=2"
+    heap_option="$heap_option -XX:MaxTenuringThreshold=1 -XX:TargetSurvivorRatio=80"
+    return 0
+  fi
   if [ "$young" -ge 128 ]; then
     young=128
     # Room for the pages of several scans.

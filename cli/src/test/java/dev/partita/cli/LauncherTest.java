@@ -213,6 +213,8 @@ class LauncherTest {
   @CsvSource({
     "256M,'','',-XX:NewSize=32m",
     "16G,'','',-XX:NewSize=128m",
+    "256M,shop,'',-XX:NewSize=32m",
+    "512M,shop,'',-XX:NewSize=40m",
     "16G,shop,'',''",
     "1G,'',-Xmx64m,''",
     "1G,'',-Xms16m,''",

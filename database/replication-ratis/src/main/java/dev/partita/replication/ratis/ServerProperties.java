@@ -107,9 +107,8 @@ final class ServerProperties {
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
     // Replicas that are too far behind fetch a copy of the store themselves.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
-    // Nothing is ever sent twice, so that nobody needs to be recognised.
-    RaftServerConfigKeys.RetryCache.setExpiryTime(
-        properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
+    // Proposals are never retried, and cached replies lengthen every young collection.
+    RaftServerConfigKeys.RetryCache.setExpiryTime(properties, ofMillis(10));
   }
 
   /** Two threads of each kind; those of a group end when it rests. */
