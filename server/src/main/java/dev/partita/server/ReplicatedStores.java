@@ -180,6 +180,10 @@ final class ReplicatedStores implements GroupStores {
   private Opened open(int groupId, List<Member> founders) {
     divide(logs.size() + 1);
     RatisLog log = node.open(groupId, founders);
+    // A data group's founders are in the order of its placement, with the preferred leader first.
+    if (groupId > 0 && !founders.isEmpty() && !founders.getFirst().id().equals(self.id())) {
+      node.deferFirstElection(log);
+    }
     logs.put(groupId, log);
     return new Opened(log.store(), log);
   }

@@ -227,6 +227,11 @@ public final class RatisNode implements AutoCloseable {
     }
   }
 
+  /** Leaves the first election of a group that was just founded to another node, if it comes. */
+  public void deferFirstElection(RatisLog log) {
+    FirstElection.defer(parts, log);
+  }
+
   /**
    * Changes the budget. Logs that are running retain fewer or more entries from now on, but keep
    * the size of their segments until they start again.

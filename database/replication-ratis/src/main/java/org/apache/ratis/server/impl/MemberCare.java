@@ -194,6 +194,14 @@ public final class MemberCare {
     }
   }
 
+  /** Restarts a follower's election timeout. */
+  public static void postponeElection(RaftServer.Division division) {
+    ((RaftServerImpl) division)
+        .getRole()
+        .getFollowerState()
+        .ifPresent(follower -> follower.updateLastRpcTime(FollowerState.UpdateType.REQUEST_VOTE));
+  }
+
   /**
    * When this server last heard of the leader that it follows; null if it follows none, or has just
    * begun to.
