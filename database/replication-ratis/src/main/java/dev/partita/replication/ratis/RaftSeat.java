@@ -86,10 +86,12 @@ final class RaftSeat {
         throw new IOException("an earlier start was still running");
       }
       check.prepare();
+      long lastClosed = SegmentCache.lastClosedIndex(node.logDirectory(groupId));
       send(GroupManagementRequest.newAdd(client, server.getId(), ++calls, group, false));
+      RaftServer.Division division = server.getDivision(group.getGroupId());
+      SegmentCache.allowEviction(division.getRaftLog(), lastClosed);
       // Ratis forgets the commit index, and would apply nothing until a leader is elected.
-      ReplicationProgress.restoreCommitIndex(
-          server.getDivision(group.getGroupId()), record.committed());
+      ReplicationProgress.restoreCommitIndex(division, record.committed());
     } catch (IOException failed) {
       throw new StorageException(
           "failed to open the log of group " + groupId + ": " + failed.getMessage(), failed);

@@ -1,0 +1,41 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.replication.ratis.integrity.Segment;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIndex;
+
+/**
+ * Lets Ratis evict the segments that a starting replica replays. Until its next segment is closed,
+ * Ratis evicts none after the last snapshot, and those can be larger than the heap.
+ */
+final class SegmentCache {
+  private SegmentCache() {}
+
+  /** The last index in the closed segments of a log that is not running; -1 if there are none. */
+  static long lastClosedIndex(Path directory) throws IOException {
+    return Segment.list(directory).stream()
+        .filter(segment -> !segment.isOpen())
+        .mapToLong(Segment::last)
+        .max()
+        .orElse(-1);
+  }
+
+  /** The segments through {@code index} must be closed on disk. Ratis 3.3 has no API for this. */
+  static void allowEviction(RaftLog log, long index) {
+    RaftLogIndex safe = (RaftLogIndex) read(read(log, "fileLogWorker"), "safeCacheEvictIndex");
+    safe.updateToMax(index, _ -> {});
+  }
+
+  static Object read(Object owner, String name) {
+    try {
+      Field field = owner.getClass().getDeclaredField(name);
+      field.setAccessible(true);
+      return field.get(owner);
+    } catch (ReflectiveOperationException missing) {
+      throw new LinkageError("this version of Ratis lacks the field " + name, missing);
+    }
+  }
+}
