@@ -191,6 +191,7 @@ public final class BatchGetItem {
     private @Nullable ThrottledException refusal;
 
     private double units;
+    private long largestPartitionBytes;
 
     TableRead(TablePlan plan) {
       this.plan = plan;
@@ -203,12 +204,17 @@ public final class BatchGetItem {
     }
 
     @Nullable CompletableFuture<?> next(Answer answer) {
-      if (waiting.isEmpty()) {
-        return null;
-      }
       List<Integer> places = new ArrayList<>(READ_AT_ONCE);
       while (places.size() < READ_AT_ONCE && !waiting.isEmpty()) {
-        places.add(waiting.removeFirst());
+        int place = waiting.removeFirst();
+        if (isPartitionFull(place)) {
+          unprocessed.add(plan.asked.keys().get(place));
+        } else {
+          places.add(place);
+        }
+      }
+      if (places.isEmpty()) {
+        return null;
       }
       return read(places)
           .handle((found, failure) -> {
@@ -221,6 +227,13 @@ public final class BatchGetItem {
             }
             return null;
           });
+    }
+
+    /** Such a key would be returned as unprocessed, so reading it is wasted. */
+    private boolean isPartitionFull(int place) {
+      return largestPartitionBytes > PARTITION_BYTES_MAX
+          && bytesByPartition.getOrDefault(router.partition(plan.table, plan.keys.get(place)), 0L)
+              > PARTITION_BYTES_MAX;
     }
 
     private CompletableFuture<List<@Nullable StoredItem>> read(List<Integer> places) {
@@ -260,6 +273,7 @@ public final class BatchGetItem {
         return;
       }
       bytesByPartition.put(partition, partitionBytes + size);
+      largestPartitionBytes = Math.max(largestPartitionBytes, partitionBytes + size);
       answer.responseBytes += size;
       units += CapacityUnits.read(size, plan.consistent());
       if (found != null) {
