@@ -55,30 +55,33 @@ public record Members(List<Member> voters, List<Member> learners) {
   /**
    * The next step on the way to {@code wanted}; {@code wanted} itself if it is the last.
    *
-   * <p>Nobody votes for a candidate that it does not know, and a leader can fall when only some
-   * know the new members. So each step adds fewer voters than it keeps, and voters that can still
-   * vote leave after the new ones have come: whoever knows of a step is then known to the others.
-   * New ones become learners before, if it takes several steps to add them, so that no voter is
-   * added who may never come.
+   * <p>Each step adds or removes one voter, so that every old quorum intersects every new one.
+   * Joint consensus does not ensure that in Ratis: a new leader replaces a joint configuration by
+   * its new half even if it is not committed.
    *
-   * @param answering says who can still vote
+   * <p>Voters leave after the new ones have come, because nobody votes for an unknown candidate.
+   * Several new ones become learners first, so that none is added unless all can be.
+   *
+   * @param answering says who can still vote; the others leave first
    */
   Members stepTowards(Members wanted, Predicate<Member> answering) {
     List<Member> added = without(wanted.voters, voters);
     List<Member> leaving = without(voters, wanted.voters);
-    int kept = voters.size() - leaving.size();
-    boolean canComeAtOnce =
-        added.size() < voters.size() || (voters.size() == 1 && added.size() == 1);
-    if (added.isEmpty()
-        || (leaving.isEmpty() && canComeAtOnce)
-        || (leaving.stream().noneMatch(answering) && added.size() < kept)) {
+    if (added.size() + leaving.size() <= 1) {
       return wanted;
     }
+    if (added.isEmpty()) {
+      List<Member> next =
+          List.of(leaving.stream().filter(answering.negate()).findFirst().orElse(leaving.get(0)));
+      return new Members(
+          without(voters, next),
+          wanted.hasLearner(next.getFirst()) ? join(learners, next) : learners);
+    }
     List<Member> unknown = without(added, learners);
-    if (!canComeAtOnce && !unknown.isEmpty()) {
+    if (added.size() > 1 && !unknown.isEmpty()) {
       return new Members(voters, join(learners, unknown));
     }
-    List<Member> next = added.subList(0, Math.min(added.size(), Math.max(1, voters.size() - 1)));
+    List<Member> next = added.subList(0, 1);
     return new Members(join(voters, next), without(learners, next));
   }
 

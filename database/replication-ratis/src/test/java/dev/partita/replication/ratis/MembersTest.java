@@ -238,7 +238,7 @@ class MembersTest {
   }
 
   @Test
-  void votersThatCanStillVoteLeaveAfterTheNewOnesHaveCome() {
+  void votersLeaveAfterTheNewOnesHaveCome() {
     List<Member> nodes = Ports.members(4);
     Members present = new Members(nodes.subList(0, 3), List.of());
     Members wanted = new Members(List.of(nodes.get(0), nodes.get(1), nodes.get(3)), List.of());
@@ -246,7 +246,7 @@ class MembersTest {
     assertEquals(new Members(nodes, List.of()), next);
     assertEquals(wanted, next.stepTowards(wanted, _ -> true));
     assertEquals(
-        wanted, present.stepTowards(wanted, node -> !node.equals(nodes.get(2))), "one is down");
+        next, present.stepTowards(wanted, node -> !node.equals(nodes.get(2))), "one is down");
   }
 
   /** Each has to know who the others are, and that it may vote. */
