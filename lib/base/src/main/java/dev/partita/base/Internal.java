@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a package that is not a supported API. Its types are public only for other packages of
+ * Marks a package or type that is not a supported API. It is public only for other packages of
  * Partita, and may change or disappear in any release.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target(ElementType.PACKAGE)
+@Target({ElementType.PACKAGE, ElementType.TYPE})
 public @interface Internal {}

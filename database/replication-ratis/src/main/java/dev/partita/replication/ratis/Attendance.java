@@ -23,9 +23,6 @@ final class Attendance {
   /** How soon a replica that was removed can be taken back, or finds out again that it is out. */
   private static final long REMOVED_PAUSE_MILLIS = 1_000;
 
-  /** After a full disk, whoever wants to lead for so long may have failed to. */
-  private static final long ELECTION_NANOS_MAX = 10_000_000_000L;
-
   private final NodeParts node;
   private final int groupId;
   private final RaftSeat seat;
@@ -38,12 +35,6 @@ final class Attendance {
   private final AtomicBoolean isAway = new AtomicBoolean();
 
   private volatile boolean isFull;
-
-  /** Whether the disk was full, and no leader has been known since. */
-  private volatile boolean isWithoutLeader;
-
-  /** Since when it is so; 0 before the first tick. Used by ticks. */
-  private long withoutLeaderSinceNanos;
 
   private volatile boolean isOver;
 
@@ -76,11 +67,8 @@ final class Attendance {
     return isFull && !isOver;
   }
 
-  /** Notices that Ratis has ended the group here, or an election in it. */
-  void tick(@Nullable RaftMember member, long nowNanos) {
-    if (isWithoutLeader && member != null && !isAway.get()) {
-      tickWithoutLeader(member, nowNanos);
-    }
+  /** Notices that Ratis has ended the group here. */
+  void tick(@Nullable RaftMember member) {
     if (member != null
         && member.isClosed()
         && !log.isFenced()
@@ -89,25 +77,6 @@ final class Attendance {
         && isAway.compareAndSet(false, true)) {
       LOGGER.debug("group {}: this replica was removed from the group", groupId);
       node.background().execute(() -> leaveFor(REMOVED_PAUSE_MILLIS));
-    }
-  }
-
-  /**
-   * If a candidate cannot store its vote, because the disk is full again, Ratis ends the election
-   * and never begins another one.
-   */
-  private void tickWithoutLeader(RaftMember member, long nowNanos) {
-    if (!member.isCandidate()) {
-      isWithoutLeader = !member.leads() && member.otherLeader() == null;
-      withoutLeaderSinceNanos = 0;
-    } else if (withoutLeaderSinceNanos == 0) {
-      withoutLeaderSinceNanos = nowNanos;
-    } else if (nowNanos - withoutLeaderSinceNanos > ELECTION_NANOS_MAX
-        && !isOver
-        && isAway.compareAndSet(false, true)) {
-      withoutLeaderSinceNanos = 0;
-      LOGGER.warn("group {}: no leader since the disk was full, this replica begins anew", groupId);
-      node.background().execute(() -> leaveFor(FULL_DISK_PAUSE_MILLIS));
     }
   }
 
@@ -123,7 +92,7 @@ final class Attendance {
       if (isOver) {
         throw new StoreClosedException("group " + groupId + " is closed");
       }
-      seat.leave();
+      leave();
       maintenance.run();
     } finally {
       isAway.set(true);
@@ -145,10 +114,19 @@ final class Attendance {
     }
   }
 
+  /** Stops the replica. Afterwards no step of Raft touches its files. */
+  private void leave() {
+    seat.leave();
+    RaftMember member = log.leadership().member();
+    if (member != null) {
+      member.order.awaitLastStep();
+    }
+  }
+
   private void leaveFor(long millis) {
     changing.lock();
     try {
-      seat.leave();
+      leave();
     } catch (StorageException e) {
       LOGGER.error("group {}: {}", groupId, e.getMessage());
     } finally {
@@ -169,7 +147,6 @@ final class Attendance {
           take();
           if (isFull) {
             LOGGER.warn("group {}: the Raft log has room again", groupId);
-            isWithoutLeader = true;
           }
           isFull = false;
           isAway.set(false);
@@ -204,7 +181,7 @@ final class Attendance {
     boolean wasHere = isAway.compareAndSet(false, true);
     changing.lock();
     try {
-      seat.leave();
+      leave();
       if (question.isRemoved()) {
         LOGGER.info("group {}: this replica was removed from the group", groupId);
         isOver = true;
@@ -222,7 +199,7 @@ final class Attendance {
     isOver = true;
     changing.lock();
     try {
-      seat.leave();
+      leave();
     } finally {
       changing.unlock();
     }

@@ -6,7 +6,6 @@ import dev.partita.base.Transport;
 import dev.partita.replication.ratis.transport.DirectLink;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -14,7 +13,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
@@ -83,10 +81,7 @@ final class DirectAppends implements DirectLink {
   }
 
   /** Starts to execute the requests of leaders. */
-  void listen(
-      RaftServer server,
-      RequestGuard guard,
-      Function<RaftGroupId, @Nullable FollowerWatch> groups) {
+  void listen(RequestGuard guard, Function<RaftGroupId, @Nullable FollowerWatch> groups) {
     channel
         .transport()
         .receive(
@@ -102,7 +97,7 @@ final class DirectAppends implements DirectLink {
                     || !from.text()
                         .equals(Member.nodeId(RaftPeerId.valueOf(route.getRequestorId())))
                     || guard.objection(route) != null
-                    || !append(server, group, request, responder)) {
+                    || !append(group, request, responder)) {
                   responder.answer(DECLINED);
                 }
               } catch (IOException | RuntimeException failed) {
@@ -113,23 +108,11 @@ final class DirectAppends implements DirectLink {
   }
 
   private static boolean append(
-      RaftServer server,
-      FollowerWatch group,
-      AppendEntriesRequestProto request,
-      Transport.Responder responder)
+      FollowerWatch group, AppendEntriesRequestProto request, Transport.Responder responder)
       throws IOException {
-    Lock appending = group.appending();
-    if (!appending.tryLock()) {
+    CompletableFuture<AppendEntriesReplyProto> appended = group.appendIfNext(request);
+    if (appended == null) {
       return false;
-    }
-    CompletableFuture<AppendEntriesReplyProto> appended;
-    try {
-      if (!group.isNext(request) || !group.admits(request)) {
-        return false;
-      }
-      appended = server.appendEntriesAsync(request);
-    } finally {
-      appending.unlock();
     }
     Thread transport = Thread.currentThread();
     var _ =

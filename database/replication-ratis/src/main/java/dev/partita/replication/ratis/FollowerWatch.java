@@ -3,14 +3,13 @@ package dev.partita.replication.ratis;
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.replication.ratis.integrity.ReplicaRecord;
 import java.io.IOException;
-import java.util.concurrent.locks.Lock;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -21,6 +20,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +41,6 @@ final class FollowerWatch implements RequestGuard.Group {
   private final RaftSeat seat;
   private final RatisLog log;
   private final Freshness freshness;
-  private final Lock appending = new ReentrantLock();
 
   /** Whether a leader has confirmed the log since the node started. */
   private volatile boolean isConfirmed;
@@ -66,19 +65,49 @@ final class FollowerWatch implements RequestGuard.Group {
     this.progressAtNanos = node.clock().monotonicNanos();
   }
 
-  @Override
-  public Lock appending() {
-    return appending;
+  /** The replica's division. Throws unless Ratis has finished starting it. */
+  RaftMember startedMember() throws IOException {
+    RaftMember member = log.leadership().member();
+    if (member == null || !seat.isTaken()) {
+      throw new IOException("the replica is stopped");
+    }
+    return member;
+  }
+
+  /** Executes an append or heartbeat from gRPC. */
+  CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
+      throws IOException {
+    RaftMember member = startedMember();
+    return member
+        .order
+        .append(request, conflictIndex -> check(request, conflictIndex))
+        .thenApply(reply -> {
+          awaitDurable(member, reply.getMatchIndex());
+          return reply;
+        });
+  }
+
+  private void check(AppendEntriesRequestProto request, long conflictIndex) throws IOException {
+    if (conflictIndex >= 0) {
+      seat.record().truncate(request.getLeaderTerm(), conflictIndex - 1);
+    }
+  }
+
+  /** Executes a direct append, or returns null if it must go through gRPC. */
+  @Nullable CompletableFuture<AppendEntriesReplyProto> appendIfNext(
+      AppendEntriesRequestProto request) throws IOException {
+    if (!isConfirmed || !admits(request)) {
+      return null;
+    }
+    RaftMember member = startedMember();
+    return member.order.appendIfNext(request, () -> isNext(request, member));
   }
 
   /** Whether a request continues the log for the present leader, and so needs no forced file. */
-  boolean isNext(AppendEntriesRequestProto append) {
-    RaftMember member = log.leadership().member();
-    if (member == null || !isConfirmed || log.isFenced() || append.getEntriesCount() == 0) {
-      return false;
-    }
+  private static boolean isNext(AppendEntriesRequestProto append, RaftMember member) {
     DivisionInfo info = member.division.getInfo();
     return info.getLifeCycleState().isRunning()
+        && append.getEntriesCount() > 0
         && (info.isFollower() || info.isListener())
         && append.getLeaderTerm() == member.term()
         && RaftPeerId.valueOf(append.getServerRequest().getRequestorId()).equals(info.getLeaderId())
@@ -95,7 +124,6 @@ final class FollowerWatch implements RequestGuard.Group {
     if (request instanceof AppendEntriesRequestProto append
         && append.getLeaderTerm() >= member.term()) {
       readCommitIndexes(append, member);
-      allowTruncation(append, member);
     } else if (request instanceof InstallSnapshotRequestProto && log.repair().isRunning()) {
       // The leader repeats its notification without a pause, and each one costs an fsync here.
       LockSupport.parkNanos(NOTIFICATION_PAUSE_NANOS);
@@ -135,24 +163,10 @@ final class FollowerWatch implements RequestGuard.Group {
     }
   }
 
-  private void allowTruncation(AppendEntriesRequestProto append, RaftMember member)
-      throws IOException {
-    for (LogEntryProto entry : append.getEntriesList()) {
-      TermIndex present = member.division.getRaftLog().getTermIndex(entry.getIndex());
-      if (present != null && present.getTerm() != entry.getTerm()) {
-        seat.record().truncate(append.getLeaderTerm(), entry.getIndex() - 1);
-        return;
-      }
-    }
-  }
-
   @Override
   public void beforeReply(Object request, Object reply) throws IOException {
-    RaftMember member = log.leadership().member();
     if (reply instanceof AppendEntriesReplyProto appended
-        && appended.getServerReply().getSuccess()
-        && member != null) {
-      awaitDurable(member, appended.getMatchIndex());
+        && appended.getServerReply().getSuccess()) {
       seat.record().acknowledge(appended.getTerm(), appended.getMatchIndex());
     } else if (reply instanceof RequestVoteReplyProto vote
         && vote.getServerReply().getSuccess()
@@ -166,10 +180,10 @@ final class FollowerWatch implements RequestGuard.Group {
   }
 
   /** Ratis acknowledges a resent entry at once, even if its first copy is not forced yet. */
-  private void awaitDurable(RaftMember member, long index) throws IOException {
+  private static void awaitDurable(RaftMember member, long index) {
     for (long waited = 0; index > member.durableIndex(); waited += FLUSH_POLL_NANOS) {
       if (waited > FLUSH_WAIT_NANOS_MAX) {
-        throw new IOException("entry " + index + " is not durable yet");
+        throw new UncheckedIOException(new IOException("entry " + index + " is not durable yet"));
       }
       LockSupport.parkNanos(FLUSH_POLL_NANOS);
     }

@@ -24,6 +24,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.MemberCare;
+import org.apache.ratis.server.impl.ReplicaOrder;
 import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -44,6 +45,7 @@ final class RaftMember {
   private static final long ENTRIES_BEHIND_MAX = 16;
 
   final RaftServer.Division division;
+  final ReplicaOrder order;
   private final RaftClientAsynchronousProtocol entrance;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
@@ -51,6 +53,7 @@ final class RaftMember {
 
   RaftMember(RaftServer.Division division) {
     this.division = division;
+    this.order = new ReplicaOrder(division);
     // The server would change threads twice on the way to the division.
     this.entrance =
         division instanceof RaftClientAsynchronousProtocol direct
@@ -299,6 +302,7 @@ final class RaftMember {
   /** Does what Ratis leaves undone. Called every few heartbeats. */
   void tend() {
     MemberCare.tend(division);
+    order.tick();
   }
 
   /** As {@link MemberCare#isStranded}. */
@@ -388,7 +392,7 @@ final class RaftMember {
    *     voters have one
    */
   void standForElection(boolean isCertain) {
-    MemberCare.standForElection(division, isCertain);
+    order.standForElection(isCertain);
   }
 
   /** Gives up the leadership. The next one, here or elsewhere, has a new term. */

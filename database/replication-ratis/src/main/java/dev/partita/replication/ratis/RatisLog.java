@@ -387,7 +387,7 @@ public final class RatisLog implements ReplicationLog {
     entries.tick(nowNanos);
     leadership.tick(nowNanos);
     RaftMember member = leadership.member();
-    attendance.tick(member, nowNanos);
+    attendance.tick(member);
     if (member != null && seat.isTaken() && !member.isClosed()) {
       leaderWatch.tick(member, nowNanos, isCareDue);
       spaceWatch.tick(member, nowNanos);
@@ -418,8 +418,8 @@ public final class RatisLog implements ReplicationLog {
    * take hours, and until then the group works as before and takes no other change. If a new member
    * does not answer for 3 election timeouts (of the longest kind), the change fails. Then, and
    * whenever it fails, the same call can be made again, by whoever leads. The group has the members
-   * before or the new ones then, or is on its way: where half of the voters or more are new, they
-   * are learners first and become voters in turn.
+   * before or the new ones then, or is on its way: voters are added and removed one at a time, and
+   * several new ones are learners first.
    *
    * <p>{@link Peers} overrides the address with which a member was added.
    *

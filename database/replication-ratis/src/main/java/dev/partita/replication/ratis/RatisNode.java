@@ -7,6 +7,7 @@ import dev.partita.base.RandomSource;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.ratis.transport.DirectLink;
+import dev.partita.replication.ratis.transport.ServerDecorator;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Directories;
@@ -138,6 +139,8 @@ public final class RatisNode implements AutoCloseable {
     if (direct != null) {
       parts.parameters().put(DirectLink.PARAMETER, direct, DirectLink.class);
     }
+    ServerDecorator ordered = ratis -> OrderedRequests.around(ratis, this::receiver);
+    parts.parameters().put(ServerDecorator.PARAMETER, ordered, ServerDecorator.class);
     RaftServer built =
         RaftServer.newBuilder()
             .setServerId(parts.self().raftId())
@@ -146,7 +149,7 @@ public final class RatisNode implements AutoCloseable {
             .setParameters(parts.parameters())
             .build();
     if (direct != null) {
-      direct.listen(built, guard, this::receiver);
+      direct.listen(guard, this::receiver);
     }
     return built;
   }
@@ -179,6 +182,7 @@ public final class RatisNode implements AutoCloseable {
       Clock clock,
       FatalErrorHandler fatalErrorHandler) {
     try {
+      RatisVersion.check();
       // Ratis would end the process without a word if its port were taken.
       checkIsFree(settings.self());
       RatisNode node =

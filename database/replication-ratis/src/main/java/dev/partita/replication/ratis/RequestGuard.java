@@ -1,7 +1,6 @@
 package dev.partita.replication.ratis;
 
 import java.io.IOException;
-import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -45,11 +44,6 @@ final class RequestGuard implements ServerInterceptor {
       return false;
     }
 
-    /** Held while entries are appended, which Ratis does not allow concurrently; null for none. */
-    default @Nullable Lock appending() {
-      return null;
-    }
-
     /** On a stream, {@code request} is the latest one. */
     default void beforeReply(Object request, Object reply) throws IOException {}
   }
@@ -67,18 +61,8 @@ final class RequestGuard implements ServerInterceptor {
     return new SimpleForwardingServerCallListener<>(next.startCall(guarded, headers)) {
       @Override
       public void onMessage(Q message) {
-        Lock appending = lockOf(message);
-        if (appending != null) {
-          appending.lock();
-        }
-        try {
-          if (guarded.admits(message)) {
-            super.onMessage(message);
-          }
-        } finally {
-          if (appending != null) {
-            appending.unlock();
-          }
+        if (guarded.admits(message)) {
+          super.onMessage(message);
         }
       }
 
@@ -89,14 +73,6 @@ final class RequestGuard implements ServerInterceptor {
         }
       }
     };
-  }
-
-  private @Nullable Lock lockOf(Object message) {
-    Group group =
-        message instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0
-            ? groups.apply(ProtoUtils.toRaftGroupId(append.getServerRequest().getRaftGroupId()))
-            : null;
-    return group == null ? null : group.appending();
   }
 
   /** Why no group may see a request with this route; null if one may. */

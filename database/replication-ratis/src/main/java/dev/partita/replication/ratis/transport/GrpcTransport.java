@@ -2,6 +2,7 @@ package dev.partita.replication.ratis.transport;
 
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -19,7 +20,13 @@ public final class GrpcTransport implements RpcType {
   @Override
   public RpcFactory newFactory(Parameters parameters) {
     DirectLink link = parameters.get(DirectLink.PARAMETER, DirectLink.class);
+    ServerDecorator decorator = parameters.get(ServerDecorator.PARAMETER, ServerDecorator.class);
     return new GrpcFactory(parameters) {
+      @Override
+      public GrpcServices newRaftServerRpc(RaftServer server) {
+        return super.newRaftServerRpc(decorator == null ? server : decorator.decorate(server));
+      }
+
       @Override
       public LogAppender newLogAppender(
           RaftServer.Division division, LeaderState leader, FollowerInfo follower) {

@@ -50,7 +50,10 @@ public final class MemberCare {
         .forEach(follower -> {
           if (configuration.containsInConf(
               follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
-            follower.catchUp();
+            // The leader's event thread dies if this changes during its check of new members.
+            synchronized (server) {
+              follower.catchUp();
+            }
           } else {
             // Has the leader look at what it waits for.
             leader.onFollowerSuccessAppendEntries(follower);
@@ -103,7 +106,7 @@ public final class MemberCare {
     }
   }
 
-  private static void takeRole(RaftServerImpl server) {
+  static void takeRole(RaftServerImpl server) {
     if (hasRoleToChange(server)) {
       synchronized (server) {
         if (hasRoleToChange(server)) {

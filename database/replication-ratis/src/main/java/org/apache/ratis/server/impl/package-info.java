@@ -1,6 +1,6 @@
 /**
- * What only a class in Ratis's own package can do. {@link org.apache.ratis.server.impl.MemberCare}
- * is ours; everything else of this name is in Ratis's jar.
+ * What only a class in Ratis's own package can do. The classes in this folder are Partita's; all
+ * others of this package are in Ratis's jar. See docs/internals/ratis.md.
  */
 @NullMarked
 package org.apache.ratis.server.impl;

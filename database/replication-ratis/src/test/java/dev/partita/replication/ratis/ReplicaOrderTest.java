@@ -1,0 +1,175 @@
+package dev.partita.replication.ratis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Late and repeated requests to a follower whose leader is the test. The runs without ordering show
+ * what Ratis does alone; if one fails after an upgrade of Ratis, its workaround can go.
+ */
+class ReplicaOrderTest {
+  private final List<Member> members = Ports.members(3);
+  private TestNode node;
+  private RatisLog log;
+  private RaftServer.Division division;
+  private RaftServer server;
+
+  @BeforeEach
+  void start(@TempDir Path directory) {
+    node =
+        new TestNode(
+            members.get(0), directory, TestNode.BUDGET, 3_600_000, new PeerSecurity.Plain());
+    log = node.node.open(TestCluster.GROUP, members);
+    division = log.leadership().member().division;
+  }
+
+  @AfterEach
+  void stop() {
+    log.close();
+    log.store().close();
+    node.close();
+  }
+
+  private void useOrder(boolean isOrdered) {
+    RaftServer ratis = division.getRaftServer();
+    server = isOrdered ? OrderedRequests.around(ratis, _ -> log.followerWatch()) : ratis;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRepeatedAppendKeepsALaterConfiguration(boolean isOrdered) throws IOException {
+    useOrder(isOrdered);
+    append(1, null, -1, configuration(1, 0)).join();
+    append(1, TermIndex.valueOf(1, 0), -1, configuration(1, 1)).join();
+
+    append(1, null, -1, configuration(1, 0)).join();
+
+    assertEquals(isOrdered ? 1 : 0, division.getRaftConf().getLogEntryIndex());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAppendThatTruncatesKeepsItsConfiguration(boolean isOrdered) throws IOException {
+    useOrder(isOrdered);
+    append(1, null, -1, configuration(1, 0), configuration(1, 1)).join();
+
+    append(2, TermIndex.valueOf(1, 0), -1, configuration(2, 1)).join();
+
+    assertEquals(isOrdered ? 1 : 0, division.getRaftConf().getLogEntryIndex());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aHeartbeatWithoutAPreviousEntryCommitsNothing(boolean isOrdered) throws IOException {
+    useOrder(isOrdered);
+    append(1, null, -1, configuration(1, 0)).join();
+
+    append(2, null, 5).join();
+
+    assertEquals(isOrdered ? -1 : 0, division.getRaftLog().getLastCommittedIndex());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLateSnapshotNotificationKeepsALaterConfiguration(boolean isOrdered) throws IOException {
+    useOrder(isOrdered);
+    append(1, null, -1, configuration(1, 0), configuration(1, 1)).join();
+
+    notifySnapshot(1, 0);
+
+    assertEquals(isOrdered ? 1 : 0, division.getRaftConf().getLogEntryIndex());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyACurrentLeaderSetsTheConfigurationByANotification(boolean isOrdered) throws IOException {
+    useOrder(isOrdered);
+    append(2, null, -1, configuration(2, 0)).join();
+
+    notifySnapshot(1, 7);
+    assertEquals(isOrdered ? 0 : 7, division.getRaftConf().getLogEntryIndex());
+
+    notifySnapshot(2, 9);
+    assertEquals(9, division.getRaftConf().getLogEntryIndex());
+  }
+
+  /** The heartbeat would otherwise commit an entry while the one that it replaces is on disk. */
+  @Test
+  void noStepFollowsATruncationBeforeItIsDurable() throws IOException {
+    useOrder(true);
+    append(1, null, -1, configuration(1, 0), configuration(1, 1), configuration(1, 2)).join();
+
+    var truncation = append(2, TermIndex.valueOf(1, 0), -1, configuration(2, 1));
+    var heartbeat = append(2, TermIndex.valueOf(2, 1), 1);
+
+    assertEquals(1, division.getRaftLog().getFlushIndex());
+    assertTrue(truncation.join().getServerReply().getSuccess());
+    assertTrue(heartbeat.join().getServerReply().getSuccess());
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> append(
+      long term, TermIndex previous, long commitIndex, LogEntryProto... entries)
+      throws IOException {
+    AppendEntriesRequestProto.Builder request =
+        AppendEntriesRequestProto.newBuilder()
+            .setServerRequest(route())
+            .setLeaderTerm(term)
+            .setLeaderCommit(commitIndex)
+            .addAllEntries(List.of(entries));
+    if (previous != null) {
+      request.setPreviousLog(previous.toProto());
+    }
+    return server.appendEntriesAsync(request.build());
+  }
+
+  private void notifySnapshot(long term, long configurationIndex) throws IOException {
+    server.installSnapshot(
+        InstallSnapshotRequestProto.newBuilder()
+            .setServerRequest(route())
+            .setLeaderTerm(term)
+            .setNotification(
+                NotificationProto.newBuilder()
+                    .setFirstAvailableTermIndex(TermIndex.valueOf(term, 0).toProto()))
+            .setLastRaftConfigurationLogEntryProto(configuration(0, configurationIndex))
+            .build());
+  }
+
+  private RaftRpcRequestProto.Builder route() {
+    return RaftRpcRequestProto.newBuilder()
+        .setRequestorId(members.get(1).raftId().toByteString())
+        .setReplyId(members.get(0).raftId().toByteString())
+        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(division.getMemberId().getGroupId()));
+  }
+
+  private LogEntryProto configuration(long term, long index) {
+    return LogEntryProto.newBuilder()
+        .setTerm(term)
+        .setIndex(index)
+        .setConfigurationEntry(
+            RaftConfigurationProto.newBuilder()
+                .addAllPeers(
+                    members.stream().map(member -> member.toPeer().getRaftPeerProto()).toList()))
+        .build();
+  }
+}
