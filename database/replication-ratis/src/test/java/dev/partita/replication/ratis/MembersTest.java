@@ -192,6 +192,31 @@ class MembersTest {
     }
   }
 
+  @Test
+  void aFormerMemberWithALaterTermCanReturn() {
+    try (TestCluster cluster = new TestCluster(3, directory)) {
+      cluster.put("key", "1");
+      cluster.awaitEqualPositions();
+      int leader = cluster.leaderIndex();
+      int former = (leader + 1) % 3;
+      cluster.network.setCut(former, true);
+      cluster.change(List.of(leader, (leader + 2) % 3), List.of());
+      RaftMember member = cluster.replica(former).log.leadership().member();
+      TestCluster.await(() -> {
+        member.standForElection(true);
+        return member.term() > cluster.leader().log.presentTerm();
+      });
+      cluster.stop(former);
+      cluster.network.setCut(former, false);
+      cluster.start(former);
+
+      cluster.change(List.of(0, 1, 2), List.of());
+
+      cluster.put("key", "2");
+      cluster.awaitEqualPositions();
+    }
+  }
+
   /** As when one fails before a new member has caught up: Ratis lets the member count then. */
   @Test
   void aMemberWithoutASenderGetsOne() {

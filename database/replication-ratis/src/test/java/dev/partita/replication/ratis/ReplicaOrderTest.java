@@ -13,6 +13,8 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -29,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * what Ratis does alone; if one fails after an upgrade of Ratis, its workaround can go.
  */
 class ReplicaOrderTest {
+  private static final int NEVER_MILLIS = 3_600_000;
+
+  @TempDir Path directory;
   private final List<Member> members = Ports.members(3);
   private TestNode node;
   private RatisLog log;
@@ -36,10 +41,14 @@ class ReplicaOrderTest {
   private RaftServer server;
 
   @BeforeEach
-  void start(@TempDir Path directory) {
+  void start() {
     node =
         new TestNode(
-            members.get(0), directory, TestNode.BUDGET, 3_600_000, new PeerSecurity.Plain());
+            members.get(0),
+            directory.resolve("self"),
+            TestNode.BUDGET,
+            NEVER_MILLIS,
+            new PeerSecurity.Plain());
     log = node.node.open(TestCluster.GROUP, members);
     division = log.leadership().member().division;
   }
@@ -112,6 +121,44 @@ class ReplicaOrderTest {
 
     notifySnapshot(2, 9);
     assertEquals(9, division.getRaftConf().getLogEntryIndex());
+  }
+
+  @Test
+  void aLeaderTakesOfficeWhileAVoterBecomesALearner() throws IOException {
+    useOrder(true);
+    LogEntryProto.Builder joint = configuration(1, 0).toBuilder();
+    joint
+        .getConfigurationEntryBuilder()
+        .clearPeers()
+        .addPeers(members.get(0).toPeer().getRaftPeerProto())
+        .addListeners(learner(members.get(1)))
+        .addOldPeers(members.get(0).toPeer().getRaftPeerProto())
+        .addOldPeers(members.get(1).toPeer().getRaftPeerProto());
+    append(1, null, -1, joint.build()).join();
+    try (TestNode other =
+            new TestNode(
+                members.get(1),
+                directory.resolve("other"),
+                TestNode.BUDGET,
+                NEVER_MILLIS,
+                new PeerSecurity.Plain());
+        TestReplica voter = new TestReplica(other, TestCluster.GROUP, members)) {
+      RaftMember member = log.leadership().member();
+      TestCluster.await(() -> {
+        member.standForElection(true);
+        return member.leads();
+      });
+      synchronized (division) {
+        assertEquals(member.term(), member.lastEntry().getTerm(), "the leader's first entry");
+      }
+      TestCluster.await(() -> voter.log.members().hasLearner(members.get(1)));
+    }
+  }
+
+  private static RaftPeerProto learner(Member member) {
+    return member.toPeer().getRaftPeerProto().toBuilder()
+        .setStartupRole(RaftPeerRole.LISTENER)
+        .build();
   }
 
   /** The heartbeat would otherwise commit an entry while the one that it replaces is on disk. */

@@ -34,6 +34,12 @@ sealed class OnDemandAppender extends GrpcLogAppender permits DirectAppender {
     ReplicationProgress.wakeUpdater(getServer());
   }
 
+  /** Ratis ignores the term of a new member, which then rejects its requests for ever. */
+  @Override
+  public boolean onFollowerTerm(long followerTerm) {
+    return ReplicationProgress.stepDownFor(this, followerTerm);
+  }
+
   private boolean hasWork() {
     try {
       return getHeartbeatWaitTimeMs() <= 0 || (!hasPendingDataRequests() && hasAppendEntries());

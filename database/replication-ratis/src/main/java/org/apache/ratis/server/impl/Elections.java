@@ -51,6 +51,24 @@ final class Elections {
     campaign.start(skipsPreVote);
   }
 
+  /**
+   * Adopts the configuration that a new leader is about to log: the new half of a joint one. From
+   * the joint one, Ratis would create two senders for a node that changes between voter and
+   * learner, fail, and remain a leader that does nothing.
+   */
+  private void adoptFirstConfiguration() {
+    RaftConfigurationImpl present = server.getRaftConf();
+    if (present.isTransitional()) {
+      server
+          .getState()
+          .setRaftConf(
+              RaftConfigurationImpl.newBuilder()
+                  .setConf(present.getConf())
+                  .setLogEntryIndex(server.getRaftLog().getNextIndex())
+                  .build());
+    }
+  }
+
   private final class Campaign implements ServerInterface {
     private final ServerInterface ratis = ServerInterface.get(server);
     private volatile long term = ratis.getCurrentTerm();
@@ -94,6 +112,7 @@ final class Elections {
     public void changeToLeader() {
       synchronized (server) {
         if (isCandidate()) {
+          adoptFirstConfiguration();
           ratis.changeToLeader();
         }
       }

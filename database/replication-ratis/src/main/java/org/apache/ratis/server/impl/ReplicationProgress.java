@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LeaderState.StepDownReason;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 
@@ -53,6 +54,18 @@ public final class ReplicationProgress {
     if (state.getLastAppliedIndex() < state.getLog().getLastCommittedIndex()) {
       state.notifyStateMachineUpdater();
     }
+  }
+
+  /**
+   * Makes the leader that owns {@code appender} step down, if {@code term} is later than its own.
+   */
+  public static boolean stepDownFor(LogAppender appender, long term) {
+    boolean isLater = term > appender.getServer().getInfo().getCurrentTerm();
+    if (isLater) {
+      ((LeaderStateImpl) appender.getLeaderState())
+          .submitStepDownEvent(term, StepDownReason.HIGHER_TERM);
+    }
+    return isLater;
   }
 
   /** Asks a voter for its current term. A pre-vote does that without changing its state. */
