@@ -1,7 +1,6 @@
 package dev.partita.conformance;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import dev.partita.testing.schedule.CommitSeed;
 import java.util.stream.LongStream;
 
 /** Seeds for random tests. */
@@ -23,17 +22,7 @@ public final class Seeds {
    */
   public static long ofCommit(String test) {
     Long given = Long.getLong("partita.seed");
-    return announced(test, given != null ? given : commit());
-  }
-
-  private static long commit() {
-    try {
-      Process git = new ProcessBuilder("git", "rev-parse", "HEAD").start();
-      String hash = new String(git.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-      return git.onExit().join().exitValue() == 0 ? Long.parseLong(hash, 0, 8, 16) : FIXED;
-    } catch (IOException gitIsMissing) {
-      return FIXED;
-    }
+    return announced(test, given != null ? given : CommitSeed.orElse(FIXED));
   }
 
   private static long announced(String test, long seed) {

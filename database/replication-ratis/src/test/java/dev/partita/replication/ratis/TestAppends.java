@@ -2,6 +2,7 @@ package dev.partita.replication.ratis;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -21,6 +22,11 @@ final class TestAppends {
 
   final AtomicInteger accepted = new AtomicInteger();
   final Set<String> cut = ConcurrentHashMap.newKeySet();
+
+  /** Pairs of sender and receiver whose requests are lost, and whose requests are held back. */
+  final Set<List<String>> cutLinks = ConcurrentHashMap.newKeySet();
+
+  final Set<List<String>> stalledLinks = ConcurrentHashMap.newKeySet();
 
   /** Of a thousand requests, how many are refused, and how many arrive but lose their response. */
   volatile int refused = 5;
@@ -72,6 +78,7 @@ final class TestAppends {
     CompletableFuture<byte[]> response = new CompletableFuture<>();
     Thread.startVirtualThread(() -> {
       LockSupport.parkNanos(delayMillis * 1_000_000L);
+      TestCluster.await(() -> !stalledLinks.contains(List.of(delivery.from, delivery.to)));
       if (isOpen(delivery)) {
         receivers
             .get(delivery.to)
@@ -93,7 +100,9 @@ final class TestAppends {
   }
 
   private boolean isOpen(Delivery delivery) {
-    return !cut.contains(delivery.from) && !cut.contains(delivery.to);
+    return !cut.contains(delivery.from)
+        && !cut.contains(delivery.to)
+        && !cutLinks.contains(List.of(delivery.from, delivery.to));
   }
 
   private boolean happens(int inThousand) {

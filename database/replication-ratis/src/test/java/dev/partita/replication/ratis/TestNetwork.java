@@ -59,6 +59,23 @@ final class TestNetwork implements AutoCloseable {
     }
   }
 
+  /** Loses the calls of one node to another and their responses, or ends that. */
+  void setCut(int from, int to, boolean isCut) {
+    var _ = isCut ? appends.cutLinks.add(ids(from, to)) : appends.cutLinks.remove(ids(from, to));
+    links[from][to].setCut(isCut);
+  }
+
+  /** Holds back the calls of one node to another, or delivers them. */
+  void setStalled(int from, int to, boolean isStalled) {
+    List<String> ids = ids(from, to);
+    var _ = isStalled ? appends.stalledLinks.add(ids) : appends.stalledLinks.remove(ids);
+    links[from][to].isStalled = isStalled;
+  }
+
+  private List<String> ids(int from, int to) {
+    return List.of(members.get(from).id(), members.get(to).id());
+  }
+
   /** Everything that goes over the present connections is lost from now on. New ones work. */
   void silenceConnections() {
     appends.refused = 1_000;
@@ -88,6 +105,7 @@ final class TestNetwork implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
     private volatile boolean isCut;
+    private volatile boolean isStalled;
 
     Link(int target) {
       this.target = target;
@@ -143,6 +161,7 @@ final class TestNetwork implements AutoCloseable {
         InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream();
         for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+          TestCluster.await(() -> !isStalled);
           if (!isCut && !silent.contains(from)) {
             out.write(buffer, 0, read);
           }

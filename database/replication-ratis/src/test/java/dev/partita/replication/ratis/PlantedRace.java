@@ -1,0 +1,64 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.replication.ratis.RaftSafety.Property;
+import dev.partita.testing.schedule.Agents;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.instrument.Instrumentation;
+import java.util.Set;
+
+/** Brings back a known race, by removing its fix while the classes load. */
+public enum PlantedRace {
+  VOTE_DURING_APPEND(Property.LEADER_COMPLETENESS),
+  ELECTION_DURING_APPEND(Property.LEADER_APPEND_ONLY),
+  PROMOTION_DURING_TIMEOUT(Property.NO_DEADLOCK),
+  VOTES_OF_AN_EARLIER_TERM(Property.ELECTION_SAFETY);
+
+  private static final String ORDER = "org/apache/ratis/server/impl/ReplicaOrder";
+  private static final String CAMPAIGN = "org/apache/ratis/server/impl/Elections$Campaign";
+
+  /** What the race violates. The first two have the same fix, and this tells them apart. */
+  final Property violated;
+
+  PlantedRace(Property violated) {
+    this.violated = violated;
+  }
+
+  /** Called by the JVM. */
+  public static void premain(String name, Instrumentation instrumentation) {
+    Agents.install(instrumentation, Set.of(ORDER, CAMPAIGN)::contains, valueOf(name)::rewrite);
+  }
+
+  private CodeTransform rewrite(String className, String method) {
+    return switch (this) {
+      case VOTE_DURING_APPEND, ELECTION_DURING_APPEND ->
+          className.equals(ORDER) && method.startsWith("append") ? withoutMonitor() : null;
+      case PROMOTION_DURING_TIMEOUT ->
+          className.equals(ORDER) ? withoutCalls("suspendListenerRole", "takeRole") : null;
+      case VOTES_OF_AN_EARLIER_TERM ->
+          method.equals("changeToLeader") ? withoutCalls("isCandidate") : null;
+    };
+  }
+
+  private static CodeTransform withoutMonitor() {
+    return (code, element) -> {
+      var _ = element instanceof MonitorInstruction ? code.pop() : code.with(element);
+    };
+  }
+
+  /** The methods take one reference; one that returns a boolean is replaced by true. */
+  private static CodeTransform withoutCalls(String... methods) {
+    return (code, element) -> {
+      if (element instanceof InvokeInstruction call
+          && Set.of(methods).contains(call.name().stringValue())) {
+        code.pop();
+        if (call.type().stringValue().endsWith("Z")) {
+          code.iconst_1();
+        }
+      } else {
+        code.with(element);
+      }
+    };
+  }
+}

@@ -1,0 +1,132 @@
+package dev.partita.replication.ratis;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.testing.schedule.Agents;
+import dev.partita.testing.schedule.CommitSeed;
+import dev.partita.testing.schedule.PauseAgent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Raft's safety holds under any order of threads. Each run has a process of its own. */
+@Tag("slow")
+class ScheduleTest {
+  private static final Duration PLANTED_SEARCH_MAX = Duration.ofMinutes(20);
+
+  /** A new group now and then keeps the checks of its history short. */
+  private static final long RUN_SECONDS_MAX = 300;
+
+  private static final int PRINTED_LINES_MAX = 400;
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @EnumSource
+  void aKnownRaceDoesNoHarm(ForcedRace race) throws Exception {
+    assertPassed(run(null, ForcedRace.class, race));
+  }
+
+  /** Shows that the steps of the test above force the race. A timer can spoil an attempt. */
+  @Tag("long")
+  @ParameterizedTest
+  @EnumSource
+  void aKnownRaceDoesHarmWithoutItsFix(PlantedRace planted) throws Exception {
+    List<String> output = List.of();
+    for (int attempt = 0; attempt < 10 && !shows(planted, output); attempt++) {
+      output = run(planted, ForcedRace.class, planted);
+    }
+    assertTrue(shows(planted, output), tail(output));
+  }
+
+  @Test
+  void noRandomScheduleViolatesSafety() throws Exception {
+    long seed = seed();
+    for (long left = Long.getLong("partita.schedule.seconds", 30);
+        left > 0;
+        left -= RUN_SECONDS_MAX) {
+      assertPassed(run(null, ScheduleSearch.class, seed++, Math.min(left, RUN_SECONDS_MAX)));
+    }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @EnumSource
+  void theSearchFindsAPlantedRace(PlantedRace planted) throws Exception {
+    long start = System.nanoTime();
+    long seed = seed();
+    List<String> output = List.of();
+    while (!shows(planted, output)) {
+      long left = PLANTED_SEARCH_MAX.minusNanos(System.nanoTime() - start).toSeconds();
+      assertTrue(left > 0, planted + " was not found");
+      output = run(planted, ScheduleSearch.class, seed++, Math.min(left, RUN_SECONDS_MAX));
+    }
+    System.out.printf(
+        "found %s after %d s%n", planted, (System.nanoTime() - start) / 1_000_000_000);
+  }
+
+  private static long seed() {
+    long seed = Long.getLong("partita.seed", CommitSeed.orElse(1));
+    System.out.println("ScheduleTest: repeat with -Dpartita.seed=" + seed);
+    return seed;
+  }
+
+  private static boolean shows(PlantedRace planted, List<String> output) {
+    return output.stream()
+        .anyMatch(line ->
+            line.startsWith(WatchedGroup.VIOLATED) && line.contains(planted.violated + "="));
+  }
+
+  private static void assertPassed(List<String> output) {
+    assertTrue(
+        output.stream().anyMatch(line -> line.startsWith(WatchedGroup.PASSED)), tail(output));
+  }
+
+  private static String tail(List<String> output) {
+    return String.join(
+        "\n", output.subList(Math.max(0, output.size() - PRINTED_LINES_MAX), output.size()));
+  }
+
+  private List<String> run(PlantedRace planted, Class<?> main, Object... arguments)
+      throws IOException, InterruptedException {
+    Path data = Files.createTempDirectory(directory, "run");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                // The process halts, so it does not delete RocksDB's unpacked library.
+                "-Djava.io.tmpdir=" + data));
+    if (planted != null) {
+      command.add("-Dpartita.schedule.patience=20");
+      command.add(Agents.option(PlantedRace.class, planted.name(), data));
+    }
+    command.add(Agents.option(PauseAgent.class, "", data));
+    command.addAll(
+        List.of("-cp", System.getProperty("java.class.path"), main.getName(), data.toString()));
+    List.of(arguments).forEach(argument -> command.add(argument.toString()));
+    Path log = data.resolve("output");
+    Process process =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      process.waitFor();
+    } finally {
+      process.destroyForcibly();
+    }
+    List<String> output = Files.readAllLines(log);
+    System.out.println(List.of(arguments) + " " + output.getLast());
+    return output;
+  }
+}

@@ -1,0 +1,66 @@
+package dev.partita.testing.schedule;
+
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Inserts pause points into Ratis and Partita's replication. If its argument names a file, it also
+ * pauses threads at random whenever that file exists, with the seed that the file contains.
+ */
+public final class PauseAgent {
+  private static final int POLL_MILLIS = 50;
+  private static final int POINTS_MAX = 6;
+
+  /** Outlasts an election with the default timeout. */
+  private static final int PAUSE_MILLIS_MAX = 4_000;
+
+  private PauseAgent() {}
+
+  /** Called by the JVM. */
+  public static void premain(@Nullable String seedFile, Instrumentation instrumentation) {
+    Agents.install(instrumentation, PauseInstrumentation::covers, PauseInstrumentation::new);
+    if (seedFile != null && !seedFile.isEmpty()) {
+      Thread.ofPlatform().daemon().name("pauses").start(() -> watch(Path.of(seedFile)));
+    }
+  }
+
+  private static void watch(Path seedFile) {
+    try {
+      while (true) {
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        try {
+          RandomGenerator random = new SplittableRandom(Long.parseLong(Files.readString(seedFile)));
+          while (Files.exists(seedFile) && !PausePoints.reached().isEmpty()) {
+            pauseOnce(random, seedFile);
+          }
+        } catch (NoSuchFileException healed) {
+          // No pauses are wanted now.
+        }
+      }
+    } catch (IOException | InterruptedException failed) {
+      throw new IllegalStateException(failed);
+    }
+  }
+
+  private static void pauseOnce(RandomGenerator random, Path seedFile) throws InterruptedException {
+    List<PausePoint> reached = PausePoints.reached();
+    List<Pause> pauses = new ArrayList<>();
+    for (int count = 1 + random.nextInt(POINTS_MAX); count > 0; count--) {
+      pauses.add(Pause.at(PausePoints.draw(reached, random)::equals, 1));
+    }
+    int millis = random.nextInt(1 + (PAUSE_MILLIS_MAX >> random.nextInt(6)));
+    for (; millis > 0 && Files.exists(seedFile); millis -= POLL_MILLIS) {
+      TimeUnit.MILLISECONDS.sleep(Math.min(millis, POLL_MILLIS));
+    }
+    pauses.forEach(Pause::close);
+  }
+}
