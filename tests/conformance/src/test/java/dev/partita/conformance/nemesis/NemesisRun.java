@@ -95,10 +95,11 @@ final class NemesisRun {
     }
   }
 
-  private static List<Host> hosts(Surroundings surroundings, OtherRegion other) throws IOException {
+  private List<Host> hosts(Surroundings surroundings, OtherRegion other) throws IOException {
     List<Host> hosts = new ArrayList<>();
     for (Host plain : surroundings.hosts()) {
       Host host = withMemory(HAS_DEFAULTS ? plain : plain.with(QuickBalancer.SETTINGS));
+      host = host.with(new ThreadPauses(directory).environment(hosts.size()));
       hosts.add(other == null ? host : other.linked(host, hosts.size()));
     }
     return hosts;
@@ -125,6 +126,7 @@ final class NemesisRun {
       BooleanSupplier mayStayAhead = () -> System.nanoTime() > lastThird;
       Map<String, Fault> faults = Faults.of(cluster, surroundings, liveness, filled::add);
       faults.putAll(storage.byName());
+      faults.put(ThreadPauses.NAME, new ThreadPauses(directory));
       ClockFaults clocks = null;
       if (surroundings.clocks() != null) {
         clocks = new ClockFaults(cluster, surroundings.clocks(), history, mayStayAhead);

@@ -1,22 +1,14 @@
 package dev.partita.conformance.nemesis;
 
+import dev.partita.testing.schedule.Agents;
 import java.io.IOException;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
-import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.ProtectionDomain;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A defect that a test must find. It changes methods of some classes while a node loads them, so
@@ -48,16 +40,7 @@ public enum PlantedDefect {
             }
           }));
 
-  private record Change(String className, String method, CodeTransform code) {
-    byte[] applyTo(byte[] bytes) {
-      System.out.println("planted: " + className + "." + method);
-      ClassFile classes = ClassFile.of();
-      return classes.transformClass(
-          classes.parse(bytes),
-          ClassTransform.transformingMethodBodies(
-              candidate -> candidate.methodName().equalsString(method), code));
-    }
-  }
+  private record Change(String className, String method, CodeTransform code) {}
 
   @SuppressWarnings("ImmutableEnumChecker") // keep nothing between calls
   private final Map<String, Change> changes = new HashMap<>();
@@ -83,29 +66,22 @@ public enum PlantedDefect {
    * @return the option of the JVM
    */
   String agent(Path directory) throws IOException {
-    Manifest manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().putValue("Premain-Class", PlantedDefect.class.getName());
-    Path file = directory.resolve(name() + ".jar");
-    new JarOutputStream(Files.newOutputStream(file), manifest).close();
-    return "-javaagent:" + file + "=" + name();
+    return Agents.option(PlantedDefect.class, name(), directory);
   }
 
   /** Called by the JVM before the node's main method. */
   public static void premain(String name, Instrumentation instrumentation) {
     PlantedDefect defect = valueOf(name);
-    instrumentation.addTransformer(
-        new ClassFileTransformer() {
-          @Override
-          public byte @Nullable [] transform(
-              @Nullable ClassLoader loader,
-              String loaded,
-              @Nullable Class<?> redefined,
-              ProtectionDomain domain,
-              byte[] bytes) {
-            Change change = defect.changes.get(loaded);
-            return change == null ? null : change.applyTo(bytes);
+    Agents.install(
+        instrumentation,
+        defect.changes::containsKey,
+        (className, method) -> {
+          Change change = defect.changes.get(className);
+          if (!method.equals(change.method)) {
+            return null;
           }
+          System.out.println("planted: " + className + "." + method);
+          return change.code;
         });
   }
 }
