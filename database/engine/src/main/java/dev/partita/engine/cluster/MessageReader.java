@@ -42,8 +42,11 @@ final class MessageReader {
         throw new IllegalArgumentException("bytes are left");
       }
       return read;
-    } catch (IllegalArgumentException | InvariantBrokenException wrong) {
+    } catch (IllegalArgumentException wrong) {
       throw new MalformedMessageException("a message is wrong: " + wrong.getMessage(), wrong);
+    } catch (InvariantBrokenException wrong) {
+      // As a cause, it would halt the node whose task receives the message.
+      throw new MalformedMessageException("a message is wrong: " + wrong.getMessage(), null);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.BrokenInvariants;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TableStatus;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class MovePlans {
               @Override
               public void broken(RuntimeException defect) {
                 LOGGER.error("failed to move a partition of table {}", tableName, defect);
+                BrokenInvariants.haltIfFound("a partition move", defect);
                 failed.run();
               }
             });

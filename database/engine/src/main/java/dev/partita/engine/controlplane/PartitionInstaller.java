@@ -18,6 +18,7 @@ import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.RetiredPartition;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.BrokenInvariants;
 import dev.partita.storage.StorageException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,6 +129,7 @@ final class PartitionInstaller {
               try {
                 found.accept(new InstalledPartitions(figures));
               } catch (RuntimeException defect) {
+                BrokenInvariants.haltIfFound("the installation of partitions", defect);
                 // Nobody else hears of it here, and the table waits for the end.
                 end.accept(new StepOutcome.Unavailable("unforeseen: " + defect));
               }

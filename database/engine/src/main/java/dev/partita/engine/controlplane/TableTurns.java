@@ -4,6 +4,7 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.BrokenInvariants;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class TableTurns {
     /** Called when a step threw {@code defect}, which has ended the turn. */
     default void broken(RuntimeException defect) {
       LOGGER.error("failed to change table status", defect);
+      BrokenInvariants.haltIfFound("a change of table status", defect);
     }
   }
 

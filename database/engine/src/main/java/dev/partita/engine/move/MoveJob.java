@@ -13,6 +13,7 @@ import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.BrokenInvariants;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -439,6 +440,9 @@ final class MoveJob {
     try {
       step.run();
     } catch (RuntimeException defect) {
+      if (!isOver()) {
+        BrokenInvariants.haltIfFound(toString(), defect);
+      }
       LOGGER.error("{} failed and will be resumed", this, defect);
       resumeAfter(RETRY.maxMillis());
     }

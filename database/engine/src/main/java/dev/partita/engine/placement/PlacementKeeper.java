@@ -6,6 +6,7 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.task.BrokenInvariants;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
 import java.util.Map;
@@ -79,6 +80,7 @@ public final class PlacementKeeper {
       look();
     } catch (RuntimeException defect) {
       LOGGER.error("Replica reconciliation failed", defect);
+      BrokenInvariants.haltIfFound("replica reconciliation", defect);
     }
     scheduler.schedule(this::lookRegularly, settings.interval().toMillis());
   }

@@ -15,7 +15,8 @@ public interface Task {
   long IDLE = Long.MAX_VALUE;
 
   /**
-   * Runs one step. A step that throws is retried with backoff. It may block only if its scheduler
+   * Runs one step. A step that throws is retried with backoff, unless it found a {@linkplain
+   * BrokenInvariants broken invariant}, which halts the node. It may block only if its scheduler
    * has threads for that purpose; otherwise it uses {@link TaskContext#await}.
    *
    * @return the milliseconds until the next step, {@link #IDLE} or {@link #DONE}

@@ -161,12 +161,22 @@ final class TaskLoop<T extends Task> implements TaskContext {
     } catch (Throwable thrown) {
       failure = thrown;
     }
+    if (failure != null && !isOver() && BrokenInvariants.find(failure) != null) {
+      halt(failure);
+    }
     leave(result, failure);
     endIfOver();
     if (failure instanceof AssertionError failedCheck) {
       // A simulation must fail, not retry.
       throw failedCheck;
     }
+  }
+
+  /** The handler logs no stack trace, and returns only in tests. */
+  private void halt(Throwable failure) {
+    LOGGER.error("Task {} failed", settings.name(), failure);
+    BrokenInvariants.haltIfFound("task " + settings.name(), failure, settings.fatalErrorHandler());
+    stop();
   }
 
   private synchronized boolean enter(long scheduled) {

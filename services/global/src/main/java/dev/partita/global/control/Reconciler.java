@@ -7,6 +7,7 @@ import dev.partita.engine.metadata.GlobalTable;
 import dev.partita.engine.metadata.Member;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.BrokenInvariants;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskContext;
 import dev.partita.engine.task.TaskRunner;
@@ -177,6 +178,9 @@ final class Reconciler implements AutoCloseable {
           slot.failure = unavailable.toString();
           LOGGER.debug("global table {} waits: {}", table.name(), unavailable.toString());
         } catch (RuntimeException defect) {
+          if (!context.isOver()) {
+            BrokenInvariants.haltIfFound("the reconciliation of a global table", defect);
+          }
           if (!defect.toString().equals(slot.failure)) {
             // The interrupt at the end of a leadership can cause any failure.
             LOGGER

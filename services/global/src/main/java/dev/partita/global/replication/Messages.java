@@ -1,5 +1,6 @@
 package dev.partita.global.replication;
 
+import dev.partita.base.InvariantBrokenException;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.global.link.LinkException;
 import dev.partita.global.link.MessageKind;
@@ -94,9 +95,16 @@ final class Messages {
         .thenCompose(body -> response("region " + region, body));
   }
 
-  /** Reads a response; fails if it is a refusal. */
+  /** Reads a response; fails if it is a refusal or malformed. */
   static CompletableFuture<FieldReader> response(String from, byte[] body) {
-    FieldReader fields = FieldReader.ofRecord(body);
+    FieldReader fields;
+    try {
+      fields = FieldReader.ofRecord(body);
+    } catch (InvariantBrokenException malformed) {
+      // Without the cause: the bytes of another region must not halt this node.
+      return CompletableFuture.failedFuture(
+          new IOException(from + " sent a malformed response: " + malformed.getMessage()));
+    }
     return fields.has(REFUSAL)
         ? CompletableFuture.failedFuture(new IOException(from + ": " + fields.text(REFUSAL)))
         : CompletableFuture.completedFuture(fields);

@@ -9,6 +9,7 @@ import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.feed.TableReplica;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwnership;
+import dev.partita.engine.task.BrokenInvariants;
 import dev.partita.global.replication.ReplicaStatus.State;
 import java.io.IOException;
 import java.util.List;
@@ -109,6 +110,7 @@ final class Sender implements Runnable {
         subscriber.broke(Messages.reason(broken));
       } catch (IOException | RuntimeException | OutOfMemoryError failure) {
         if (!Thread.currentThread().isInterrupted()) {
+          BrokenInvariants.haltIfFound("replication to another region", failure);
           backOff(figures.failed(failure));
         }
       }

@@ -5,6 +5,7 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.TableReplica;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.BrokenInvariants;
 import dev.partita.engine.task.Ownership;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskRunner;
@@ -102,6 +103,9 @@ final class TombstoneFloors implements AutoCloseable {
           new TableReplica(host.feed(asked.table)).collectTombstones(floor);
         }
       } catch (IOException | RuntimeException failure) {
+        if (BrokenInvariants.find(failure) != null) {
+          throw failure;
+        }
         // Tombstones stay until the next pass; the senders report an unreachable member.
         Blocking.checkInterrupt();
         LOGGER.debug("Failed to collect the tombstones of table {}", asked.table.name(), failure);

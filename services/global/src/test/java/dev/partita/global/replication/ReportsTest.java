@@ -1,10 +1,12 @@
 package dev.partita.global.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.partita.base.Clock;
 import dev.partita.base.Transport.Reply;
 import dev.partita.engine.leadercall.LeaderCall;
+import dev.partita.engine.task.BrokenInvariants;
 import dev.partita.global.fake.ScriptedLeader;
 import dev.partita.global.link.LocalNetwork;
 import dev.partita.global.link.RegionLinks;
@@ -33,6 +35,15 @@ class ReportsTest {
     assertEquals(List.of(), statuses(new ScriptedLeader(empty).call()).resultNow());
     assertEquals(
         "region a: no", failure(new Reply.Answer(Messages.refusal(new IOException("no")))));
+  }
+
+  @Test
+  void aMalformedAnswerIsNotABrokenInvariant() {
+    Reply malformed = new Reply.Answer(new byte[] {1, 2, 3});
+    Throwable failure = statuses(new ScriptedLeader(malformed).call()).exceptionNow();
+    assertNull(BrokenInvariants.find(failure));
+    assertEquals(
+        "region a sent a malformed response: stored record is too short", failure.getMessage());
   }
 
   @Test

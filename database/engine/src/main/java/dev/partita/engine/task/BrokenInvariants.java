@@ -1,0 +1,57 @@
+package dev.partita.engine.task;
+
+import dev.partita.base.InvariantBrokenException;
+import dev.partita.replication.FatalErrorHandler;
+import dev.partita.storage.DamagedFileException;
+import dev.partita.storage.format.DamagedValueException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which failures of background work halt the node. Work that found a broken invariant is
+ * not retried, because continuing could spread the damage.
+ *
+ * <p>Damaged items and files do not halt the node: they are reported and repaired while it serves
+ * the other data. Neither does invalid input. Decoders throw {@link InvariantBrokenException} for
+ * any bytes they cannot read, so code that decodes foreign bytes must translate it into an {@link
+ * IllegalArgumentException}, or into an exception without that cause.
+ */
+public final class BrokenInvariants {
+  /** A chain of causes may be cyclic. */
+  private static final int CAUSES_MAX = 32;
+
+  private BrokenInvariants() {}
+
+  /** Returns the broken invariant that is or caused {@code failure}; null if there is none. */
+  public static @Nullable InvariantBrokenException find(Throwable failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
+      if (cause instanceof DamagedValueException
+          || cause instanceof DamagedFileException
+          || cause instanceof IllegalArgumentException) {
+        return null;
+      }
+      if (cause instanceof InvariantBrokenException broken) {
+        return broken;
+      }
+      cause = cause.getCause();
+    }
+    return null;
+  }
+
+  /** Halts the process if {@code failure} is a broken invariant; for loops that are not tasks. */
+  public static void haltIfFound(String work, Throwable failure) {
+    haltIfFound(work, failure, FatalErrorHandler.halting());
+  }
+
+  /**
+   * Calls {@code handler} if {@code failure} is a broken invariant.
+   *
+   * @param work names the failed work in the log
+   */
+  public static void haltIfFound(String work, Throwable failure, FatalErrorHandler handler) {
+    InvariantBrokenException broken = find(failure);
+    if (broken != null) {
+      handler.fatal(work + " found a broken invariant", broken);
+    }
+  }
+}
