@@ -11,14 +11,17 @@ import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
-import dev.partita.engine.group.SideFlow;
-import dev.partita.engine.group.SideFlow.Steps;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.LeaderTask;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +32,7 @@ public final class IndexPropagation implements ChangeListener {
   /** A safety net: bounds the delay if a propagator was not woken. */
   private static final long LOOK_AGAIN_MILLIS = 60_000;
 
-  private final SideFlow flow;
+  private final LeaderTask<ReplicationGroup> task;
   private final Clock clock;
   private final PropagationDelay delay;
   private final boolean holdsAnswers;
@@ -37,6 +40,9 @@ public final class IndexPropagation implements ChangeListener {
 
   /** What runs the propagators of each group, since the present leadership began. */
   private final Map<ReplicationGroupId, Led> led = new ConcurrentHashMap<>();
+
+  /** Distinguishes the tasks of successive propagators of one partition. */
+  private final AtomicLong taskNumbers = new AtomicLong();
 
   private volatile @Nullable TableCatalog catalog;
   private volatile Groups groups = new Groups(List.of());
@@ -49,14 +55,14 @@ public final class IndexPropagation implements ChangeListener {
    */
   public IndexPropagation(
       Scheduler scheduler, Clock clock, PropagationDelay delay, boolean holdsAnswers) {
-    this.flow = new SideFlow("global index propagation", scheduler, this::begin);
+    this.task = new LeaderTask<>("global index propagation", scheduler, this::begin);
     this.clock = clock;
     this.delay = delay;
     this.holdsAnswers = holdsAnswers;
   }
 
   /** A group while this node leads it. */
-  private record Led(ReplicationGroup group, Steps steps, MarkPruning pruning) {}
+  private record Led(ReplicationGroup group, TaskGroup tasks) {}
 
   /**
    * Begins to carry recorded changes, including those of earlier leaders.
@@ -76,35 +82,37 @@ public final class IndexPropagation implements ChangeListener {
   public void start(TableCatalog tables, Groups dataGroups, Groups ownGroups) {
     groups = dataGroups;
     catalog = tables;
-    ownGroups.attach(flow);
+    ownGroups.attach(task);
   }
 
-  private void begin(ReplicationGroup group, Steps steps) {
-    Led next =
-        new Led(group, steps, new MarkPruning(Objects.requireNonNull(catalog), group, steps));
-    led.values().removeIf(old -> old.steps.areOver());
-    led.put(group.id(), next);
-    lookAgain(next);
+  private Task begin(ReplicationGroup group, TaskContext context) {
+    TableCatalog tables = Objects.requireNonNull(catalog);
+    TaskGroup tasks = context.subtasks();
+    tasks.ensure("(mark pruning)", _ -> new MarkPruning(tables, group));
+    // A deposed task can get here after its successor for a new replica of the same group.
+    led.compute(group.id(), (_, present) -> tasks.isOver() ? present : new Led(group, tasks));
+    led.values().removeIf(old -> old.tasks.isOver());
+    return () -> lookAgain(group);
   }
 
   /**
    * Wakes the propagators of partitions whose indexes lack changes: at first those of an earlier
-   * leadership. Drops the propagators of partitions that are gone.
+   * leadership. Also those of partitions that are gone, which then end.
    */
-  private void lookAgain(Led present) {
-    ReplicationGroup group = present.group;
+  private long lookAgain(ReplicationGroup group) {
     for (PartitionDescriptor descriptor : group.partitions()) {
       PartitionId id = descriptor.id();
       if (group.indexedThrough(id) < group.lastSequence(id)) {
         recorded(descriptor);
       }
     }
-    propagators
-        .values()
-        .removeIf(propagator ->
-            propagator.isOver() || (propagator.group() == group && propagator.isPartitionGone()));
-    present.pruning.round();
-    present.steps.schedule(() -> lookAgain(present), LOOK_AGAIN_MILLIS);
+    propagators.values().removeIf(IndexPropagator::isOver);
+    for (IndexPropagator propagator : propagators.values()) {
+      if (propagator.group() == group && propagator.isPartitionGone()) {
+        propagator.wake();
+      }
+    }
+    return LOOK_AGAIN_MILLIS;
   }
 
   @Override
@@ -157,14 +165,14 @@ public final class IndexPropagation implements ChangeListener {
             descriptor.id(),
             (id, present) ->
                 present == null || present.isOver()
-                    ? new IndexPropagator(this, tableId, id, source.group, source.steps)
+                    ? new IndexPropagator(this, tableId, id, source.group, source.tasks)
                     : present);
   }
 
   /** The group may know of a split that the catalog does not show yet. */
   private @Nullable Led leader(PartitionId partition) {
     for (Led present : led.values()) {
-      if (present.group.isLeading() && present.group.descriptor(partition) != null) {
+      if (!present.tasks.isOver() && present.group.descriptor(partition) != null) {
         return present;
       }
     }
@@ -180,6 +188,10 @@ public final class IndexPropagation implements ChangeListener {
   @Nullable TableDescriptor table(int tableId) {
     TableCatalog tables = catalog;
     return tables == null ? null : tables.find(tableId);
+  }
+
+  long nextTaskNumber() {
+    return taskNumbers.incrementAndGet();
   }
 
   CatalogBarrier newBarrier() {

@@ -8,14 +8,17 @@ import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
-import dev.partita.engine.group.SideFlow.Steps;
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskGroup;
 import dev.partita.storage.DamagedFileException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -37,37 +40,43 @@ final class IndexPropagator {
   private final int tableId;
   private final PartitionId source;
   private final ReplicationGroup group;
-  private final Steps steps;
+  private final TaskGroup tasks;
   private final CatalogBarrier barrier;
 
   /** Changes up to this sequence may have been carried before, by an earlier leadership. */
   private final long carriedBefore;
 
-  /** Whether a step runs, will run or waits for index partitions. */
+  /** Null before the first step. Rows that are written beside their items never need one. */
+  private volatile @Nullable TaskContext context;
+
+  /**
+   * Whether a step runs, will run or waits for index partitions. Wake-ups meanwhile do not reach
+   * the task, so they take no lock and do not shorten the delay of a retry.
+   */
   private final AtomicBoolean busy = new AtomicBoolean();
 
   /** Whether there may be records that no step has seen. */
   private volatile boolean woken;
 
   /** How often the present chunk has failed. */
-  private final AtomicInteger failures = new AtomicInteger();
+  private int failures;
 
   /**
    * A propagator of the partition {@code source} of {@code group}.
    *
-   * @param steps of the group's present leadership
+   * @param tasks of the group's present leadership
    */
   IndexPropagator(
       IndexPropagation propagation,
       int tableId,
       PartitionId source,
       ReplicationGroup group,
-      Steps steps) {
+      TaskGroup tasks) {
     this.propagation = propagation;
     this.tableId = tableId;
     this.source = source;
     this.group = group;
-    this.steps = steps;
+    this.tasks = tasks;
     this.barrier = propagation.newBarrier();
     this.carriedBefore = group.lastSequence(source);
   }
@@ -83,7 +92,7 @@ final class IndexPropagator {
 
   /** Whether its leadership is over; the next leadership needs a new propagator. */
   boolean isOver() {
-    return steps.areOver();
+    return tasks.isOver();
   }
 
   boolean isPartitionGone() {
@@ -99,42 +108,45 @@ final class IndexPropagator {
   void wake() {
     woken = true;
     if (busy.compareAndSet(false, true)) {
-      steps.execute(this::step);
+      TaskContext started = context;
+      if (started == null) {
+        String key = "(partition " + source.value() + ", #" + propagation.nextTaskNumber() + ")";
+        tasks.ensure(key, this::createTask);
+      } else {
+        started.wake();
+      }
     }
   }
 
-  private void rest() {
+  private Task createTask(TaskContext created) {
+    context = created;
+    return () -> step(created);
+  }
+
+  private long rest() {
     busy.set(false);
-    if (woken && busy.compareAndSet(false, true)) {
-      steps.execute(this::step);
-    }
+    return woken && busy.compareAndSet(false, true) ? 0 : Task.IDLE;
   }
 
-  private void stepLater(long delayMillis) {
-    steps.schedule(this::step, delayMillis);
-  }
-
-  private void step() {
+  private long step(TaskContext task) {
     woken = false;
     PartitionDescriptor descriptor = group.descriptor(source);
     if (descriptor != null && !barrier.isOpen(descriptor)) {
       group.releaseAnswers(source);
-      stepLater(RETRY_MILLIS);
-      return;
+      return RETRY_MILLIS;
     }
     TableDescriptor table = propagation.table(tableId);
     if (table == null || descriptor == null) {
       propagation.forget(this); // The table is gone.
       group.releaseAnswers(source);
-      return;
+      return Task.DONE;
     }
     long delayMillis = propagation.delayMillis(table.name());
     if (delayMillis != 0) {
       group.releaseAnswers(source);
     }
     if (delayMillis == PropagationDelay.HELD) {
-      stepLater(RETRY_MILLIS);
-      return;
+      return RETRY_MILLIS;
     }
     // Sequences without a record, of writes that changed nothing, count as carried too.
     long lastSequence = group.lastSequence(source);
@@ -145,27 +157,38 @@ final class IndexPropagator {
               source, group.indexedThrough(source) + 1, CHUNK_RECORDS_MAX, CHUNK_BYTES_MAX);
     } catch (DamagedFileException damage) {
       // The indexes would lack rows. Once they are deleted or created again, this can continue.
-      stepLater(DAMAGE_RETRY_MILLIS);
-      return;
+      return DAMAGE_RETRY_MILLIS;
     }
     List<LoggedChange> due = delayMillis == 0 ? changes : due(changes, delayMillis);
     if (due.isEmpty()) {
       if (changes.isEmpty()) {
         group.indexed(source, lastSequence, 0);
-        rest();
-      } else {
-        stepLater(RETRY_MILLIS);
+        return rest();
       }
-      return;
+      return RETRY_MILLIS;
     }
     // Read after the changes, so that it has every index that must get them.
     PartitionDescriptor current = group.descriptor(source);
     TableDescriptor latest = current == null ? null : barrier.table(current);
     if (latest == null) {
-      steps.execute(this::step);
-    } else {
-      new Chunk(due).send(latest, descriptor.epoch());
+      return 0;
     }
+    Chunk chunk = new Chunk(due);
+    chunk.send(latest, descriptor.epoch());
+    return task.await(chunk.answered, isApplied -> afterChunk(task, chunk, isApplied));
+  }
+
+  /** Reads the next chunk without another pass through the scheduler. */
+  private long afterChunk(TaskContext task, Chunk chunk, boolean isApplied) {
+    if (isApplied) {
+      failures = 0;
+      return step(task);
+    }
+    // Sent again as a whole; applied rows are skipped.
+    if (chunk.isUnavailable || ++failures > REPLANS_AWAITED) {
+      group.releaseAnswers(source);
+    }
+    return RETRY_MILLIS;
   }
 
   private List<LoggedChange> due(List<LoggedChange> changes, long delayMillis) {
@@ -210,6 +233,10 @@ final class IndexPropagator {
   private final class Chunk {
     private final List<LoggedChange> changes;
     private final AtomicInteger missing = new AtomicInteger();
+
+    /** Whether all index partitions have applied it. */
+    private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
+
     private volatile boolean failed;
     private volatile boolean isUnavailable;
 
@@ -238,27 +265,23 @@ final class IndexPropagator {
           isUnavailable = true;
         }
       }
-      if (missing.decrementAndGet() == 0 && !steps.areOver()) {
+      if (missing.decrementAndGet() == 0 && !tasks.isOver()) {
         if (failed) {
-          // Sent again as a whole; applied rows are skipped.
-          if (isUnavailable || failures.incrementAndGet() > REPLANS_AWAITED) {
-            group.releaseAnswers(source);
-          }
-          stepLater(RETRY_MILLIS);
+          answered.complete(false);
         } else {
           finish();
         }
       }
     }
 
+    /** Runs on the answering thread, because it releases the answers that wait for the indexes. */
     private void finish() {
-      failures.set(0);
       long bytes = 0;
       for (LoggedChange change : changes) {
         bytes += change.recordBytes();
       }
       group.indexed(source, changes.getLast().sequence(), bytes);
-      steps.execute(IndexPropagator.this::step);
+      answered.complete(true);
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.partita.engine.globalindex;
 
-import dev.partita.base.Scheduler;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PartitionDescriptor;
@@ -11,6 +10,8 @@ import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Task;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,27 +22,35 @@ import java.util.concurrent.ConcurrentHashMap;
  * Tells the index partitions of one group, while it leads, which partitions their table has, so
  * that they drop the marks of the others. A stale catalog only delays this.
  */
-final class MarkPruning {
+final class MarkPruning implements Task {
   /** With asynchronous durability, a crash within this time could undo a split. */
   private static final long DELAY_MILLIS = 60_000;
 
   private final TableCatalog catalog;
   private final ReplicationGroup group;
-  private final Scheduler steps;
+
+  /** The commands that the previous step decided on; the next one submits them. */
+  private final List<GroupCommand> delayed = new ArrayList<>();
 
   /** The newest source of which each index partition was told. */
   private final Map<PartitionId, Long> told = new ConcurrentHashMap<>();
 
-  MarkPruning(TableCatalog catalog, ReplicationGroup group, Scheduler steps) {
+  MarkPruning(TableCatalog catalog, ReplicationGroup group) {
     this.catalog = catalog;
     this.group = group;
-    this.steps = steps;
   }
 
-  void round() {
-    if (catalog.format() < PartitionMove.FORMAT) {
-      return;
+  @Override
+  public long step() {
+    delayed.forEach(group::submit);
+    delayed.clear();
+    if (catalog.format() >= PartitionMove.FORMAT) {
+      round();
     }
+    return DELAY_MILLIS;
+  }
+
+  private void round() {
     told.keySet().removeIf(id -> group.descriptor(id) == null);
     Map<Integer, List<PartitionId>> sourcesByIndex = new HashMap<>();
     for (PartitionDescriptor index : group.partitions()) {
@@ -85,6 +94,6 @@ final class MarkPruning {
                 told.remove(index.id(), newest);
               }
             });
-    steps.schedule(() -> group.submit(drop), DELAY_MILLIS);
+    delayed.add(drop);
   }
 }

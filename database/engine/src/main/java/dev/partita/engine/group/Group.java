@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A replication group as requests see it, whether its leader is here or on another node. What runs
- * beside the leader, such as a {@link SideFlow}, has the {@link ReplicationGroup} itself.
+ * beside the leader, such as a background task, has the {@link ReplicationGroup} itself.
  *
  * <p>Reads of a group that is here may touch the disk: they are done when the method returns. Those
  * of another node come later, on a thread that must not block. A read fails with {@link

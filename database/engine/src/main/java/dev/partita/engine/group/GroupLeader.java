@@ -2,6 +2,7 @@ package dev.partita.engine.group;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,9 @@ final class GroupLeader {
   /** See {@link ReplicationGroup#takeChanged}. */
   final Set<PartitionId> changed = ConcurrentHashMap.newKeySet();
 
+  /** The unfinished transactions that were stored when the leadership began. */
+  final Set<TransactionId> inheritedTransactions = new HashSet<>();
+
   /**
    * A leader over {@code state}.
    *
@@ -34,6 +38,8 @@ final class GroupLeader {
       long term, GroupState state, GroupParts parts, BiConsumer<GroupCommand, Outcome> turnedAway) {
     this.leadership = new Leadership(term);
     this.state = state;
+    state.transactions.pending().forEach(each -> inheritedTransactions.add(each.id()));
+    state.transactions.committed().forEach(each -> inheritedTransactions.add(each.id()));
     this.heldAnswers = new HeldAnswers(state);
     this.writer =
         new GroupWriter(

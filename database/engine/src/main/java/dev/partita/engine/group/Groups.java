@@ -1,6 +1,7 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.Scheduler;
+import dev.partita.engine.task.LeaderTask;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,10 +28,10 @@ public class Groups {
   /** The replica of each group at the place before its id. Replaced with each change. */
   private volatile @Nullable ReplicationGroup[] replicas;
 
-  /** Held while replicas come and go, and while side flows are attached. */
+  /** Held while replicas come and go, and while tasks are attached. */
   private final ReentrantLock changing = new ReentrantLock();
 
-  private final List<SideFlow> sideFlows = new ArrayList<>();
+  private final List<LeaderTask<ReplicationGroup>> tasks = new ArrayList<>();
 
   private volatile RowSearcher searcher =
       (_, _) -> {
@@ -165,12 +166,23 @@ public class Groups {
     return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new)).thenApply(_ -> known);
   }
 
-  /** Starts a side flow on the leaders of all groups, also of those whose replicas come later. */
+  /**
+   * Starts a side flow on the leaders of all groups.
+   *
+   * @deprecated Use {@link #attach(LeaderTask)}.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // callers cannot access the adapted task
   public void attach(SideFlow flow) {
+    attach(flow.task());
+  }
+
+  /** Starts a task on the leaders of all groups, also of those whose replicas come later. */
+  public void attach(LeaderTask<ReplicationGroup> task) {
     changing.lock();
     try {
-      sideFlows.add(flow);
-      all().forEach(group -> group.attach(flow));
+      tasks.add(task);
+      all().forEach(group -> group.attach(task));
     } finally {
       changing.unlock();
     }
@@ -184,7 +196,7 @@ public class Groups {
       @Nullable ReplicationGroup[] next = Arrays.copyOf(replicas, count);
       next[replica.id().value() - 1] = replica;
       replicas = next;
-      sideFlows.forEach(replica::attach);
+      tasks.forEach(replica::attach);
     } finally {
       changing.unlock();
     }

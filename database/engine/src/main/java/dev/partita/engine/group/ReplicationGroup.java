@@ -5,6 +5,7 @@ import dev.partita.base.RandomSource;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.change.ChangeLogState;
 import dev.partita.engine.fairness.Prefetcher;
+import dev.partita.engine.task.LeaderTask;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.ReplicationLog;
@@ -13,7 +14,6 @@ import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.format.KeyRange;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +50,7 @@ public final class ReplicationGroup implements Group {
   /** The replica that leads when this one does not; null if it is not known. */
   private volatile @Nullable String leaderHint;
 
-  /** Held while a leadership or a side flow begins. */
-  private final ReentrantLock beginning = new ReentrantLock();
-
-  private final List<SideFlow> sideFlows = new ArrayList<>();
+  private final GroupTasks tasks;
 
   /** Whether an attempt to lead again is scheduled. */
   private final AtomicBoolean resuming = new AtomicBoolean();
@@ -98,6 +94,7 @@ public final class ReplicationGroup implements Group {
             new Prefetcher(clock));
     this.leader = new GroupLeader(0, new GroupState(capacities), parts, this::turnedAway);
     leader.leadership.end();
+    this.tasks = new GroupTasks(this, fatalErrorHandler);
     log.start(
         new LeadershipListener() {
           @Override
@@ -109,6 +106,7 @@ public final class ReplicationGroup implements Group {
           public void follows(@Nullable String hint) {
             leaderHint = hint;
             leader.end(hint);
+            tasks.leadershipChanged();
           }
 
           @Override
@@ -150,40 +148,30 @@ public final class ReplicationGroup implements Group {
     parts.counts().leads();
     leaderHint = null;
     leader.end(null);
-    GroupLeader next =
+    leader =
         new GroupLeader(term, GroupState.load(store, parts.capacities()), parts, this::turnedAway);
-    beginning.lock();
-    try {
-      leader = next;
-      sideFlows.forEach(flow -> flow.begin(this, next.leadership, parts.fatalErrorHandler()));
-    } finally {
-      beginning.unlock();
-    }
+    tasks.leadershipChanged();
   }
 
-  /** Starts a side flow with every leadership, with the present one at once. */
+  /** Runs a task in every leadership, including the present one. */
+  public void attach(LeaderTask<ReplicationGroup> task) {
+    tasks.attach(task);
+  }
+
+  /**
+   * Runs a side flow in every leadership.
+   *
+   * @deprecated Use {@link #attach(LeaderTask)}.
+   */
+  @Deprecated
   public void attach(SideFlow flow) {
-    beginning.lock();
-    try {
-      sideFlows.add(flow);
-      Leadership present = leader.leadership;
-      if (!present.isOver()) {
-        flow.begin(this, present, parts.fatalErrorHandler());
-      }
-    } finally {
-      beginning.unlock();
-    }
+    tasks.attach(flow.task());
   }
 
-  /** Ends the leadership and all side flows: this node gives its replica up. */
+  /** Ends the leadership and all tasks: this node gives its replica up. */
   void retire() {
-    beginning.lock();
-    try {
-      sideFlows.clear();
-      leader.end(null);
-    } finally {
-      beginning.unlock();
-    }
+    tasks.retire();
+    leader.end(null);
   }
 
   /** Passes a command that came after the end of a leadership to the next, or answers it. */
@@ -417,6 +405,11 @@ public final class ReplicationGroup implements Group {
   /** The transactions that this group, as their ledger, has committed and not yet forgotten. */
   public List<CommittedTransaction> committedTransactions() {
     return leader.state.transactions.committed();
+  }
+
+  /** Whether a transaction was unfinished here when the latest leadership began. */
+  public boolean isInherited(TransactionId transaction) {
+    return leader.inheritedTransactions.contains(transaction);
   }
 
   @Override

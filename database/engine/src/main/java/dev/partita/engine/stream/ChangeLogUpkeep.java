@@ -12,10 +12,10 @@ import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionFigures;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroup;
-import dev.partita.engine.group.SideFlow;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.LeaderTask;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
 import dev.partita.storage.DamagedFileException;
@@ -34,7 +34,7 @@ public final class ChangeLogUpkeep {
   private final Groups groups;
   private final StreamRetention retention;
   private final TaskRunner<StreamExpiry> expiry;
-  private final SideFlow upkeep;
+  private final LeaderTask<ReplicationGroup> upkeep;
 
   /**
    * Does nothing before {@link #start}.
@@ -58,11 +58,11 @@ public final class ChangeLogUpkeep {
             (_, context) ->
                 new StreamExpiry(catalog, serviceClock, context, settings, forgetter, retention));
     this.upkeep =
-        new SideFlow(
+        new LeaderTask<>(
             "change log maintenance",
             scheduler,
-            (group, steps) ->
-                new GroupUpkeep(catalog, group, serviceClock, steps, settings, retention).begin());
+            (group, context) ->
+                new GroupUpkeep(catalog, group, serviceClock, context, settings, retention));
   }
 
   /** Starts the upkeep on the leader of each group; it ends with the scheduler. */

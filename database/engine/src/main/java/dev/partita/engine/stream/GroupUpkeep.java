@@ -1,7 +1,6 @@
 package dev.partita.engine.stream;
 
 import dev.partita.base.Agenda;
-import dev.partita.base.Scheduler;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.change.ChangeLogState;
 import dev.partita.engine.change.StreamShard;
@@ -12,11 +11,14 @@ import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
 import dev.partita.storage.DamagedFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * next begins when they are answered. So the group never has more than a few of its commands
  * waiting.
  */
-final class GroupUpkeep {
+final class GroupUpkeep implements Task {
   private static final Logger LOGGER = LoggerFactory.getLogger(GroupUpkeep.class);
   private static final int LOOKS_PER_STEP_MAX = 200;
   private static final int COMMANDS_PER_STEP_MAX = 4;
@@ -46,7 +48,7 @@ final class GroupUpkeep {
   private final TableCatalog catalog;
   private final ReplicationGroup group;
   private final ShiftableClock serviceClock;
-  private final Scheduler steps;
+  private final TaskContext context;
   private final UpkeepSettings settings;
   private final StreamRetention retention;
 
@@ -65,27 +67,23 @@ final class GroupUpkeep {
   private long lookAtAllAt = Long.MIN_VALUE;
   private boolean roundIsOver = true;
 
-  /** The upkeep of {@code group}, whose further steps {@code steps} runs. */
   GroupUpkeep(
       TableCatalog catalog,
       ReplicationGroup group,
       ShiftableClock serviceClock,
-      Scheduler steps,
+      TaskContext context,
       UpkeepSettings settings,
       StreamRetention retention) {
     this.catalog = catalog;
     this.group = group;
     this.serviceClock = serviceClock;
-    this.steps = steps;
+    this.context = context;
     this.settings = settings;
     this.retention = retention;
   }
 
-  void begin() {
-    steps.execute(this::step);
-  }
-
-  private void step() {
+  @Override
+  public long step() {
     if (roundIsOver) {
       beginRound();
     }
@@ -100,7 +98,7 @@ final class GroupUpkeep {
         decideUnlessDamaged(partition, commands);
       }
     }
-    submit(commands);
+    return commands.isEmpty() ? pauseMillis() : context.await(submit(commands), _ -> pauseMillis());
   }
 
   private void beginRound() {
@@ -179,25 +177,21 @@ final class GroupUpkeep {
         : serviceClock.translate(open.opened()) + settings.shardLifetime().toMillis();
   }
 
-  /**
-   * Submits the commands of a step, each with its callback; the next step comes when all are
-   * answered.
-   */
-  private void submit(List<Function<Consumer<Outcome>, GroupCommand>> commands) {
-    if (commands.isEmpty()) {
-      next();
-      return;
-    }
+  /** Submits the commands of a step; completes with the last outcome when all are answered. */
+  private CompletableFuture<Outcome> submit(
+      List<Function<Consumer<Outcome>, GroupCommand>> commands) {
+    CompletableFuture<Outcome> answered = new CompletableFuture<>();
     AtomicInteger waiting = new AtomicInteger(commands.size());
     for (Function<Consumer<Outcome>, GroupCommand> command : commands) {
       group.submit(
           command.apply(outcome -> {
             logUnlessApplied(outcome);
             if (waiting.decrementAndGet() == 0) {
-              next();
+              answered.complete(outcome);
             }
           }));
     }
+    return answered;
   }
 
   /** What failed now is decided again in the next round. */
@@ -207,11 +201,7 @@ final class GroupUpkeep {
     }
   }
 
-  private void next() {
-    if (roundIsOver) {
-      steps.schedule(this::step, settings.pollInterval().toMillis());
-    } else {
-      steps.execute(this::step);
-    }
+  private long pauseMillis() {
+    return roundIsOver ? settings.pollInterval().toMillis() : 0;
   }
 }

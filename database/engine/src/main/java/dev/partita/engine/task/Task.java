@@ -25,8 +25,8 @@ public interface Task {
 
   /**
    * Releases the task's resources. Called once, after the last step has returned, whether the task
-   * is done, deposed, cancelled or closed. Its sub-tasks have been stopped, but a step of one may
-   * still be running.
+   * is done, deposed, cancelled, closed or restarted. Its sub-tasks have been stopped, but a step
+   * of one may still be running.
    */
   default void end() {}
 }

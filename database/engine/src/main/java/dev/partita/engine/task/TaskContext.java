@@ -37,4 +37,7 @@ public interface TaskContext {
 
   /** Creates a group of sub-tasks that stop together with this task. */
   TaskGroup subtasks(TaskSettings settings);
+
+  /** The same with this task's settings. */
+  TaskGroup subtasks();
 }

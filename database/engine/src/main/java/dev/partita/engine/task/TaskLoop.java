@@ -119,6 +119,11 @@ final class TaskLoop<T extends Task> implements TaskContext {
     return group;
   }
 
+  @Override
+  public TaskGroup subtasks() {
+    return subtasks(settings);
+  }
+
   private void schedule(long delayMillis) {
     state = State.WAITING;
     long scheduled = ++turn;
@@ -161,8 +166,12 @@ final class TaskLoop<T extends Task> implements TaskContext {
     } catch (Throwable thrown) {
       failure = thrown;
     }
-    if (failure != null && !isOver() && BrokenInvariants.find(failure) != null) {
-      halt(failure);
+    if (failure != null && !isOver()) {
+      if (BrokenInvariants.find(failure) != null) {
+        halt(failure);
+      } else if (settings.restarts()) {
+        release();
+      }
     }
     leave(result, failure);
     endIfOver();
@@ -245,17 +254,25 @@ final class TaskLoop<T extends Task> implements TaskContext {
 
   /** Ends a task that is over. If a step is running, its thread does that afterwards. */
   void endIfOver() {
-    T ending;
     synchronized (this) {
       if (!isOver() || state == State.RUNNING || state == State.ENDED) {
         return;
       }
       isStopped = true;
       state = State.ENDED;
-      // Scheduled calls keep this loop reachable until they are due.
-      ending = task;
-      task = null;
     }
+    try {
+      release();
+    } finally {
+      whenEnded.run();
+    }
+  }
+
+  /** Ends the task instance and its sub-tasks. The state must keep steps from starting. */
+  private void release() {
+    T ending = task;
+    // Scheduled calls keep this loop reachable until they are due.
+    task = null;
     try {
       closeGroups();
       if (ending != null) {
@@ -263,8 +280,6 @@ final class TaskLoop<T extends Task> implements TaskContext {
       }
     } catch (RuntimeException defect) {
       LOGGER.error("Task {} failed to release its resources", settings.name(), defect);
-    } finally {
-      whenEnded.run();
     }
   }
 

@@ -5,14 +5,18 @@ import dev.partita.engine.group.CommittedTransaction;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PendingTransaction;
+import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
-import dev.partita.engine.group.SideFlow.Steps;
 import dev.partita.engine.group.TransactionCommand.FinishTransaction;
 import dev.partita.engine.group.TransactionCommand.ResolveTransaction;
 import dev.partita.engine.group.TransactionId;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
+import dev.partita.engine.task.TaskGroup;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -25,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * unless it is committed; a transaction that is committed here is finished in all groups and then
  * forgotten. Also deletes expired tokens. Works in rounds, which repeat what failed.
  */
-final class GroupRecovery {
+final class GroupRecovery implements Task {
   private static final Logger LOGGER = LoggerFactory.getLogger(GroupRecovery.class);
   private static final long ROUND_MILLIS = 1_000;
   private static final long AGE_MILLIS = 5_000;
@@ -34,9 +38,11 @@ final class GroupRecovery {
 
   private final TransactionCoordinator coordinator;
   private final TransactionGroups groups;
+  private final ReplicationGroup replica;
   private final ReplicationGroupId group;
   private final Clock clock;
-  private final Steps steps;
+  private final TaskGroup subtasks;
+  private boolean isFirstRound = true;
 
   /** The transactions that are being finished. */
   private final Set<TransactionId> resolving = ConcurrentHashMap.newKeySet();
@@ -50,45 +56,49 @@ final class GroupRecovery {
   /**
    * The recovery of a group's transactions.
    *
-   * @param group that leads now
+   * @param replica that leads now
    */
   GroupRecovery(
-      TransactionCoordinator coordinator, ReplicationGroupId group, Clock clock, Steps steps) {
+      TransactionCoordinator coordinator,
+      ReplicationGroup replica,
+      Clock clock,
+      TaskContext context) {
     this.coordinator = coordinator;
     this.groups = coordinator.groups();
-    this.group = group;
+    this.replica = replica;
+    this.group = replica.id();
     this.clock = clock;
-    this.steps = steps;
+    this.subtasks = context.subtasks();
   }
 
   /** Finishes what earlier leaders left, then continues in rounds. */
-  void begin() {
-    int found = round(0);
-    if (found > 0) {
-      LOGGER.info("recovering {} in-flight transactions", found);
+  @Override
+  public long step() {
+    int begun = round();
+    if (isFirstRound) {
+      isFirstRound = false;
+      if (begun > 0) {
+        LOGGER.info("recovering {} in-flight transactions", begun);
+      }
+    } else {
+      subtasks.ensure("(token sweep)", context -> () -> sweep(context));
     }
-    steps.schedule(this::nextRound, ROUND_MILLIS);
+    return ROUND_MILLIS;
   }
 
-  private void nextRound() {
-    round(AGE_MILLIS);
-    sweep();
-    steps.schedule(this::nextRound, ROUND_MILLIS);
-  }
-
-  /** Begins to finish transactions first found at least {@code ageMillis} ago; returns how many. */
-  private int round(long ageMillis) {
+  /** Begins to finish the transactions that are abandoned; returns how many. */
+  private int round() {
     Map<TransactionId, Long> foundBefore = foundAt;
     foundAt = new HashMap<>();
     int begun = 0;
     for (PendingTransaction pending : groups.pendingTransactions(group)) {
-      if (isLeftFor(ageMillis, pending.id(), foundBefore) && begin(pending.id())) {
+      if (isAbandoned(pending.id(), foundBefore) && begin(pending.id())) {
         begun++;
         resolve(pending);
       }
     }
     for (CommittedTransaction committed : groups.committedTransactions(group)) {
-      if (isLeftFor(ageMillis, committed.id(), foundBefore) && begin(committed.id())) {
+      if (isAbandoned(committed.id(), foundBefore) && begin(committed.id())) {
         begun++;
         finish(committed);
       }
@@ -96,16 +106,17 @@ final class GroupRecovery {
     return begun;
   }
 
-  /** Whether the transaction has been without its coordinator for so long. */
-  private boolean isLeftFor(
-      long ageMillis, TransactionId id, Map<TransactionId, Long> foundBefore) {
+  /** Whether the transaction was left by an earlier leader, or has long had no coordinator. */
+  private boolean isAbandoned(TransactionId id, Map<TransactionId, Long> foundBefore) {
     if (coordinator.isActive(id) || coordinator.faults().holdsAny()) {
       return false;
     }
     long now = clock.monotonicNanos();
     long found = foundBefore.getOrDefault(id, now);
     foundAt.put(id, found);
-    return now - found >= TimeUnit.MILLISECONDS.toNanos(ageMillis);
+    // The first round runs after the leadership has begun, so it can also find new transactions.
+    return (isFirstRound && replica.isInherited(id))
+        || now - found >= TimeUnit.MILLISECONDS.toNanos(AGE_MILLIS);
   }
 
   private boolean begin(TransactionId id) {
@@ -142,15 +153,11 @@ final class GroupRecovery {
     Completion.begin(coordinator, group, committed, 1, _ -> resolving.remove(committed.id()));
   }
 
-  private void sweep() {
-    groups.submit(
-        group,
-        new GroupCommand.SweepTransactions(
-            SWEPT_AT_ONCE_MAX,
-            outcome -> {
-              if (outcome instanceof Outcome.Swept(boolean more) && more) {
-                steps.execute(this::sweep);
-              }
-            }));
+  private long sweep(TaskContext context) {
+    CompletableFuture<Outcome> swept = new CompletableFuture<>();
+    groups.submit(group, new GroupCommand.SweepTransactions(SWEPT_AT_ONCE_MAX, swept::complete));
+    return context.await(
+        swept,
+        outcome -> outcome instanceof Outcome.Swept(boolean more) && more ? 0 : ROUND_MILLIS);
   }
 }

@@ -9,6 +9,7 @@ import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.SideFlow;
 import dev.partita.engine.group.TransactionCommand;
+import dev.partita.engine.task.LeaderTask;
 import java.util.List;
 
 /** The groups that transactions reach. */
@@ -17,8 +18,19 @@ public interface TransactionGroups {
   /** How many there are. */
   int count();
 
-  /** Starts a side flow on the leaders of all groups. */
+  /**
+   * Starts a side flow on the leaders of all groups.
+   *
+   * @deprecated Call {@link #attach(LeaderTask)}.
+   */
+  @Deprecated
   void attach(SideFlow flow);
+
+  /** Starts a task on the leaders of all groups. */
+  @SuppressWarnings("deprecation") // released implementations accept only side flows
+  default void attach(LeaderTask<ReplicationGroup> task) {
+    attach(new SideFlow(task));
+  }
 
   /** Hands a command to a group's writer. Never blocks. */
   void submit(ReplicationGroupId group, GroupCommand command);
@@ -54,6 +66,7 @@ public interface TransactionGroups {
       }
 
       @Override
+      @Deprecated
       public void attach(SideFlow flow) {
         groups.attach(flow);
       }

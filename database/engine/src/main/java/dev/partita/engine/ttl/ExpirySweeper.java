@@ -3,11 +3,12 @@ package dev.partita.engine.ttl;
 import dev.partita.base.Clock;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.group.Groups;
-import dev.partita.engine.group.SideFlow;
+import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.RequestRouter;
+import dev.partita.engine.task.LeaderTask;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 public final class ExpirySweeper {
   private final ExpiryPages pages;
   private final Groups groups;
-  private final SideFlow sweep;
+  private final LeaderTask<ReplicationGroup> sweep;
   private final Scheduler scheduler;
 
   /**
@@ -36,11 +37,11 @@ public final class ExpirySweeper {
     this.groups = groups;
     this.scheduler = scheduler;
     this.sweep =
-        new SideFlow(
-            "the sweep of expired items",
+        new LeaderTask<>(
+            "item expiry",
             scheduler,
-            (group, steps) ->
-                new GroupSweep(group, catalog, pages, serviceClock, steps, settings).begin());
+            (group, context) ->
+                new GroupSweep(group, catalog, pages, serviceClock, context, settings));
   }
 
   /** Starts on the leader of each group; ends with the scheduler. */

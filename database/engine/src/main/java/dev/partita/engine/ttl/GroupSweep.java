@@ -2,17 +2,19 @@ package dev.partita.engine.ttl;
 
 import dev.partita.base.Agenda;
 import dev.partita.base.Clock;
-import dev.partita.base.Scheduler;
 import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
 import dev.partita.storage.DamagedFileException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * partition, and tables take turns, so that one with much to delete does not keep another waiting.
  * It knows when the next item of each partition expires and leaves the partition alone until then.
  */
-final class GroupSweep {
+final class GroupSweep implements Task {
   private static final long MILLIS_PER_SECOND = 1000;
 
   /** Nothing depends on it: it bounds the harm if a partition were forgotten. */
@@ -34,7 +36,7 @@ final class GroupSweep {
   private final TableCatalog catalog;
   private final ExpiryPages pages;
   private final Clock clock;
-  private final Scheduler scheduler;
+  private final TaskContext context;
   private final ExpirySettings settings;
 
   /**
@@ -68,22 +70,19 @@ final class GroupSweep {
       TableCatalog catalog,
       ExpiryPages pages,
       Clock clock,
-      Scheduler scheduler,
+      TaskContext context,
       ExpirySettings settings) {
     this.group = group;
     this.catalog = catalog;
     this.pages = pages;
     this.clock = clock;
-    this.scheduler = scheduler;
+    this.context = context;
     this.settings = settings;
     this.nextPollNanos = clock.monotonicNanos();
   }
 
-  void begin() {
-    scheduler.execute(this::step);
-  }
-
-  private void step() {
+  @Override
+  public long step() {
     try {
       long untilPoll = nextPollNanos - clock.monotonicNanos();
       if (untilPoll <= 0) {
@@ -93,13 +92,14 @@ final class GroupSweep {
       Turn turn = takeTurn();
       if (turn == null) {
         long idle = Math.max(0, nextPollNanos - clock.monotonicNanos());
-        scheduler.schedule(this::step, TimeUnit.NANOSECONDS.toMillis(idle) + 1);
-      } else {
-        pages.delete(turn.table, group, turn.partition, turn.firstSecond, page -> goOn(turn, page));
+        return TimeUnit.NANOSECONDS.toMillis(idle) + 1;
       }
+      CompletableFuture<ExpiryPages.Page> deleted = new CompletableFuture<>();
+      pages.delete(turn.table, group, turn.partition, turn.firstSecond, deleted::complete);
+      return context.await(deleted, page -> endTurn(turn, page));
     } catch (DamagedFileException damage) {
       // Expired items of this partition stay; its turn comes again with the next poll.
-      scheduler.execute(this::step);
+      return 0;
     }
   }
 
@@ -164,18 +164,14 @@ final class GroupSweep {
     }
   }
 
-  private void goOn(Turn turn, ExpiryPages.Page page) {
-    scheduler.schedule(
-        () -> {
-          sweptBefore.put(
-              turn.partition, Math.min(page.nextSecond(), polledAt / MILLIS_PER_SECOND));
-          if (!page.isLast()) {
-            putInLine(turn.table.tableId(), turn.partition, page.nextSecond());
-          } else {
-            agenda.putNoLater(turn.partition, page.nextAt());
-          }
-          step();
-        },
-        page.deletedItems() * MILLIS_PER_SECOND / settings.itemsPerSecondMax());
+  /** Returns the pause that limits the rate of deletions. */
+  private long endTurn(Turn turn, ExpiryPages.Page page) {
+    sweptBefore.put(turn.partition, Math.min(page.nextSecond(), polledAt / MILLIS_PER_SECOND));
+    if (!page.isLast()) {
+      putInLine(turn.table.tableId(), turn.partition, page.nextSecond());
+    } else {
+      agenda.putNoLater(turn.partition, page.nextAt());
+    }
+    return page.deletedItems() * MILLIS_PER_SECOND / settings.itemsPerSecondMax();
   }
 }

@@ -26,7 +26,6 @@ import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.PlacedKey;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
-import dev.partita.engine.group.SideFlow;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.group.TestWrites;
 import dev.partita.engine.hedge.ReplicaSelector;
@@ -34,6 +33,9 @@ import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.LeaderTask;
+import dev.partita.engine.task.Task;
+import dev.partita.engine.task.TaskContext;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.DecimalNumber;
 import dev.partita.model.Item;
@@ -277,28 +279,31 @@ class ClusterGroupsTest {
   void replicasComeAndGo() {
     ClusterGroups groups = seenFromA();
     List<String> begun = new ArrayList<>();
-    List<SideFlow.Steps> flows = new ArrayList<>();
+    List<TaskContext> tasks = new ArrayList<>();
     groups.attach(
-        new SideFlow(
+        new LeaderTask<>(
             "a test",
             scheduler,
-            (group, steps) -> {
+            (group, context) -> {
               begun.add("group " + group.id().value());
-              flows.add(steps);
+              tasks.add(context);
+              return () -> Task.IDLE;
             }));
     assertTrue(begun.isEmpty());
     MemoryNode own = new MemoryNode(2);
     ReplicationGroup replica = own.groups().all().getFirst();
     groups.add(replica);
+    scheduler.advance(Duration.ZERO);
     assertEquals(List.of("group 1"), begun);
     assertSame(replica, groups.find(FIRST));
     assertEquals(List.of(replica), groups.all());
     groups.remove(FIRST);
-    assertTrue(flows.getFirst().areOver());
+    assertTrue(tasks.getFirst().isOver());
     assertNotSame(replica, groups.find(FIRST));
     assertTrue(groups.all().isEmpty());
     assertEquals(new Outcome.NotLeader(null), sweep(replica));
     own.logs.getFirst().lead();
+    scheduler.advance(Duration.ZERO);
     assertEquals(1, begun.size());
   }
 

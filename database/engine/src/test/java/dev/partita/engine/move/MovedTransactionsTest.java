@@ -332,7 +332,7 @@ class MovedTransactionsTest {
     node.groups.retire(ledger);
 
     new TransactionRecovery(coordinator(), node.clock).start();
-    node.scheduler.advance(Duration.ofSeconds(1));
+    node.scheduler.advance(Duration.ofSeconds(6));
 
     assertEquals(List.of(), node.group(node.first().group()).pendingTransactions());
     assertEquals(Map.of(), node.items(node.table().partitionMap()));
@@ -352,7 +352,7 @@ class MovedTransactionsTest {
     assertEquals(1, node.group(ledger).committedTransactions().size());
 
     new TransactionRecovery(coordinator(), node.clock).start();
-    node.scheduler.advance(Duration.ofSeconds(1));
+    node.scheduler.advance(Duration.ofSeconds(6));
 
     assertEquals(List.of(), node.group(ledger).committedTransactions());
   }

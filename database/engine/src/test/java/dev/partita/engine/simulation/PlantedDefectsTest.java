@@ -441,6 +441,7 @@ class PlantedDefectsTest {
           }
 
           @Override
+          @Deprecated
           public void attach(SideFlow flow) {
             groups.attach(flow);
           }

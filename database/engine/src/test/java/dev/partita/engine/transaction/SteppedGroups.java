@@ -142,6 +142,7 @@ final class SteppedGroups implements TransactionGroups {
   }
 
   @Override
+  @Deprecated
   public void attach(SideFlow flow) {
     groups.forEach(group -> group.attach(flow));
   }
