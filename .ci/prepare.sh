@@ -1,5 +1,14 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# Sourced by .ci/run: installs missing tools, and sets privileged and installer.
+# Installs missing tools.
+#   . .ci/prepare.sh STAGE...    the stages of .ci/run whose tools are needed
+# The caller provides the directory $work and the function fail. This sets privileged, and defines
+# await_test_servers, which must precede slow tests.
+needed=" $* "
+installer=
+
+await_test_servers() {
+  [[ -z $installer ]] || wait "$installer" || fail "installing test servers: $(<"$work/tools.log")"
+}
 
 install_packages() {
   local sudo=
@@ -40,7 +49,8 @@ command -v shellcheck >/dev/null || install_packages shellcheck || fail "no shel
 command -v pyflakes3 >/dev/null || install_packages pyflakes3 || fail "no pyflakes"
 command -v mypy >/dev/null || install_packages mypy || fail "no mypy"
 command -v npm >/dev/null || install_packages npm || fail "no npm"
-! { runs lint || runs slow; } || command -v promtool >/dev/null || unpack_promtool || fail "no promtool"
+[[ $needed != *" lint "* && $needed != *" slow "* ]] ||
+  command -v promtool >/dev/null || unpack_promtool || fail "no promtool"
 # Only root on Linux can run every test: full disks need mounts, network faults need nft.
 # With CI=true, tests fail instead of skipping when they cannot mount or preload.
 privileged=
@@ -53,7 +63,7 @@ if [[ $(uname -s) == Linux && $(id -u) == 0 ]]; then
   command -v chromium >/dev/null || command -v google-chrome >/dev/null ||
     install_packages chromium || fail "no browser"
   # Only the slow tier needs these, so they download during the build.
-  if runs slow; then
+  if [[ $needed == *" slow "* ]]; then
     .ci/tools "$work/tools" >"$work/tools.log" 2>&1 &
     installer=$!
     PATH=$PATH:$work/tools/bin
@@ -68,6 +78,9 @@ if [[ $(uname -s) == Linux && $(id -u) == 0 ]]; then
   /usr/bin/python3 -c 'import ensurepip, xdist' 2>/dev/null ||
     install_packages python3-venv python3-pytest-xdist || fail "no pytest-xdist"
   command -v ps >/dev/null || install_packages procps || fail "no ps"
+fi
+if [[ $(git rev-parse --is-shallow-repository) == true ]]; then
+  git fetch --quiet --unshallow || fail "failed to fetch the history, which has the releases"
 fi
 export AWS_EC2_METADATA_DISABLED=true
 mvn -version

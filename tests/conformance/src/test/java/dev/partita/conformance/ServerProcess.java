@@ -126,7 +126,9 @@ public final class ServerProcess implements AutoCloseable {
 
   private static ServerProcess launch(ProcessBuilder command) {
     try {
-      return new ServerProcess(command.start());
+      ServerProcess server = new ServerProcess(command.start());
+      ServerLogs.add(server);
+      return server;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
