@@ -354,7 +354,7 @@ final class ConnectionLoop {
     connection.older = null;
   }
 
-  private void advanceTick() {
+  void advanceTick() {
     tick++;
     encoder.setTime(clock.wallMillis());
     idleConnections.clear();

@@ -284,7 +284,7 @@ public final class HttpServer implements AutoCloseable {
     }
   }
 
-  private void onEachLoop(Consumer<ConnectionLoop> action) {
+  void onEachLoop(Consumer<ConnectionLoop> action) {
     loops.values().forEach(loop -> loop.eventLoop().execute(() -> action.accept(loop)));
   }
 }

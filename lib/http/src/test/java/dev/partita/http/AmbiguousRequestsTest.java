@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,7 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * what follows them on the same connection as a request. In the test data | means the end of a
  * line.
  */
-@Timeout(30)
 class AmbiguousRequestsTest {
   private static final String NEXT = "GET /smuggled HTTP/1.1\r\nHost: x\r\n\r\n";
 

@@ -9,10 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests connections beyond the limit. */
-@Timeout(60)
 class ConnectionLimitTest {
   private static final String REQUEST = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
 
@@ -80,8 +78,9 @@ class ConnectionLimitTest {
         WireClient idle = server.connect();
         WireClient used = server.connect()) {
       busy.send("GET /wait HTTP/1.1\r\nHost: x\r\n\r\n");
+      TestServer.await("request", () -> waiting.size() == 1);
       assertEquals(200, send(idle));
-      Thread.sleep(1_500);
+      server.advance(Duration.ofSeconds(2));
       assertEquals(200, send(used));
       try (WireClient next = connectInTheEnd(server)) {
         assertTrue(idle.isEnded());

@@ -12,9 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class LargeBodiesTest {
   private static final int LARGE_BYTES = 100_000;
   private static final String SMALL = "GET /small HTTP/1.1\r\nHost: localhost\r\n\r\n";

@@ -275,7 +275,7 @@ class LimitsTest {
         WireClient client = server.connect()) {
       client.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
       TestServer.await("request", () -> waiting.size() == 1);
-      Thread.sleep(1_500);
+      server.advance(Duration.ofSeconds(2));
       waiting.getFirst().respond(() -> HttpResponse.text(200, "", "late"));
       assertEquals("late", client.read().text());
     }

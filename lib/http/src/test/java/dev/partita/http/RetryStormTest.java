@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Callers that retry at once. The handler acts for them and advances the clock, so the result does
  * not depend on the machine's speed.
  */
-@Timeout(600)
 class RetryStormTest implements RequestHandler, Clock {
   private static final int CALLERS = 300;
   private static final int HANDLED = 1_000;

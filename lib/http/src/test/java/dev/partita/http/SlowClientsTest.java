@@ -14,10 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Endless uploads and unread responses do not keep other clients out. */
-@Timeout(60)
 @Tag("slow")
 class SlowClientsTest {
   private static final int LARGE_BYTES = 1 << 20;

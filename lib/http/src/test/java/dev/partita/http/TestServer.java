@@ -8,7 +8,9 @@ import dev.partita.http.socket.SocketTransport;
 import dev.partita.http.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ final class TestServer implements AutoCloseable {
 
   final HttpServer server;
   final InetSocketAddress address;
+  private final int eventLoops;
 
   /** Whether the test's handler never responds to some requests. */
   boolean ignoresRequests;
@@ -60,15 +63,11 @@ final class TestServer implements AutoCloseable {
       @Nullable ServerTls tls,
       Clock clock)
       throws IOException {
+    HttpServerConfiguration built = configuration.port(0).build();
+    eventLoops = built.eventLoops();
     server =
         new HttpServer(
-            configuration.port(0).build(),
-            handler,
-            new TextErrorPages(),
-            clock,
-            new SplittableRandom(1),
-            tls,
-            transport);
+            built, handler, new TextErrorPages(), clock, new SplittableRandom(1), tls, transport);
     address = server.start();
   }
 
@@ -94,6 +93,18 @@ final class TestServer implements AutoCloseable {
       assertTrue(Clock.SYSTEM.monotonicNanos() - start < WAIT_NANOS_MAX, what);
       Thread.sleep(2);
     }
+  }
+
+  /** Lets at least {@code time} pass for the server's timeouts, which count its ticks. */
+  void advance(Duration time) throws InterruptedException {
+    AtomicInteger advanced = new AtomicInteger();
+    server.onEachLoop(loop -> {
+      for (long left = loop.ticks(time); left > 0; left--) {
+        loop.advanceTick();
+      }
+      advanced.incrementAndGet();
+    });
+    await("ticks", () -> advanced.get() == eventLoops);
   }
 
   /** Waits until the server holds no memory for any client. */

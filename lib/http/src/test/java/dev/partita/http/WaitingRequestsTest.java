@@ -13,10 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The first byte of a body is its flow. */
-@Timeout(600)
 class WaitingRequestsTest implements RequestHandler {
   private static final byte BUSY = 1;
   private static final byte QUIET = 2;

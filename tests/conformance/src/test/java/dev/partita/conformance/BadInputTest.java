@@ -1,6 +1,7 @@
 package dev.partita.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -165,16 +166,31 @@ class BadInputTest {
         // Requests 200 responses of a megabyte each and never reads them.
         connection.send(scans);
       }
-      Thread.sleep(2_000);
-      assertWell(server, client);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(interrupted);
+      for (WireConnection connection : connections) {
+        connection.awaitInput();
+      }
+      List<String> before;
+      do {
+        before = scanCounts(client);
+        assertWell(server, client);
+      } while (!before.equals(scanCounts(client)));
+      assertFalse(before.isEmpty(), "the metrics count no scans");
     } finally {
       for (WireConnection connection : connections) {
         connection.close();
       }
     }
+  }
+
+  /** These metrics stop changing when the server holds all scanning clients back. */
+  private static List<String> scanCounts(RawClient client) {
+    return client
+        .getFromAdmin("metrics")
+        .text()
+        .lines()
+        .filter(line -> line.startsWith("partita_request_duration_seconds_count"))
+        .filter(line -> line.contains("\"Scan\""))
+        .toList();
   }
 
   @Test

@@ -160,7 +160,12 @@ class TestControlsTest extends TestControlsFixture {
   void failuresCanBeTakenBack() {
     String table = Tables.withPartitionKey(client);
     admin.control("fail", "'TableName':'" + table + "','Error':'error','Count':5");
+    assertThrows(
+        InternalServerErrorException.class,
+        () -> client.putItem(r -> r.tableName(table).item(Actions.key("a"))));
     admin.control("fail", "'TableName':'" + table + "','Error':'error','Count':0");
+    assertFalse(exists(table, "a"));
     client.putItem(r -> r.tableName(table).item(Actions.key("a")));
+    assertTrue(exists(table, "a"));
   }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -86,6 +87,15 @@ public final class WireConnection implements AutoCloseable {
       }
     }
     return line.toString(StandardCharsets.UTF_8);
+  }
+
+  /** Waits until a response begins or the server disconnects. May consume one byte. */
+  void awaitInput() throws IOException {
+    try {
+      var _ = input.read();
+    } catch (SocketException reset) {
+      // The server may disconnect a client that does not read.
+    }
   }
 
   /** Whether the server has closed the connection or closes it soon. */

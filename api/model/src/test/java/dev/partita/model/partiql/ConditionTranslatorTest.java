@@ -199,8 +199,13 @@ class ConditionTranslatorTest {
 
   @Test
   void conditionsNest() {
-    bind(WHERE + "(".repeat(4000) + "a = 1" + ")".repeat(4000));
-    bind(WHERE + "(a = 1 AND ".repeat(95) + "a = 1" + ")".repeat(95));
-    bind(WHERE + "NOT (a = 1 OR ".repeat(47) + "a = 1" + ")".repeat(47));
+    for (int innermost = 1; innermost <= 2; innermost++) {
+      String comparison = "a = " + innermost;
+      boolean matches = innermost == 1;
+      assertEquals(matches, holds(ITEM, "(".repeat(4000) + comparison + ")".repeat(4000)));
+      assertEquals(matches, holds(ITEM, "(a = 1 AND ".repeat(95) + comparison + ")".repeat(95)));
+      assertEquals(
+          !matches, holds(ITEM, "NOT (a = 3 OR ".repeat(47) + comparison + ")".repeat(47)));
+    }
   }
 }

@@ -118,6 +118,12 @@ class UpdateTranslatorTest {
     for (int i = 0; i < 400; i++) {
       text.append(", x").append(i).append(" = ").append(i);
     }
-    bind(text + " WHERE pk = 'x'");
+    BoundStatement.Update update =
+        assertInstanceOf(BoundStatement.Update.class, bind(text + " WHERE pk = 'x'"));
+    Item updated = update.update().apply(item("a", n(1)), Item.EMPTY);
+    assertEquals(n(1), updated.get("x"));
+    for (int i = 0; i < 400; i++) {
+      assertEquals(n(i), updated.get("x" + i));
+    }
   }
 }
