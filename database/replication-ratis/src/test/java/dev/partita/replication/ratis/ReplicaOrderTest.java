@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -123,6 +124,15 @@ class ReplicaOrderTest {
     assertEquals(9, division.getRaftConf().getLogEntryIndex());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReplicaThatNeedsNoSnapshotReportsItsPosition(boolean isOrdered) throws IOException {
+    useOrder(isOrdered);
+    append(1, null, 1, configuration(1, 0), configuration(1, 1)).join();
+
+    assertEquals(isOrdered ? 1 : 0, notifySnapshot(1, 1).getSnapshotIndex());
+  }
+
   @Test
   void aLeaderTakesOfficeWhileAVoterBecomesALearner() throws IOException {
     useOrder(true);
@@ -190,8 +200,8 @@ class ReplicaOrderTest {
     return server.appendEntriesAsync(request.build());
   }
 
-  private void notifySnapshot(long term, long configurationIndex) throws IOException {
-    server.installSnapshot(
+  private InstallSnapshotReplyProto notifySnapshot(long term, long configurationIndex) throws IOException {
+    return server.installSnapshot(
         InstallSnapshotRequestProto.newBuilder()
             .setServerRequest(route())
             .setLeaderTerm(term)

@@ -82,7 +82,9 @@ final class Elections {
         created.start();
       } catch (RuntimeException failed) {
         ended = Timestamp.currentTime();
-        throw failed;
+        if (isAlive()) {
+          throw failed;
+        }
       }
     }
 

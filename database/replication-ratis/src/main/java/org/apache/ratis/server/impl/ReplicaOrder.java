@@ -12,6 +12,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto.LogEntryBodyCase;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -195,21 +196,37 @@ public final class ReplicaOrder {
   public InstallSnapshotReplyProto notifySnapshot(InstallSnapshotRequestProto request)
       throws IOException {
     synchronized (server) {
-      if (!follow(request.getLeaderTerm())
-          || request.getLastRaftConfigurationLogEntryProto().getIndex()
-              <= server.getRaftConf().getLogEntryIndex()) {
-        return server.installSnapshot(
-            request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
-      }
-      if (server.getInfo().isListener()) {
+      boolean adopts =
+          follow(request.getLeaderTerm())
+              && request.getLastRaftConfigurationLogEntryProto().getIndex()
+                  > server.getRaftConf().getLogEntryIndex();
+      if (adopts && server.getInfo().isListener()) {
         suspendListenerRole();
       }
       try {
-        return server.installSnapshot(request);
+        InstallSnapshotRequestProto passed =
+            adopts ? request : request.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
+        return withCommitIndex(server.installSnapshot(passed), request);
       } finally {
         MemberCare.takeRole(server);
       }
     }
+  }
+
+  /**
+   * A new sender starts at entry 0, and repeats its notification until a reply has an index. Ratis
+   * gives one only if the snapshot reaches the leader's log, although committed entries suffice.
+   */
+  private InstallSnapshotReplyProto withCommitIndex(
+      InstallSnapshotReplyProto reply, InstallSnapshotRequestProto request) {
+    long committed = server.getRaftLog().getLastCommittedIndex();
+    return reply.getResult() == InstallSnapshotResult.SNAPSHOT_UNAVAILABLE
+            && committed >= request.getNotification().getFirstAvailableTermIndex().getIndex()
+        ? reply.toBuilder()
+            .setResult(InstallSnapshotResult.ALREADY_INSTALLED)
+            .setSnapshotIndex(committed)
+            .build()
+        : reply;
   }
 
   /** Executes a leader's request to take over. */
