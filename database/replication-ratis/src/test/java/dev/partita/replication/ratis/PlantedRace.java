@@ -10,19 +10,19 @@ import java.util.Set;
 
 /** Brings back a known race, by removing its fix while the classes load. */
 public enum PlantedRace {
-  VOTE_DURING_APPEND(Property.LEADER_COMPLETENESS),
-  ELECTION_DURING_APPEND(Property.LEADER_APPEND_ONLY),
-  PROMOTION_DURING_TIMEOUT(Property.NO_DEADLOCK),
-  VOTES_OF_AN_EARLIER_TERM(Property.ELECTION_SAFETY);
+  VOTE_DURING_APPEND("LEADER_COMPLETENESS="),
+  ELECTION_DURING_APPEND("LEADER_APPEND_ONLY="),
+  PROMOTION_DURING_TIMEOUT("FollowerState BLOCKED"),
+  VOTES_OF_AN_EARLIER_TERM("ELECTION_SAFETY=");
 
   private static final String ORDER = "org/apache/ratis/server/impl/ReplicaOrder";
   private static final String CAMPAIGN = "org/apache/ratis/server/impl/Elections$Campaign";
 
-  /** What the race violates. The first two have the same fix, and this tells them apart. */
-  final Property violated;
+  /** Part of the report of a violation. It tells the first two apart, which have the same fix. */
+  final String symptom;
 
-  PlantedRace(Property violated) {
-    this.violated = violated;
+  PlantedRace(String symptom) {
+    this.symptom = symptom;
   }
 
   /** Called by the JVM. */

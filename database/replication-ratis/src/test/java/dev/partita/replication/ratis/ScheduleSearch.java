@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis;
 
+import java.util.Collection;
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.testing.schedule.Pause;
 import dev.partita.testing.schedule.PausePoint;
@@ -16,15 +17,14 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Searches for schedules that violate {@link RaftSafety}. Each step disturbs the network, pauses
- * threads at random points, starts elections and changes, resumes the threads, and checks.
+ * Searches for schedules that violate {@link RaftSafety}. Each step disturbs the network, pauses a
+ * thread at a random point, starts elections and changes around it, resumes it, and checks.
  *
  * <p>The seed decides the steps. The timing of the threads that are not paused is not controlled,
  * so a violation may need several runs of its seed.
  */
 final class ScheduleSearch {
   private static final int ELECTION_MILLIS = 200;
-  private static final int POINTS_MAX = 8;
   private static final int ALL_THREADS = 1_000;
 
   private final WatchedGroup group;
@@ -38,6 +38,9 @@ final class ScheduleSearch {
 
   /** Most faults of a step concern one node, because races need several of them to meet. */
   private int victim;
+
+  /** The node of a paused thread, if that is known; otherwise the victim. */
+  private int paused;
 
   private ScheduleSearch(long seed, Path directory) {
     random = new Random(seed);
@@ -65,32 +68,26 @@ final class ScheduleSearch {
     group.finish(
         "%d steps, %d points, %d writes, %s"
             .formatted(
-                steps, PausePoints.reached().size(), group.safety.lastAcknowledged(), counts));
+                steps, PausePoints.reachedCount(), group.safety.lastAcknowledged(), counts));
   }
 
   private void step() {
     leader = group.awaitLeader();
     members = group.log(leader).members();
     victim = any(voters().stream().filter(node -> node != leader).toList());
+    paused = victim;
     disturbNetwork();
-    WatchedGroup.sleep(random.nextInt(30));
-    List<PausePoint> reached =
-        PausePoints.reached().stream()
-            .filter(point -> !point.owner().matches("Test.*|WatchedGroup|RaftSafety"))
-            .toList();
+    WatchedGroup.sleep(random.nextInt(20));
     Map<PausePoint, Pause> pauses = new LinkedHashMap<>();
-    for (int count = 1 + random.nextInt(POINTS_MAX); count > 0; count--) {
-      int threads = random.nextInt(3) == 0 ? ALL_THREADS : 1;
-      pauses.computeIfAbsent(
-          PausePoints.draw(reached, random), point -> Pause.at(point::equals, threads));
+    for (PausePoint point : PausePoints.draw(random)) {
+      pauses.put(point, Pause.at(point::equals, random.nextInt(3) == 0 ? ALL_THREADS : 1));
     }
-    // Sometimes long enough for every timer to reach its points.
-    WatchedGroup.sleep(random.nextInt(4) == 0 ? 2 * ELECTION_MILLIS : 20);
+    provoke(pauses.values());
     for (int count = 1 + random.nextInt(3); count > 0; count--) {
       act();
-      WatchedGroup.sleep(20 + random.nextInt(60));
+      WatchedGroup.sleep(30 + random.nextInt(50));
     }
-    WatchedGroup.sleep(random.nextInt(4) == 0 ? random.nextInt(4 * ELECTION_MILLIS) : 0);
+    WatchedGroup.sleep(random.nextInt(6) == 0 ? random.nextInt(4 * ELECTION_MILLIS) : 0);
     pauses.forEach((point, pause) -> {
       if (pause.isReached()) {
         note("pause", point);
@@ -109,12 +106,35 @@ final class ScheduleSearch {
     group.check();
   }
 
+  /** Tries to bring a thread to a pause: by the load and the timers, else by an action. */
+  private void provoke(Collection<Pause> pauses) {
+    if (!isReached(pauses, random.nextBoolean() ? 20 : ELECTION_MILLIS)) {
+      if (random.nextInt(4) == 0) {
+        changeMembers(any(group.nodes()));
+      } else {
+        elect(victim, true);
+      }
+      var _ = isReached(pauses, ELECTION_MILLIS / 2);
+    }
+    for (int node : group.nodes()) {
+      if (pauses.stream().anyMatch(pause -> pause.monitor() == group.member(node).division)) {
+        paused = node;
+      }
+    }
+  }
+
+  private static boolean isReached(Collection<Pause> pauses, int millis) {
+    for (int waited = 0; waited < millis && pauses.stream().noneMatch(Pause::isReached); waited += 2) {
+      WatchedGroup.sleep(2);
+    }
+    return pauses.stream().anyMatch(Pause::isReached);
+  }
+
   private void disturbNetwork() {
     int other = any(group.nodes());
-    switch (random.nextInt(8)) {
-      case 0, 1, 2 -> separate(List.of(leader), List.of(victim));
-      case 3 -> separate(List.of(leader), group.nodes());
-      case 4 -> separate(List.of(leader, other), without(group.nodes(), other));
+    switch (random.nextInt(10)) {
+      case 0, 1, 2, 3 -> separate(List.of(leader), List.of(victim));
+      case 4 -> separate(List.of(leader, any(List.of(leader, other))), group.nodes());
       case 5 -> disturb(any(group.nodes()), other, random.nextBoolean());
       default -> {}
     }
@@ -150,27 +170,36 @@ final class ScheduleSearch {
   }
 
   private void act() {
-    int node = random.nextInt(3) == 0 ? any(voters()) : victim;
-    RatisLog log = group.log(node);
+    int node = any(List.of(paused, victim, any(voters())));
     RatisLog leading = group.log(leader);
-    int choice = random.nextInt(40);
+    int choice = random.nextInt(100);
     if (choice < 22) {
-      boolean skipsPreVote = choice < 19;
-      start("election", node, () -> group.member(node).standForElection(skipsPreVote));
-    } else if (choice < 33) {
-      changeMembers();
-    } else if (choice < 36) {
+      elect(victim, true);
+    } else if (choice < 45) {
+      elect(any(without(voters(), paused)), true);
+    } else if (choice < 52) {
+      elect(paused, random.nextBoolean());
+    } else if (choice < 70) {
+      separate(List.of(paused), group.nodes());
+      elect(paused, false);
+    } else if (choice < 90) {
+      changeMembers(paused);
+    } else if (choice < 95) {
       start("handover", node, () -> leading.handOver(group.cluster.members.get(node)).join());
-    } else if (choice < 38) {
+    } else if (choice < 97) {
       start("step down", leader, leading.leadership()::stepDown);
-    } else if (choice < 39) {
-      start("restart", node, () -> restart(log));
+    } else if (choice < 98) {
+      start("restart", node, () -> restart(group.log(node)));
     } else {
-      // The loss of a quorum's files is beyond Raft, so only the victim loses them.
+      // Raft does not survive the loss of a quorum's files, so only the victim loses them.
       Fault fault = new Fault(random.nextBoolean(), WatchedGroup.INJECTED);
       RatisLog damaged = group.log(victim);
       start("rebuild", victim, () -> damaged.repair().fence(fault));
     }
+  }
+
+  private void elect(int node, boolean skipsPreVote) {
+    start("election", node, () -> group.member(node).standForElection(skipsPreVote));
   }
 
   private static void restart(RatisLog log) {
@@ -181,15 +210,17 @@ final class ScheduleSearch {
     }
   }
 
-  /** Keeps the leader, and mostly three voters; another node may be a learner. */
-  private void changeMembers() {
+  /** Keeps the leader, and mostly three voters. {@code changed} starts or stops to vote. */
+  private void changeMembers(int changed) {
     List<Member> seen = group.cluster.network.seenFrom(leader);
-    List<Member> others = new ArrayList<>(without(seen, seen.get(leader)));
+    List<Member> others = new ArrayList<>(without(seen, seen.get(changed)));
     Collections.shuffle(others, random);
-    int count = random.nextInt(3) == 0 ? random.nextInt(3, group.size + 1) : 3;
+    others.add(members.hasVoter(seen.get(changed)) ? others.size() : 0, seen.get(changed));
+    others.remove(seen.get(leader));
     others.addFirst(seen.get(leader));
+    int count = random.nextInt(4) == 0 ? random.nextInt(3, group.size + 1) : 3;
     List<Member> voters = others.subList(0, count);
-    List<Member> learners = others.subList(count, Math.min(group.size, count + random.nextInt(4)));
+    List<Member> learners = others.subList(count, Math.min(group.size, count + random.nextInt(5)));
     RatisLog log = group.log(leader);
     start(
         "members",

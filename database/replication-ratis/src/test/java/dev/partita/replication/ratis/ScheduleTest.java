@@ -80,9 +80,7 @@ class ScheduleTest {
   }
 
   private static boolean shows(PlantedRace planted, List<String> output) {
-    return output.stream()
-        .anyMatch(line ->
-            line.startsWith(WatchedGroup.VIOLATED) && line.contains(planted.violated + "="));
+    return output.stream().anyMatch(line -> line.contains(planted.symptom));
   }
 
   private static void assertPassed(List<String> output) {

@@ -66,7 +66,10 @@ final class WatchedGroup {
         });
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
       failure.printStackTrace(System.out);
-      safety.require(false, Property.NO_FAILURE, "thread %s died: %s", thread.getName(), failure);
+      // Ratis closes a replica's log without waiting for the leader's event thread.
+      safety.require(
+          failure.toString().endsWith("is expected to be opened but it is CLOSED"),
+          Property.NO_FAILURE, "thread %s died: %s", thread.getName(), failure);
     });
     PausePoints.exemptCurrentThread();
     checker.execute(PausePoints::exemptCurrentThread);

@@ -1,5 +1,6 @@
 package dev.partita.testing.schedule;
 
+import org.jspecify.annotations.Nullable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -10,6 +11,7 @@ public final class Pause implements AutoCloseable {
   private final int threadsMax;
   private final AtomicInteger arrivals = new AtomicInteger();
   private final Semaphore release = new Semaphore(0);
+  private volatile @Nullable Object monitor;
 
   private Pause(Predicate<PausePoint> points, int threadsMax) {
     this.points = points;
@@ -33,8 +35,14 @@ public final class Pause implements AutoCloseable {
     return arrivals.get() > 0;
   }
 
-  void arrive(PausePoint point) {
+  /** The monitor that a held thread is about to take or has just released, if there is one. */
+  public @Nullable Object monitor() {
+    return monitor;
+  }
+
+  void arrive(PausePoint point, @Nullable Object boundaryOf) {
     if (points.test(point) && arrivals.getAndIncrement() < threadsMax) {
+      monitor = boundaryOf;
       // An interrupt does not resume a thread that the operating system has descheduled.
       release.acquireUninterruptibly();
     }

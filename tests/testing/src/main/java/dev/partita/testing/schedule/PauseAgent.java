@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PauseAgent {
   private static final int POLL_MILLIS = 50;
-  private static final int POINTS_MAX = 6;
 
   /** Outlasts an election with the default timeout. */
   private static final int PAUSE_MILLIS_MAX = 4_000;
@@ -39,7 +38,7 @@ public final class PauseAgent {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         try {
           RandomGenerator random = new SplittableRandom(Long.parseLong(Files.readString(seedFile)));
-          while (Files.exists(seedFile) && !PausePoints.reached().isEmpty()) {
+          while (Files.exists(seedFile)) {
             pauseOnce(random, seedFile);
           }
         } catch (NoSuchFileException healed) {
@@ -52,12 +51,11 @@ public final class PauseAgent {
   }
 
   private static void pauseOnce(RandomGenerator random, Path seedFile) throws InterruptedException {
-    List<PausePoint> reached = PausePoints.reached();
-    List<Pause> pauses = new ArrayList<>();
-    for (int count = 1 + random.nextInt(POINTS_MAX); count > 0; count--) {
-      pauses.add(Pause.at(PausePoints.draw(reached, random)::equals, 1));
-    }
-    int millis = random.nextInt(1 + (PAUSE_MILLIS_MAX >> random.nextInt(6)));
+    List<Pause> pauses =
+        PausePoints.draw(random).stream()
+            .map(point -> Pause.at(point::equals, 1))
+            .toList();
+    int millis = 1 + random.nextInt(PAUSE_MILLIS_MAX >> random.nextInt(6));
     for (; millis > 0 && Files.exists(seedFile); millis -= POLL_MILLIS) {
       TimeUnit.MILLISECONDS.sleep(Math.min(millis, POLL_MILLIS));
     }

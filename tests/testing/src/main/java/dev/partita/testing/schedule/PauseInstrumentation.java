@@ -37,9 +37,10 @@ final class PauseInstrumentation implements CodeTransform {
       Set.of("lock", "tryLock", "readLock", "writeLock", "tryWriteLock", "runSequentially");
   private static final Set<String> HAND_OFFS =
       Set.of("execute", "submit", "schedule", "offer", "complete", "join", "compareAndSet");
+  private static final String BLOCK = "block";
   private static final ClassDesc REGISTRY = ClassDesc.of(PausePoints.class.getName());
   private static final MethodTypeDesc REACH =
-      MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
+      MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_int);
   private static final Map<String, Set<String>> SYNCHRONIZED = new ConcurrentHashMap<>();
 
   private final String owner;
@@ -68,10 +69,11 @@ final class PauseInstrumentation implements CodeTransform {
       pending = null;
     }
     if (element instanceof MonitorInstruction monitor) {
+      code.dup();
       if (monitor.opcode() == Opcode.MONITORENTER) {
-        insert(code, point(Kind.BEFORE_MONITOR, "block"));
+        insert(code, point(Kind.BEFORE_MONITOR, BLOCK));
       } else {
-        pending = point(Kind.AFTER_MONITOR, "block");
+        pending = point(Kind.AFTER_MONITOR, BLOCK);
       }
     } else if (element instanceof InvokeInstruction call) {
       instrument(code, call);
@@ -101,7 +103,11 @@ final class PauseInstrumentation implements CodeTransform {
     return new PausePoint(owner, method, line, kind, target);
   }
 
+  /** For a block, its monitor is on the stack. */
   private static void insert(CodeBuilder code, PausePoint point) {
+    if (!point.target().equals(BLOCK)) {
+      code.aconst_null();
+    }
     code.loadConstant(PausePoints.register(point)).invokestatic(REGISTRY, "reach", REACH);
   }
 

@@ -16,10 +16,6 @@ public record PausePoint(String owner, String method, int line, Kind kind, Strin
     HAND_OFF
   }
 
-  boolean isMonitorBoundary() {
-    return kind == Kind.BEFORE_MONITOR || kind == Kind.AFTER_MONITOR;
-  }
-
   @Override
   public String toString() {
     return owner + "." + method + ":" + line + " " + kind + " " + target;

@@ -1,5 +1,8 @@
 package dev.partita.testing.schedule;
 
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import java.util.LinkedHashSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +15,9 @@ import java.util.stream.Collectors;
 
 /** The pause points of this process. Static, because instrumented code calls it. */
 public final class PausePoints {
+  /** The class of a replica in Ratis. Its monitor delimits the steps of the protocol. */
+  private static final String DIVISION = "org.apache.ratis.server.impl.RaftServerImpl";
+
   static final List<Pause> ACTIVE = new CopyOnWriteArrayList<>();
 
   private static final List<Slot> SLOTS = new CopyOnWriteArrayList<>();
@@ -19,7 +25,9 @@ public final class PausePoints {
 
   private static final class Slot {
     final PausePoint point;
+    
     volatile boolean wasReached;
+    volatile boolean boundsStep;
 
     Slot(PausePoint point) {
       this.point = point;
@@ -33,14 +41,22 @@ public final class PausePoints {
     return SLOTS.size() - 1;
   }
 
-  /** Called by instrumented code. */
-  public static void reach(int id) {
+  /**
+   * Called by instrumented code.
+   *
+   * @param monitor of the synchronized block that begins or ends here; otherwise null
+   */
+  public static void reach(@Nullable Object monitor, int id) {
+    if (monitor != null && Thread.holdsLock(monitor)) {
+      return; // A nested block is no boundary.
+    }
     Slot slot = SLOTS.get(id);
     if (!slot.wasReached) {
+      slot.boundsStep = monitor != null && monitor.getClass().getName().equals(DIVISION);
       slot.wasReached = true;
     }
     if (!ACTIVE.isEmpty() && !EXEMPT.contains(Thread.currentThread())) {
-      ACTIVE.forEach(pause -> pause.arrive(slot.point));
+      ACTIVE.forEach(pause -> pause.arrive(slot.point, monitor));
     }
   }
 
@@ -49,29 +65,31 @@ public final class PausePoints {
     EXEMPT.add(Thread.currentThread());
   }
 
-  /** The points that some thread has reached, in a stable order. */
-  public static List<PausePoint> reached() {
-    return SLOTS.stream()
-        .filter(slot -> slot.wasReached)
-        .map(slot -> slot.point)
-        .sorted(Comparator.comparing(PausePoint::toString))
-        .toList();
+  /** How many points some thread has reached. */
+  public static int reachedCount() {
+    return select(slot -> slot.wasReached).size();
   }
 
   /**
-   * Draws one of {@code points}. Monitor boundaries get most of the draws, because monitors delimit
-   * the steps of the protocol. Half of the draws choose a class first, so that a class with few
-   * points is not neglected.
+   * Draws points to pause at together, among those that were reached: mostly one or two boundaries
+   * of a replica's monitor, because more pauses tend to stop everything.
    */
-  public static PausePoint draw(List<PausePoint> points, RandomGenerator random) {
-    List<PausePoint> monitors = points.stream().filter(PausePoint::isMonitorBoundary).toList();
-    List<PausePoint> pool = random.nextInt(3) == 0 || monitors.isEmpty() ? points : monitors;
-    if (random.nextBoolean()) {
-      Map<String, List<PausePoint>> byClass =
-          pool.stream()
-              .collect(Collectors.groupingBy(PausePoint::owner, TreeMap::new, Collectors.toList()));
-      pool = List.copyOf(byClass.values()).get(random.nextInt(byClass.size()));
+  public static Set<PausePoint> draw(RandomGenerator random) {
+    Set<PausePoint> drawn = new LinkedHashSet<>();
+    boolean isAtSteps = random.nextInt(4) > 0;
+    List<PausePoint> pool = select(slot -> isAtSteps ? slot.boundsStep : slot.wasReached);
+    int count = 1 + random.nextInt(isAtSteps ? 2 : 8);
+    for (int draw = 0; draw < count && !pool.isEmpty(); draw++) {
+      drawn.add(pool.get(random.nextInt(pool.size())));
     }
-    return pool.get(random.nextInt(pool.size()));
+    return drawn;
+  }
+
+  private static List<PausePoint> select(Predicate<Slot> filter) {
+    return SLOTS.stream()
+        .filter(filter)
+        .map(slot -> slot.point)
+        .sorted(Comparator.comparing(PausePoint::toString))
+        .toList();
   }
 }
