@@ -72,6 +72,16 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} rebuilt its replica of group {{ $labels.group }}: check its disk"
+      - alert: PartitaReplicaHalted
+        expr: partita_group_halted == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The replica of group {{ $labels.group }} on {{ $labels.instance }} has diverged and is halted"
+      - alert: PartitaReplicasDisagree
+        expr: max by (job, group) (partita_group_disputed) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The replicas of group {{ $labels.group }} differ, and no majority agrees"
       - alert: PartitaReplicaBehind
         expr: partita_group_behind_seconds > 10
         for: 2m

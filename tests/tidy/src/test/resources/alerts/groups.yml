@@ -83,6 +83,38 @@ tests:
               summary: "a rebuilt its replica of group 1: check its disk"
       - {alertname: PartitaReplicaRepaired, eval_time: 62m, exp_alerts: []}
 
+  - name: a halted replica is reported at once
+    interval: 1m
+    input_series:
+      - series: partita_group_halted{job="partita", instance="a", group="1"}
+        values: 0 1 0
+    alert_rule_test:
+      - {alertname: PartitaReplicaHalted, eval_time: 0m, exp_alerts: []}
+      - alertname: PartitaReplicaHalted
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: partita, instance: a, group: "1"}
+            exp_annotations:
+              summary: "The replica of group 1 on a has diverged and is halted"
+      - {alertname: PartitaReplicaHalted, eval_time: 2m, exp_alerts: []}
+
+  - name: replicas without a majority are reported once for their group
+    interval: 1m
+    input_series:
+      - series: partita_group_disputed{job="partita", instance="a", group="1"}
+        values: 0 1 0
+      - series: partita_group_disputed{job="partita", instance="b", group="1"}
+        values: 0 1 0
+    alert_rule_test:
+      - {alertname: PartitaReplicasDisagree, eval_time: 0m, exp_alerts: []}
+      - alertname: PartitaReplicasDisagree
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: partita, group: "1"}
+            exp_annotations:
+              summary: "The replicas of group 1 differ, and no majority agrees"
+      - {alertname: PartitaReplicasDisagree, eval_time: 2m, exp_alerts: []}
+
   - name: a replica falls behind
     interval: 1m
     input_series:

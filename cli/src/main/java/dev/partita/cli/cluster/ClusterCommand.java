@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
       BalanceCommand.class,
       MoveCommand.class,
       PartitionsCommand.class,
+      RebuildCommand.class,
       RetireGroupCommand.class
     },
     footer = {

@@ -132,6 +132,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
 
     verdict =
         DiskVerdict.add(verdict, parts.catalog().membership(), replicas.keySet(), fullDisks.get());
+    verdict = DivergenceVerdict.add(verdict, new TreeMap<>(statuses).values());
     ClusterVerdict withClocks = ClockVerdict.add(verdict, new TreeMap<>(statuses).values());
     verdict = ignoresClocks ? verdict : withClocks;
     LossTolerance tolerance = LossTolerance.of(parts.catalog().membership(), replicas);

@@ -1,5 +1,6 @@
 package dev.partita.server.admin;
 
+import dev.partita.replication.ratis.Divergence;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.ReplicaHealth;
 import dev.partita.server.admin.response.NodeStatus;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The admin commands, status fields and metrics for the repair of a cluster's replicas. */
@@ -26,6 +28,7 @@ public final class ReplicaAdmin {
   private final QuorumRecovery recovery;
   private final AtomicBoolean isScrubbing = new AtomicBoolean();
   private final AtomicBoolean isRecovering = new AtomicBoolean();
+  private final AtomicBoolean isRebuilding = new AtomicBoolean();
 
   /** {@code logs} is a live view of this node's replicas, by group. */
   public ReplicaAdmin(String clusterId, Map<Integer, RatisLog> logs, QuorumRecovery recovery) {
@@ -50,6 +53,20 @@ public final class ReplicaAdmin {
         "cluster/recover",
         AdminCommand.post(
             (_, reply) -> runAlone("recovery", isRecovering, () -> recovery.run(true), reply)));
+    commands.put("cluster/rebuild", AdminCommand.post(this::rebuild, "Node", "Group"));
+  }
+
+  private void rebuild(AdminParameters parameters, AdminReply reply) throws AdminException {
+    String node = parameters.text("Node");
+    int group = parameters.number("Group", 0, Integer.MAX_VALUE);
+    runAlone(
+        "rebuild",
+        isRebuilding,
+        () -> {
+          recovery.rebuild(node, group);
+          return Map.of("Node", node, "Group", group);
+        },
+        reply);
   }
 
   private static void runAlone(
@@ -91,6 +108,12 @@ public final class ReplicaAdmin {
     return log == null ? null : log.health();
   }
 
+  /** Why a replica is halted or disputed; null if it is neither. */
+  @Nullable String divergence(int group) {
+    RatisLog log = logs.get(group);
+    return log == null ? null : log.divergence().reason();
+  }
+
   /** The names of the nodes whose disks this node knows to be full. */
   Set<String> fullDisks() {
     RatisLog metadata = logs.get(0);
@@ -125,5 +148,19 @@ public final class ReplicaAdmin {
     text.counter(repairs, "How often this replica was rebuilt after damage.");
     all.forEach(
         (group, health) -> text.sample(repairs, health.repairs(), "group", group.toString()));
+    String halted = "partita_group_halted";
+    text.gauge(
+        halted, "Whether this replica has diverged and waits for the operator: 1 yes, 0 no.");
+    writeFlags(text, halted, Divergence::isHalted);
+    String disputed = "partita_group_disputed";
+    text.gauge(
+        disputed, "Whether this replica differs from others without a majority: 1 yes, 0 no.");
+    writeFlags(text, disputed, Divergence::isDisputed);
+  }
+
+  private void writeFlags(MetricsText text, String name, Predicate<Divergence> isSet) {
+    new TreeMap<>(logs)
+        .forEach((group, log) ->
+            text.sample(name, isSet.test(log.divergence()) ? 1 : 0, "group", group.toString()));
   }
 }

@@ -94,6 +94,9 @@ final class StatusCommand implements AdminCommand.Action {
         /* state= */ null,
         replication(leader, parts.catalog().version(), health),
         health == null ? null : health.fault(),
+        /* timeAheadMillis= */ null,
+        /* damagedFiles= */ null,
+        divergence(0),
         Map.of());
   }
 
@@ -129,7 +132,12 @@ final class StatusCommand implements AdminCommand.Action {
         health == null || health.fault() == null ? fault : health.fault(),
         ahead,
         damaged,
+        divergence(id),
         Map.of());
+  }
+
+  private @Nullable String divergence(int group) {
+    return replicas == null ? null : replicas.divergence(group);
   }
 
   private @Nullable ReplicaHealth health(int group) {

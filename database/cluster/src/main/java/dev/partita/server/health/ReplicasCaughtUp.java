@@ -44,7 +44,10 @@ public final class ReplicasCaughtUp implements BooleanSupplier {
   @Override
   public boolean getAsBoolean() {
     Membership membership = catalog.membership();
-    if (isFullWhileOthersServe(membership)) {
+    RatisLog metadata = logs.get(0);
+    // A halted metadata replica leaves the node with a catalog that never changes.
+    if (isFullWhileOthersServe(membership)
+        || (metadata != null && metadata.divergence().isHalted())) {
       return false;
     }
     boolean isReady =

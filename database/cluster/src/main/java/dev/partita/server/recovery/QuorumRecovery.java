@@ -77,6 +77,21 @@ public final class QuorumRecovery {
     return report;
   }
 
+  /**
+   * Has a node rebuild its halted or disputed replica of a group. Returns once that has started.
+   *
+   * @throws IOException with a message for the operator
+   */
+  public void rebuild(String node, int group) throws IOException {
+    NodeId id =
+        catalog.membership().members().stream()
+            .map(ClusterNode::id)
+            .filter(member -> member.text().equals(node))
+            .findFirst()
+            .orElseThrow(() -> new IOException("the cluster has no node " + node));
+    agent.rebuild(id, group);
+  }
+
   /** A founding group holds nothing, and the metadata leader abandons it. */
   private List<Integer> dataGroups() {
     Membership membership = catalog.membership();

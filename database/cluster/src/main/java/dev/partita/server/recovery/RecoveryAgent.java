@@ -33,11 +33,13 @@ public final class RecoveryAgent {
   private static final int CONTINUE_GROUP = 1;
   private static final int RETIRE = 2;
   private static final int ABANDON_GROUP = 3;
+  private static final int REBUILD_GROUP = 4;
 
   // Fields of responses.
   private static final int REPLICA = 1;
   private static final int UNOPENED_GROUP = 2;
   private static final int ERROR = 3;
+  private static final int REBUILDING = 4;
 
   private final NodeId here;
   private final DataDirectory directory;
@@ -82,6 +84,13 @@ public final class RecoveryAgent {
     call(fenced.self().node(), new FieldWriter().integer(ABANDON_GROUP, fenced.group()));
   }
 
+  /** Has a node rebuild its diverged replica of a group. */
+  void rebuild(NodeId node, int group) throws IOException {
+    if (!call(node, new FieldWriter().integer(REBUILD_GROUP, group)).has(REBUILDING)) {
+      throw new IOException("node " + node + " is starting, or runs an older version");
+    }
+  }
+
   /** Has the metadata leader remove nodes, unless they have rejoined as a later incarnation. */
   void retire(NodeId leader, Collection<Voter> lost) throws IOException {
     FieldWriter request = new FieldWriter();
@@ -120,7 +129,12 @@ public final class RecoveryAgent {
       Set<Integer> unopened = new TreeSet<>(directory.replicationGroupIds());
       Opened node = opened;
       if (node != null) {
-        change(node, FieldReader.ofRecord(body));
+        FieldReader request = FieldReader.ofRecord(body);
+        change(node, request);
+        if (request.has(REBUILD_GROUP)) {
+          startRebuild(node, (int) request.integer(REBUILD_GROUP, 0));
+          response.integer(REBUILDING, 1);
+        }
         node.logs.forEach((group, log) -> {
           unopened.remove(group);
           response.nested(REPLICA, ReplicaReport.of(node.self, group, log).encode());
@@ -131,6 +145,14 @@ public final class RecoveryAgent {
       response.text(ERROR, String.valueOf(failed.getMessage()));
     }
     return response.toRecord();
+  }
+
+  private static void startRebuild(Opened node, int group) throws IOException {
+    RatisLog log = node.logs.get(group);
+    if (log == null) {
+      throw new IOException("it has no replica of group " + group);
+    }
+    log.divergence().rebuild();
   }
 
   private static void change(Opened node, FieldReader request) throws IOException {

@@ -142,7 +142,7 @@ final class EntryPipeline {
   private boolean applyOnce(TermIndex at, ByteString message) {
     replica.applying.lock();
     try {
-      if (replica.contains(at)) {
+      if (replica.contains(at) || replica.isStopped()) {
         return true;
       }
       settleBefore(at.getTerm());
@@ -172,6 +172,13 @@ final class EntryPipeline {
   }
 
   private void applyEntry(TermIndex at, LogMessage.Entry entry) {
+    String gap = replica.gapBefore(at, entry);
+    if (gap != null) {
+      replica.stop();
+      log.divergence().halt(gap);
+      abandon();
+      return;
+    }
     PendingEntry pending = inFlight.get();
     // From here on nobody else answers it, and its write set stays as it is.
     PendingEntry own =
@@ -207,8 +214,10 @@ final class EntryPipeline {
   void applyNothing(TermIndex at) {
     replica.applying.lock();
     try {
-      settleBefore(at.getTerm());
-      replica.skip(at);
+      if (!replica.isStopped()) {
+        settleBefore(at.getTerm());
+        replica.skip(at);
+      }
     } finally {
       replica.applying.unlock();
     }

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -27,13 +28,14 @@ public final class LogReplay {
    * contain writes that were never acknowledged. Does not change the log.
    *
    * @param logs the directory with the logs of all groups of a node
-   * @return what could not be read of the log, with all after it; null if nothing is missing
+   * @return what could not be read of the log, with all after it, or else the first entry that was
+   *     skipped because the replica has diverged; null if nothing is missing
    * @throws StorageException if there is no log, or if it begins after what the store has
    */
   public static @Nullable String run(Path logs, int groupId, WritableStore store) {
     Replica replica = new Replica(store);
     Path directory = find(logs, groupId);
-    String missing = null;
+    AtomicReference<@Nullable String> missing = new AtomicReference<>();
     try {
       for (Segment segment : Segment.list(directory)) {
         long next = replica.applied().getIndex() + 1;
@@ -41,17 +43,18 @@ public final class LogReplay {
           throw new StorageException("the log " + directory + " lacks entry " + next, null);
         }
         if (segment.isOpen() || segment.last() >= next) {
-          segment.read(entry -> apply(replica, entry));
+          segment.read(entry -> apply(replica, entry, missing));
         }
       }
     } catch (IOException | DamagedFileException e) {
-      missing = e.getMessage();
+      missing.set(e.getMessage());
     }
     replica.flush();
-    return missing;
+    return missing.get();
   }
 
-  private static void apply(Replica replica, LogEntryProto entry) {
+  private static void apply(
+      Replica replica, LogEntryProto entry, AtomicReference<@Nullable String> missing) {
     TermIndex at = TermIndex.valueOf(entry);
     if (replica.contains(at)) {
       return;
@@ -63,7 +66,10 @@ public final class LogReplay {
     switch (LogMessage.read(entry.getStateMachineLogEntry().getLogData())) {
       case LogMessage.Renewal _, LogMessage.Farewell _ -> replica.skip(at);
       case LogMessage.Piece piece -> replica.hold(at, piece);
-      case LogMessage.Entry whole -> replica.apply(at, whole, /* known= */ null);
+      case LogMessage.Entry whole -> {
+        missing.compareAndSet(null, replica.gapBefore(at, whole));
+        replica.apply(at, whole, /* known= */ null);
+      }
     }
   }
 

@@ -91,6 +91,7 @@ public final class RatisLog implements ReplicationLog {
 
   /** Starts the replica and replays its committed entries, or fences it. */
   void open(@Nullable Fault storeFault) {
+    repair.resume();
     if (storeFault != null) {
       repair.fence(storeFault);
       return;
@@ -353,6 +354,11 @@ public final class RatisLog implements ReplicationLog {
         repair.sufficientIndex(),
         repair.isBlocked(),
         repair.repairs());
+  }
+
+  /** Whether this replica may hold data that no other replica has. */
+  public Divergence divergence() {
+    return repair.divergence();
   }
 
   /** On the leader: whether a voter has recently been much slower than the others. */

@@ -6,6 +6,7 @@ import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.RandomSource;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.replication.FatalErrorHandler;
+import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.replication.ratis.transport.DirectLink;
 import dev.partita.replication.ratis.transport.ServerDecorator;
 import dev.partita.storage.DamagedFileException;
@@ -276,6 +277,7 @@ public final class RatisNode implements AutoCloseable {
       group.close();
       group.store().close();
     }
+    Divergence.beforeRemoval(parts, groupId);
     // The log first: a store without a log is noticed.
     RaftFiles.delete(parts.logDirectory(groupId));
     parts.directory().removeGroup(groupId);
@@ -283,9 +285,17 @@ public final class RatisNode implements AutoCloseable {
     RaftFiles.delete(parts.path("incoming", groupId));
   }
 
-  /** Deletes what repairs and snapshots have left of a replica that was {@link #remove}d. */
+  /**
+   * Deletes what repairs and snapshots have left of a replica that was {@link #remove}d, except for
+   * the preserved files of diverged replicas.
+   */
   public void removeLeftovers(int groupId) {
-    for (String kind : List.of("quarantine", "copies", "incoming", "stand-ins")) {
+    try {
+      Quarantine.deleteUnpreserved(parts.path("quarantine", groupId));
+    } catch (IOException failed) {
+      throw new StorageException("failed to empty the quarantine of group " + groupId, failed);
+    }
+    for (String kind : List.of("copies", "incoming", "stand-ins")) {
       RaftFiles.delete(parts.path(kind, groupId));
     }
   }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * leader has committed an entry without it. From then on a quorum of other replicas holds
  * everything that it ever acknowledged, and no candidacy that it voted for can still succeed, so it
  * can return under the same id. A replica whose log is intact has forgotten nothing and needs no
- * quorum.
+ * quorum. A {@linkplain Divergence halted} replica is fenced too, but is not rebuilt.
  */
 final class Repair {
   private static final Logger LOGGER = LoggerFactory.getLogger(Repair.class);
@@ -51,6 +51,7 @@ final class Repair {
   private final RatisLog log;
   private final Replacement replacement;
   private final FetchedFiles fetched;
+  private final Divergence divergence;
   private final AtomicLong repairs = new AtomicLong();
 
   private volatile @Nullable Fault fault;
@@ -68,6 +69,9 @@ final class Repair {
   /** Whether the last attempt found no replica to rebuild from. */
   private volatile boolean isBlocked;
 
+  /** Whether the halted replica has stored its state and left the Raft server. */
+  private volatile boolean isHaltComplete;
+
   // Confined to the worker.
   private long barrierIndex = NONE;
   private @Nullable Fault attempted;
@@ -84,6 +88,20 @@ final class Repair {
     this.replacement = new Replacement(node, groupId, seat, log, store.directory());
     this.fetched = new FetchedFiles(node, groupId);
     this.idleSinceNanos = node.clock().monotonicNanos();
+    this.divergence = new Divergence(node, groupId, this::refence);
+  }
+
+  /** Fences a replica that was halted or being rebuilt when its node stopped. */
+  void resume() {
+    Divergence.State state = divergence.state();
+    Fault stored = state == null ? null : state.fault();
+    if (stored != null) {
+      refence(stored);
+    }
+  }
+
+  Divergence divergence() {
+    return divergence;
   }
 
   @Nullable Fault fault() {
@@ -95,7 +113,7 @@ final class Repair {
   }
 
   boolean isBlocked() {
-    return isBlocked;
+    return isBlocked || divergence.isHalted();
   }
 
   /** The index that a source must have applied; the maximum if only a quorum can help. */
@@ -120,26 +138,28 @@ final class Repair {
           "group {}: this replica is fenced until it is rebuilt from a healthy one: {}",
           groupId,
           found.reason());
-      fault = found;
-      log.leadership().changed();
-      start();
+      refence(found);
     }
+  }
+
+  /** Replaces any earlier fault, and cancels its repair. */
+  private synchronized void refence(Fault found) {
+    fault = found;
+    isHaltComplete = false;
+    log.leadership().changed();
+    start();
   }
 
   /** Durably gives up the log, and any snapshot in transfer, whose history is being abandoned. */
   void abandonLog() throws IOException {
-    Fault abandoned =
-        Fault.ofLog(
-            "the forced recovery at "
-                + Instant.ofEpochMilli(node.clock().wallMillis())
-                + " abandoned its log");
+    String reason =
+        "the forced recovery at "
+            + Instant.ofEpochMilli(node.clock().wallMillis())
+            + " abandoned its log";
     log.attendance()
         .restart(() -> {
-          seat.record().invalidate(abandoned.reason());
-          synchronized (this) {
-            fence(abandoned);
-            fault = abandoned;
-          }
+          divergence.abandon(reason);
+          seat.record().invalidate(reason);
         });
   }
 
@@ -190,7 +210,9 @@ final class Repair {
   }
 
   private boolean isNeeded() {
-    return !log.isClosed() && (fault != null || replica.applied().getIndex() < neededIndex);
+    return !log.isClosed()
+        && !(isHaltComplete && divergence.isHalted())
+        && (fault != null || replica.applied().getIndex() < neededIndex);
   }
 
   private synchronized boolean continues() {
@@ -247,6 +269,11 @@ final class Repair {
       barrierIndex = NONE;
       fetched.distrust();
     }
+    if (divergence.isHalted()) {
+      completeHalt();
+      return;
+    }
+    divergence.store();
     if (found != null && seat.isTaken()) {
       log.newHandOver().abdicate();
       log.attendance()
@@ -270,6 +297,16 @@ final class Repair {
     // Only now: a source that fences itself may cost the quorum that this repair needed.
     suspects.forEach(suspect -> Scrub.request(node, groupId, suspect));
     suspects.clear();
+  }
+
+  private void completeHalt() throws IOException {
+    try {
+      divergence.store();
+    } finally {
+      log.newHandOver().abdicate();
+      log.attendance().restart(() -> {});
+    }
+    isHaltComplete = true;
   }
 
   private StoreFetch.Snapshot fetch(@Nullable Fault found) throws IOException {
@@ -326,7 +363,7 @@ final class Repair {
       throw new IOException("interrupted", closing);
     }
     try (PeerClient client = new PeerClient(node, groupId, source)) {
-      return SnapshotPasses.fetch(node, groupId, client, fetched, new Need(found));
+      return SnapshotPasses.fetch(node, groupId, client, fetched, new Need(found, source));
     } finally {
       node.copySlots().release();
     }
@@ -335,9 +372,11 @@ final class Repair {
   /** What the attempt to repair {@code found} needs of a snapshot. */
   private final class Need implements SnapshotPasses.Need {
     private final @Nullable Fault found;
+    private final Member source;
 
-    Need(@Nullable Fault found) {
+    Need(@Nullable Fault found, Member source) {
       this.found = found;
+      this.source = source;
     }
 
     @Override
@@ -349,7 +388,12 @@ final class Repair {
 
     @Override
     public long requiredIndex(long offeredIndex) throws IOException {
-      return Repair.this.requiredIndex(found, offeredIndex);
+      // First, because the leader's offer sets the barrier even if it must not be the source.
+      long required = Repair.this.requiredIndex(found, offeredIndex);
+      if (!divergence.allowsSource(source)) {
+        throw new IOException("it was not among the replicas that agreed");
+      }
+      return required;
     }
 
     @Override
@@ -383,10 +427,17 @@ final class Repair {
         fence(ofLog);
       }
     }
-    if (isCancelled(found)) {
+    if (found == null) {
+      haltIfConflicting(snapshot);
+    }
+    Divergence.State diverged = divergence.state();
+    if (isCancelled(found) || divergence.isHalted()) {
       return;
     }
-    replacement.install(snapshot, found);
+    replacement.install(snapshot, found, diverged);
+    if (diverged != null) {
+      divergence.clear(diverged);
+    }
     attempted = null;
     barrierIndex = NONE;
     sufficientIndex = NONE;
@@ -396,6 +447,14 @@ final class Repair {
         repairs.incrementAndGet();
         fault = null;
       }
+    }
+  }
+
+  private void haltIfConflicting(StoreFetch.Snapshot snapshot) {
+    String conflict =
+        new CommittedPrefix(replica.applied(), -1, _ -> null).conflictWith(snapshot.last());
+    if (conflict != null) {
+      divergence.halt("the snapshot of node " + snapshot.source().id() + " " + conflict);
     }
   }
 
@@ -409,6 +468,11 @@ final class Repair {
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
+    }
+    try {
+      divergence.store();
+    } catch (IOException failed) {
+      LOGGER.error("group {}: failed to record that this replica has diverged", groupId, failed);
     }
   }
 }

@@ -9,8 +9,10 @@ import dev.partita.storage.ChecksummedFile;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Directories;
+import dev.partita.storage.StorageException;
 import dev.partita.storage.WritableStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +52,19 @@ final class Replacement {
    * Replaces the store, and also the log if {@code fault} says that it is lost.
    *
    * @param fault null if the replica is intact and only behind
+   * @param diverged null unless the replica may hold the only copy of some data
    */
-  void install(StoreFetch.Snapshot snapshot, @Nullable Fault fault) throws IOException {
+  void install(
+      StoreFetch.Snapshot snapshot, @Nullable Fault fault, Divergence.@Nullable State diverged)
+      throws IOException {
     ReplicaRecord record = seat.record();
     TermIndex last = snapshot.last();
-    boolean isLogLost = false;
-    if (fault != null) {
+    if (diverged != null) {
+      Path kept =
+          Quarantine.preserve(
+              node.path("quarantine", groupId), this::copyStore, logDirectory, diverged.reason());
+      LOGGER.warn("group {}: the replica's previous files are preserved in {}", groupId, kept);
+    } else if (fault != null) {
       Path kept =
           Quarantine.keep(
               node.path("quarantine", groupId),
@@ -63,11 +72,11 @@ final class Replacement {
               logDirectory,
               fault.reason());
       LOGGER.info("group {}: the replica's previous files are kept in {}", groupId, kept);
-      isLogLost = fault.isLogLost();
-      if (isLogLost) {
-        record.invalidate(fault.reason());
-        Directories.deleteTree(logDirectory);
-      }
+    }
+    boolean isLogLost = fault != null && fault.isLogLost();
+    if (fault != null && isLogLost) {
+      record.invalidate(fault.reason());
+      Directories.deleteTree(logDirectory);
     }
     record.open();
     // Entries beyond the snapshot are discarded if the log conflicts with it.
@@ -85,6 +94,24 @@ final class Replacement {
           new ReplicaRecord.Vote(last.getTerm(), snapshot.source().raftId().toString()));
     }
     LOGGER.info("group {}: installed the snapshot, at entry {}", groupId, last.getIndex());
+  }
+
+  /** Prefers a checkpoint: links to the files of an open store can miss a compaction's output. */
+  private void copyStore(Path target) throws IOException {
+    Path group = node.path("groups", groupId);
+    if (storeDirectory.startsWith(group)) {
+      try {
+        Files.createDirectory(target);
+        Quarantine.link(group.resolve("CURRENT"), target.resolve("CURRENT"));
+        log.store().checkpoint(target.resolve(group.relativize(storeDirectory)));
+        return;
+      } catch (StorageException failed) {
+        LOGGER.warn(
+            "group {}: preserving the store's files unchanged: {}", groupId, failed.getMessage());
+        Directories.deleteTree(target);
+      }
+    }
+    Quarantine.link(group, target);
   }
 
   private void switchStore(Path snapshot) throws IOException {

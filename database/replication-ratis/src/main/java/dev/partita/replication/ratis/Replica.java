@@ -39,6 +39,7 @@ final class Replica {
   /** The last message before the pieces that are held; null if none are. */
   private @Nullable TermIndex beforePieces;
 
+  private boolean isStopped;
   private @Nullable BatchId piecesOf;
   private final ByteArrayOutputStream pieces = new ByteArrayOutputStream();
 
@@ -162,6 +163,39 @@ final class Replica {
   }
 
   /**
+   * Why applying the log past {@code entry} would skip a batch; null if it would not. A leader has
+   * applied everything before its term and has one entry in flight, so in a correct run every entry
+   * of the term's epoch follows the last batch.
+   */
+  @Nullable String gapBefore(TermIndex at, LogMessage.Entry entry) {
+    LogPosition last = position;
+    LogPosition next = entry.position();
+    return next.groupEpoch() != epochOf(at.getTerm()) || follows(next, last)
+        ? null
+        : "entry %d of term %d has batch %d at time %d, which does not follow batch %d at time %d"
+            .formatted(
+                at.getIndex(),
+                at.getTerm(),
+                next.batchNumber(),
+                next.hybridTime(),
+                last.batchNumber(),
+                last.hybridTime());
+  }
+
+  private static boolean follows(LogPosition next, LogPosition last) {
+    return next.batchNumber() == last.batchNumber() + 1 && next.hybridTime() > last.hybridTime();
+  }
+
+  /** Has no further message applied until the store is replaced. */
+  void stop() {
+    isStopped = true;
+  }
+
+  boolean isStopped() {
+    return isStopped;
+  }
+
+  /**
    * Applies an entry, if it was evaluated under the leadership that logged it and follows the last
    * one.
    *
@@ -174,9 +208,7 @@ final class Replica {
     LogPosition last = position;
     LogPosition next = entry.position();
     WriteSet writeSet =
-        next.groupEpoch() == epochOf(at.getTerm())
-                && next.batchNumber() == last.batchNumber() + 1
-                && next.hybridTime() > last.hybridTime()
+        next.groupEpoch() == epochOf(at.getTerm()) && follows(next, last)
             ? known == null ? decode(entry) : known
             : null;
     if (writeSet != null) {
@@ -258,6 +290,7 @@ final class Replica {
     RaftPosition reached = raftPositionOf(copy);
 
     dropPieces();
+    isStopped = false;
     epochBase = reached.epochBase();
     stored = reached.last();
     applied = stored;

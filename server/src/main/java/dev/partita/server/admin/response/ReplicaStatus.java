@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeAheadMillis how far the group's time is ahead of the node's clock; null unless that is
  *     more than working clocks explain
  * @param damagedFiles data files that failed to be read since the start; null if there is none
+ * @param divergence why the replica is halted, or differs from others without a majority
  */
 public record ReplicaStatus(
     long group,
@@ -27,7 +28,32 @@ public record ReplicaStatus(
     @Nullable String fault,
     @Nullable Long timeAheadMillis,
     @Nullable Long damagedFiles,
+    @Nullable String divergence,
     Map<String, Object> unknown) {
+
+  /** A replica that has not diverged. */
+  public ReplicaStatus(
+      long group,
+      @Nullable Long partitions,
+      @Nullable Long waitingBytes,
+      @Nullable String state,
+      Replication replication,
+      @Nullable String fault,
+      @Nullable Long timeAheadMillis,
+      @Nullable Long damagedFiles,
+      Map<String, Object> unknown) {
+    this(
+        group,
+        partitions,
+        waitingBytes,
+        state,
+        replication,
+        fault,
+        timeAheadMillis,
+        damagedFiles,
+        null,
+        unknown);
+  }
 
   /** A replica whose time is not ahead and that has no known damaged files. */
   public ReplicaStatus(
@@ -56,6 +82,7 @@ public record ReplicaStatus(
         json.optional("Fault", TEXT, ReplicaStatus::fault),
         json.optional("TimeAheadMilliseconds", NUMBER, ReplicaStatus::timeAheadMillis),
         json.optional("DamagedFiles", NUMBER, ReplicaStatus::damagedFiles),
+        json.optional("Divergence", TEXT, ReplicaStatus::divergence),
         json.unknown(ReplicaStatus::unknown));
   }
 

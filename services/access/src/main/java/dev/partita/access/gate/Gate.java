@@ -37,7 +37,13 @@ public final class Gate {
   /** What an operator needs when there is no quorum. The last known identities decide. */
   private static final Set<String> RECOVERY_COMMANDS =
       Set.of(
-          "status", "metrics", "cluster", "cluster/recovery-plan", "cluster/recover", "iam/status");
+          "status",
+          "metrics",
+          "cluster",
+          "cluster/recovery-plan",
+          "cluster/recover",
+          "cluster/rebuild",
+          "iam/status");
 
   private final AccessState state;
   private final Authenticator authenticator;

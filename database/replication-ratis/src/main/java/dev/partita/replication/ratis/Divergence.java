@@ -1,0 +1,280 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.Quarantine;
+import dev.partita.storage.ChecksummedFile;
+import dev.partita.storage.DamagedFileException;
+import dev.partita.storage.Directories;
+import dev.partita.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Whether a replica may hold data that no other replica has. The state is stored in {@code
+ * diverged/GROUP}. While there is one, the replica's files are preserved in the quarantine before
+ * anything replaces or deletes them. Thread-safe.
+ */
+public final class Divergence {
+  /** With this many preserved sets, a group's replica halts instead of being rebuilt again. */
+  static final int PRESERVED_MAX = 3;
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(Divergence.class);
+  private static final String DIRECTORY = "diverged";
+  private static final String ANY_SOURCE = "*";
+  private static final int REASON_LENGTH_MAX = 1_000;
+
+  enum Kind {
+    /** The replica differs from another one, and there is no majority. It keeps serving. */
+    DISPUTED,
+    /** The replica is out of service until the operator has it rebuilt. */
+    HALTED,
+    /** The replica is out of service while it is rebuilt. */
+    REBUILDING
+  }
+
+  /**
+   * The content of the file.
+   *
+   * @param sources the nodes from which the replica may be rebuilt; empty for any
+   */
+  record State(Kind kind, List<String> sources, String reason) {
+    String encode() {
+      return String.join(
+          " ",
+          kind.name().toLowerCase(Locale.ROOT),
+          sources.isEmpty() ? ANY_SOURCE : String.join(",", sources),
+          reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX)).replace('\n', ' '));
+    }
+
+    static State decode(String line) {
+      String[] words = line.split(" ", 3);
+      if (words.length != 3) {
+        throw new IllegalArgumentException("unknown content");
+      }
+      return new State(
+          Kind.valueOf(words[0].toUpperCase(Locale.ROOT)),
+          words[1].equals(ANY_SOURCE) ? List.of() : List.of(words[1].split(",", -1)),
+          words[2]);
+    }
+
+    /** Null if the replica serves. */
+    @Nullable Fault fault() {
+      return switch (kind) {
+        case DISPUTED -> null;
+        case HALTED -> Fault.ofLog("halted: " + reason);
+        case REBUILDING -> Fault.ofLog(reason);
+      };
+    }
+  }
+
+  private final NodeParts node;
+  private final int groupId;
+  private final Path file;
+  private final Consumer<Fault> fence;
+  private final AtomicReference<@Nullable State> state = new AtomicReference<>();
+
+  /** Guards the file. Separate from the monitor, so that a halt never waits for the disk. */
+  private final Object storing = new Object();
+
+  private @Nullable State stored;
+
+  /** Loads the stored state. {@code fence} takes the replica out of service, without blocking. */
+  Divergence(NodeParts node, int groupId, Consumer<Fault> fence) {
+    this.node = node;
+    this.groupId = groupId;
+    this.fence = fence;
+    this.file = node.path(DIRECTORY, groupId);
+    this.stored = load(file);
+    state.set(stored);
+    report();
+  }
+
+  private static @Nullable State load(Path file) {
+    try {
+      return Files.exists(file) ? State.decode(ChecksummedFile.read(file)) : null;
+    } catch (IOException | DamagedFileException | IllegalArgumentException unreadable) {
+      return new State(Kind.HALTED, List.of(), "failed to read " + file + ": " + unreadable);
+    }
+  }
+
+  /** Whether the replica is out of service until {@link #rebuild} is called. */
+  public boolean isHalted() {
+    return is(Kind.HALTED);
+  }
+
+  /** Whether the replica serves although it differs from another, because there is no majority. */
+  public boolean isDisputed() {
+    return is(Kind.DISPUTED);
+  }
+
+  /** Why the replica is halted or disputed; null if it is neither. */
+  public @Nullable String reason() {
+    State current = state.get();
+    return current == null || current.kind == Kind.REBUILDING ? null : current.reason;
+  }
+
+  /**
+   * Starts to rebuild a halted or disputed replica from its group's leader, which needs a quorum of
+   * the other replicas. Only the operator may request this.
+   *
+   * @throws IOException if the replica has not diverged, or the request cannot be stored
+   */
+  public void rebuild() throws IOException {
+    synchronized (this) {
+      State current = state.get();
+      if (current == null) {
+        throw new IOException("its replica of group " + groupId + " has not diverged");
+      }
+      change(Kind.REBUILDING, List.of(), current.reason);
+    }
+    store();
+  }
+
+  @Nullable State state() {
+    return state.get();
+  }
+
+  private boolean is(Kind kind) {
+    State current = state.get();
+    return current != null && current.kind == kind;
+  }
+
+  private boolean isServing() {
+    return state.get() == null || isDisputed();
+  }
+
+  /** Stops the replica from serving at once. Does not block: the repair thread stores the state. */
+  synchronized void halt(String reason) {
+    if (isServing()) {
+      change(Kind.HALTED, List.of(), reason);
+    }
+  }
+
+  /** Has the replica rebuilt from one of the nodes of the {@code majority} that it differs from. */
+  void setAside(String reason, List<String> majority) throws IOException {
+    boolean isFull = Quarantine.preservedCount(node.path("quarantine", groupId)) >= PRESERVED_MAX;
+    synchronized (this) {
+      if (isFull) {
+        halt(reason + ", and its quarantine is full");
+      } else if (isServing()) {
+        change(Kind.REBUILDING, majority, reason);
+      }
+    }
+    store();
+  }
+
+  /** A forced recovery continues the group without this replica's log. */
+  void abandon(String reason) throws IOException {
+    synchronized (this) {
+      change(Kind.REBUILDING, List.of(), reason);
+    }
+    store();
+  }
+
+  /** The replica differs from another one, and there is no majority. */
+  void dispute(String reason) throws IOException {
+    synchronized (this) {
+      if (isServing()) {
+        change(Kind.DISPUTED, List.of(), reason);
+      }
+    }
+    store();
+  }
+
+  /** The replica's whole store equals those of a majority. */
+  void confirm() throws IOException {
+    State current = state.get();
+    if (current != null && current.kind == Kind.DISPUTED) {
+      LOGGER.info("group {}: this replica now agrees with a majority", groupId);
+      clear(current);
+    }
+  }
+
+  /** Ends {@code resolved}, unless another state has followed it. */
+  void clear(State resolved) throws IOException {
+    state.compareAndSet(resolved, null);
+    store();
+  }
+
+  boolean allowsSource(Member source) {
+    State current = state.get();
+    return current == null || current.sources.isEmpty() || current.sources.contains(source.id());
+  }
+
+  private void change(Kind kind, List<String> sources, String reason) {
+    State next = new State(kind, List.copyOf(sources), reason);
+    state.set(next);
+    Fault fault = next.fault();
+    if (fault != null) {
+      fence.accept(fault);
+    }
+    report();
+  }
+
+  private void report() {
+    State current = state.get();
+    if (current != null) {
+      String consequence =
+          switch (current.kind) {
+            case DISPUTED -> "may have diverged, and keeps serving";
+            case HALTED -> "is halted, and keeps its files until 'partita cluster rebuild'";
+            case REBUILDING -> "is rebuilt, and its files are preserved in the quarantine";
+          };
+      LOGGER.error("group {}: this replica {}: {}", groupId, consequence, current.reason);
+    }
+  }
+
+  /** Makes the current state durable. */
+  void store() throws IOException {
+    synchronized (storing) {
+      State current = state.get();
+      if (Objects.equals(current, stored)) {
+        return;
+      }
+      if (current == null) {
+        delete(file);
+      } else {
+        Directories.createDurably(Objects.requireNonNull(file.getParent()));
+        ChecksummedFile.write(file, current.encode());
+      }
+      stored = current;
+    }
+  }
+
+  private static void delete(Path file) throws IOException {
+    if (Files.deleteIfExists(file)) {
+      Directories.force(Objects.requireNonNull(file.getParent()));
+    }
+  }
+
+  /** Preserves the files of a closed replica that is about to be deleted, if it has diverged. */
+  static void beforeRemoval(NodeParts node, int groupId) {
+    Path file = node.path(DIRECTORY, groupId);
+    State state = load(file);
+    if (state == null) {
+      return;
+    }
+    try {
+      Path kept =
+          Quarantine.preserve(
+              node.path("quarantine", groupId),
+              target -> Quarantine.link(node.path("groups", groupId), target),
+              node.logDirectory(groupId),
+              state.reason);
+      LOGGER.warn("group {}: the removed replica's files are preserved in {}", groupId, kept);
+      delete(file);
+    } catch (IOException failed) {
+      throw new StorageException(
+          "failed to preserve the diverged replica of group " + groupId + ": " + failed, failed);
+    }
+  }
+}
