@@ -19,6 +19,7 @@ import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireHandler;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.server.access.AccessSettings;
+import dev.partita.server.admin.ClusterVerification;
 import dev.partita.server.admin.ReplicaAdmin;
 import dev.partita.server.cluster.AddressChange;
 import dev.partita.server.cluster.ClusterAccess;
@@ -61,6 +62,7 @@ final class ClusterLink {
   private final ClusterAccess access;
   private ClusterIdentity identity;
   private Map<Integer, RatisLog> logs = Map.of();
+  private @Nullable ClusterVerification verification;
   private @Nullable NodeControl control;
   private @Nullable TableNews news;
   private @Nullable Balancer balancer;
@@ -182,10 +184,11 @@ final class ClusterLink {
   }
 
   /** The metadata replica is open. It may need the other nodes' addresses to catch up. */
-  void metadataOpened(TableCatalog catalog, Map<Integer, RatisLog> openLogs) {
+  void metadataOpened(TableCatalog catalog, ReplicatedStores stores) {
     // The other nodes cannot report a removal while they are starting themselves.
     access.seat().checkNotRemoved(catalog.membership());
-    logs = openLogs;
+    logs = stores.logs();
+    verification = new ClusterVerification(catalog, stores::compare);
     recovery.opened(access.seat().incarnation(), catalog, logs);
     peers.follow(catalog);
     new AddressChange(cluster.self(), catalog, peers, network, basics.scheduler()).start();
@@ -243,6 +246,7 @@ final class ClusterLink {
     return new ReplicaAdmin(
         identity.text(),
         logs,
-        new QuorumRecovery(catalog, recovery, peers::isReachable, basics.clock()));
+        new QuorumRecovery(catalog, recovery, peers::isReachable, basics.clock()),
+        verification);
   }
 }

@@ -129,7 +129,7 @@ final class DataGroups implements AutoCloseable {
       this.loadedCatalog = catalog;
       this.damagedData = new DamagedData(catalog);
       if (link != null && replicated != null) {
-        link.metadataOpened(catalog, replicated.logs());
+        link.metadataOpened(catalog, replicated);
       } else {
         localGroups(basics, directory);
         directory.raiseFormat(configuration.formats().newest());

@@ -14,6 +14,7 @@ import dev.partita.replication.ratis.PeerSecurity;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.RatisNode;
 import dev.partita.replication.ratis.ReplicaHealth;
+import dev.partita.replication.ratis.comparison.ComparisonResult;
 import dev.partita.server.cluster.ClusterAccess;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
@@ -216,6 +217,11 @@ final class ReplicatedStores implements GroupStores {
     // If it returns, it joins a group that is there.
     founding.remove(groupId);
     node.remove(groupId);
+  }
+
+  /** As {@link RatisNode#compare}. */
+  ComparisonResult compare(int groupId) throws InterruptedException {
+    return node.compare(groupId);
   }
 
   int incarnation() {

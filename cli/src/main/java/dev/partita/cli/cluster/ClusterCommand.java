@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
       MoveCommand.class,
       PartitionsCommand.class,
       RebuildCommand.class,
-      RetireGroupCommand.class
+      RetireGroupCommand.class,
+      VerifyCommand.class
     },
     footer = {
       "",

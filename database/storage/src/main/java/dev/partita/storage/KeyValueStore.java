@@ -28,6 +28,14 @@ public interface KeyValueStore extends StoreReader, AutoCloseable {
    */
   default void reclaim(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {}
 
+  /**
+   * Grows before {@link #reclaim} removes files. A snapshot has missed no key if the count is the
+   * same before it was taken and after it was read.
+   */
+  default long reclaimCount() {
+    return 0;
+  }
+
   /** Like {@link #reclaim}, but slower, and safe for a range whose keys may be written again. */
   default void compact(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {}
 

@@ -26,12 +26,24 @@ public final class ReplicaAdmin {
   private final String clusterId;
   private final Map<Integer, RatisLog> logs;
   private final QuorumRecovery recovery;
+  private final @Nullable ClusterVerification verification;
+  private final AtomicBoolean isVerifying = new AtomicBoolean();
   private final AtomicBoolean isScrubbing = new AtomicBoolean();
   private final AtomicBoolean isRecovering = new AtomicBoolean();
   private final AtomicBoolean isRebuilding = new AtomicBoolean();
 
   /** {@code logs} is a live view of this node's replicas, by group. */
   public ReplicaAdmin(String clusterId, Map<Integer, RatisLog> logs, QuorumRecovery recovery) {
+    this(clusterId, logs, recovery, null);
+  }
+
+  /** As above, with the command that compares the replicas of the whole cluster. */
+  public ReplicaAdmin(
+      String clusterId,
+      Map<Integer, RatisLog> logs,
+      QuorumRecovery recovery,
+      @Nullable ClusterVerification verification) {
+    this.verification = verification;
     this.clusterId = clusterId;
     this.logs = logs;
     this.recovery = recovery;
@@ -54,6 +66,13 @@ public final class ReplicaAdmin {
         AdminCommand.post(
             (_, reply) -> runAlone("recovery", isRecovering, () -> recovery.run(true), reply)));
     commands.put("cluster/rebuild", AdminCommand.post(this::rebuild, "Node", "Group"));
+    ClusterVerification verify = verification;
+    if (verify != null) {
+      commands.put(
+          "cluster/verify",
+          AdminCommand.post(
+              (_, reply) -> runAlone("verification", isVerifying, verify::run, reply)));
+    }
   }
 
   private void rebuild(AdminParameters parameters, AdminReply reply) throws AdminException {

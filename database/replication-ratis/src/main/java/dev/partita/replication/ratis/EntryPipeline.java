@@ -147,7 +147,10 @@ final class EntryPipeline {
       }
       settleBefore(at.getTerm());
       switch (LogMessage.read(message)) {
-        case LogMessage.Renewal _ -> replica.skip(at);
+        case LogMessage.Renewal(long id) -> {
+          replica.skip(at);
+          log.comparison().service().reached(id);
+        }
         case LogMessage.Farewell _ -> {
           replica.skip(at);
           lastFarewell = at;

@@ -383,17 +383,26 @@ final class Leadership {
 
   /** Logs an empty entry; completes with whether this node committed and applied it as leader. */
   CompletableFuture<Boolean> barrier() {
+    return barrier(node.random().nextLong());
+  }
+
+  private CompletableFuture<Boolean> barrier(long id) {
     long term = term();
     RaftMember present = member;
     return term == 0 || present == null
         ? CompletableFuture.completedFuture(false)
         : present
-            .propose(new Proposal(term, LogMessage.renewal(node.random().nextLong())))
+            .propose(new Proposal(term, LogMessage.renewal(id)))
             .handle((_, failure) -> failure == null);
   }
 
   boolean awaitBarrier() {
-    return barrier().completeOnTimeout(false, BARRIER_SECONDS_MAX, TimeUnit.SECONDS).join();
+    return awaitBarrier(node.random().nextLong());
+  }
+
+  /** Each replica sees {@code id} when it applies the entry. */
+  boolean awaitBarrier(long id) {
+    return barrier(id).completeOnTimeout(false, BARRIER_SECONDS_MAX, TimeUnit.SECONDS).join();
   }
 
   /** Keeps the name of the leader current: Ratis reports a new leader, but not the loss of one. */

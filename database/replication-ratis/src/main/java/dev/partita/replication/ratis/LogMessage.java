@@ -24,7 +24,10 @@ sealed interface LogMessage {
   byte ENTRY = 3;
   byte FAREWELL = 4;
 
-  /** Changes nothing. Once it is committed, its sender has led when it sent it. */
+  /**
+   * Changes nothing. Once it is committed, its sender has led when it sent it. An {@code id} that
+   * was announced to the replicas marks the position at which they compare their stores.
+   */
   record Renewal(long id) implements LogMessage {}
 
   /** Its sender answers no reads any more and logs no entries, in this term. */

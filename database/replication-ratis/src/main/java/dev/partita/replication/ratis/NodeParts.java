@@ -25,9 +25,11 @@ import org.apache.ratis.protocol.RaftGroupId;
  * @param properties Ratis's options, for what asks other nodes
  * @param parameters the certificates
  * @param copySlots how many stores are copied at once
+ * @param comparisonSlots how many scheduled comparisons of replicas this node coordinates at once
  * @param scheduler runs steps that never wait for long
  * @param background runs what waits for the disk briefly
  * @param flushing runs what waits for the flush of a store, which can take minutes in a stall
+ * @param comparing runs the paced scans of comparisons
  */
 record NodeParts(
     NodeSettings settings,
@@ -38,6 +40,7 @@ record NodeParts(
     RaftProperties properties,
     Parameters parameters,
     Semaphore copySlots,
+    Semaphore comparisonSlots,
     DiskSpace diskSpace,
     FullDisks fullDisks,
     Clock clock,
@@ -45,6 +48,7 @@ record NodeParts(
     Scheduler scheduler,
     Scheduler background,
     Scheduler flushing,
+    Scheduler comparing,
     FatalErrorHandler fatalErrorHandler) {
 
   Member self() {

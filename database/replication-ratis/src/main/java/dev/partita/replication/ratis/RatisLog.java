@@ -64,6 +64,7 @@ public final class RatisLog implements ReplicationLog {
   private final LogUpkeep upkeep;
   private final Repair repair;
   private final Scrub scrub;
+  private final ReplicaComparison comparison;
   private final Attendance attendance;
   private final Runnable closing;
 
@@ -82,6 +83,7 @@ public final class RatisLog implements ReplicationLog {
     this.copies = new StoreCopies(node, replica, node.path("copies", groupId));
     this.upkeep = new LogUpkeep(node, groupId, replica, seat.record(), copies, this);
     this.scrub = new Scrub(node, groupId, replica, seat, this);
+    this.comparison = new ReplicaComparison(node, groupId, replica, this);
     this.freshness = new Freshness(node.settings().electionMillis(), node.clock().monotonicNanos());
     this.followerWatch = new FollowerWatch(node, groupId, replica, seat, this, freshness);
     this.leaderWatch = new LeaderWatch(node, this, freshness);
@@ -217,6 +219,9 @@ public final class RatisLog implements ReplicationLog {
       scrub.makeDue();
       return ByteString.EMPTY;
     }
+    if (ReplicaComparison.is(request)) {
+      return comparison.answer(request);
+    }
     return MembershipQuestion.is(request)
         ? MembershipQuestion.answer(request, leadership)
         : copies.answer(request);
@@ -248,6 +253,7 @@ public final class RatisLog implements ReplicationLog {
       makeCurrent.run();
       freshness.reset(node.clock().monotonicNanos());
       replica.replace(store);
+      comparison.service().replaced();
       // The snapshot may contain it.
       entries.abandon();
       leadership.replaced(store);
@@ -267,6 +273,10 @@ public final class RatisLog implements ReplicationLog {
 
   Repair repair() {
     return repair;
+  }
+
+  ReplicaComparison comparison() {
+    return comparison;
   }
 
   SpaceWatch spaceWatch() {
@@ -336,24 +346,7 @@ public final class RatisLog implements ReplicationLog {
 
   /** The current state of this replica. Does not block. */
   public ReplicaHealth health() {
-    Fault fault = repair.fault();
-    RaftMember member = leadership.member();
-    TermIndex last = fault != null || member == null ? TermIndex.INITIAL_VALUE : member.lastEntry();
-    return new ReplicaHealth(
-        leads(),
-        leads() || leadership.followsLeader(),
-        fault == null && seat.isTaken() && members().hasVoter(node.self()),
-        members(),
-        member == null ? List.of() : member.previousVoters(),
-        millisBehind(),
-        last.getTerm(),
-        last.getIndex(),
-        seat.record().acknowledged(),
-        fault == null ? null : fault.reason(),
-        replica.applied().getIndex(),
-        repair.sufficientIndex(),
-        repair.isBlocked(),
-        repair.repairs());
+    return ReplicaHealth.of(this, seat, replica, node.self());
   }
 
   /** Whether this replica may hold data that no other replica has. */
@@ -404,6 +397,7 @@ public final class RatisLog implements ReplicationLog {
     }
     upkeep.tick(nowNanos);
     repair.tick(nowNanos);
+    comparison.tick(nowNanos);
   }
 
   /**
@@ -483,6 +477,7 @@ public final class RatisLog implements ReplicationLog {
     } finally {
       replica.applying.unlock();
     }
+    comparison.close();
     attendance.close();
     repair.close();
     closing.run();

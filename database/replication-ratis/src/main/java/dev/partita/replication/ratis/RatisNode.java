@@ -6,6 +6,7 @@ import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.RandomSource;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.replication.FatalErrorHandler;
+import dev.partita.replication.ratis.comparison.ComparisonResult;
 import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.replication.ratis.transport.DirectLink;
 import dev.partita.replication.ratis.transport.ServerDecorator;
@@ -75,6 +76,7 @@ public final class RatisNode implements AutoCloseable {
   private final SilentConnections silentConnections;
   private final LostLeaders lostLeaders;
   private final ThreadScheduler scrubbing = new ThreadScheduler("replication-scrub", 1);
+  private final ThreadScheduler comparing = new ThreadScheduler("replication-compare", 1);
   private final PeerAddresses addresses;
   private final ProcessorPressure pressure = new ProcessorPressure();
   private final Map<RaftGroupId, RatisLog> groups = new ConcurrentHashMap<>();
@@ -105,6 +107,7 @@ public final class RatisNode implements AutoCloseable {
             properties,
             ServerProperties.parameters(settings.security()),
             new Semaphore(COPIES_MAX),
+            new Semaphore(1),
             diskSpace,
             new FullDisks(settings.self(), diskSpace, peers),
             clock,
@@ -112,6 +115,7 @@ public final class RatisNode implements AutoCloseable {
             scheduler,
             background,
             flushing,
+            comparing,
             fatalErrorHandler);
     this.lostLeaders =
         new LostLeaders(
@@ -257,6 +261,16 @@ public final class RatisNode implements AutoCloseable {
         .allMatch(log -> log.storeDamaged(directory, damage));
   }
 
+  /**
+   * Compares the stores of a group's replicas, and has a minority that differs rebuilt. This node
+   * needs no replica of the group. Blocks until the replicas have read everything, at a limited
+   * rate.
+   */
+  public ComparisonResult compare(int groupId) throws InterruptedException {
+    RatisLog log = groups.get(parts.raftId(groupId));
+    return ReplicaComparison.run(parts, groupId, log);
+  }
+
   private @Nullable FollowerWatch receiver(RaftGroupId id) {
     RatisLog log = groups.get(id);
     return log == null ? null : log.followerWatch();
@@ -381,5 +395,6 @@ public final class RatisNode implements AutoCloseable {
     flushing.close();
     connecting.close();
     scrubbing.close();
+    comparing.close();
   }
 }

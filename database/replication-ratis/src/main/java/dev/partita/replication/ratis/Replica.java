@@ -5,6 +5,7 @@ import dev.partita.replication.BatchId;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.PositionRecord;
+import dev.partita.replication.ratis.comparison.RunningChecksum;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
@@ -50,6 +51,7 @@ final class Replica {
   private volatile TermIndex flushed;
 
   private final AtomicLong appliedBytes = new AtomicLong();
+  private final RunningChecksum checksum = new RunningChecksum();
 
   /** A replica that goes on from {@code opened}, whose only writer this then is. */
   Replica(WritableStore opened) {
@@ -66,6 +68,7 @@ final class Replica {
     stored = reached.last();
     applied = stored;
     flushed = stored;
+    checksum.restart(stored.getIndex() + 1);
   }
 
   private static LogPosition positionOf(WritableStore store) {
@@ -98,6 +101,10 @@ final class Replica {
     return flushed;
   }
 
+  RunningChecksum checksum() {
+    return checksum;
+  }
+
   /** The bytes of entries that were applied since the replica was opened. */
   long appliedBytes() {
     return appliedBytes.get();
@@ -126,11 +133,17 @@ final class Replica {
 
   /** Notes a message that changes nothing here. */
   void skip(TermIndex at) {
+    advance(at, 0);
+  }
+
+  /** {@code effect} is what the message adds to the running checksum. */
+  private void advance(TermIndex at, long effect) {
     if (at.getTerm() > applied.getTerm()) {
       // Whoever sent them leads no more: their end will not come.
       dropPieces();
     }
     if (at.getIndex() > applied.getIndex()) {
+      checksum.add(at.getTerm(), at.getIndex(), effect);
       applied = at;
     }
   }
@@ -211,17 +224,19 @@ final class Replica {
         next.groupEpoch() == epochOf(at.getTerm()) && follows(next, last)
             ? known == null ? decode(entry) : known
             : null;
+    long effect = 0;
     if (writeSet != null) {
+      int digest = writeSet.digest();
+      effect = (next.batchNumber() << Integer.SIZE) | Integer.toUnsignedLong(digest);
       WriteSet positions = record(new RaftPosition(at, epochBase));
-      positions.put(
-          ColumnFamily.META, PositionRecord.key(), PositionRecord.encode(next, writeSet.digest()));
+      positions.put(ColumnFamily.META, PositionRecord.key(), PositionRecord.encode(next, digest));
       store.write(writeSet, positions);
       stored = at;
       position = next;
       appliedBytes.addAndGet(writeSet.byteSize());
     }
     dropPieces();
-    skip(at);
+    advance(at, effect);
     return writeSet;
   }
 
@@ -295,6 +310,7 @@ final class Replica {
     stored = reached.last();
     applied = stored;
     flushed = stored;
+    checksum.restart(stored.getIndex() + 1);
     position = positionOf(copy);
     store = copy;
   }

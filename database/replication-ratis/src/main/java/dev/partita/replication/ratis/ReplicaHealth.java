@@ -1,6 +1,8 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.integrity.Fault;
 import java.util.List;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,4 +32,28 @@ public record ReplicaHealth(
     long appliedIndex,
     long sufficientIndex,
     boolean isRepairBlocked,
-    long repairs) {}
+    long repairs) {
+
+  static ReplicaHealth of(RatisLog log, RaftSeat seat, Replica replica, Member self) {
+    Repair repair = log.repair();
+    Leadership leadership = log.leadership();
+    Fault fault = repair.fault();
+    RaftMember member = leadership.member();
+    TermIndex last = fault != null || member == null ? TermIndex.INITIAL_VALUE : member.lastEntry();
+    return new ReplicaHealth(
+        log.leads(),
+        log.leads() || leadership.followsLeader(),
+        fault == null && seat.isTaken() && log.members().hasVoter(self),
+        log.members(),
+        member == null ? List.of() : member.previousVoters(),
+        log.millisBehind(),
+        last.getTerm(),
+        last.getIndex(),
+        seat.record().acknowledged(),
+        fault == null ? null : fault.reason(),
+        replica.applied().getIndex(),
+        repair.sufficientIndex(),
+        repair.isBlocked(),
+        repair.repairs());
+  }
+}

@@ -22,6 +22,9 @@ record StoreCopy(long id, long lastIndex, List<StoreFile> files) {
   /** The most bytes that one answer carries. */
   static final int PIECE_BYTES_MAX = 1 << 20;
 
+  /** Also how every release rejects the requests that later ones have added. */
+  static final String NOT_UNDERSTOOD = "a request for a copy of a store is not understood";
+
   private static final byte MAKE = 1;
   private static final byte READ = 2;
   private static final byte FORGET = 3;
@@ -69,7 +72,7 @@ record StoreCopy(long id, long lastIndex, List<StoreFile> files) {
       if (kind == FORGET && bytes.remaining() == Long.BYTES) {
         return new Forget(bytes.getLong());
       }
-      throw new IllegalArgumentException("a request for a copy of a store is not understood");
+      throw new IllegalArgumentException(NOT_UNDERSTOOD);
     }
   }
 

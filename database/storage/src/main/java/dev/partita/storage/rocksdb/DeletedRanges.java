@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDB;
@@ -53,6 +54,7 @@ final class DeletedRanges implements AutoCloseable {
   private final Leases leases;
   private final UncompactedFamilies uncompacted;
   private final DeadSpace deadSpace;
+  private final AtomicLong fileDeletions = new AtomicLong();
 
   /** By default, a file that is only moved to the last level keeps its tombstones. */
   private final CompactRangeOptions options =
@@ -89,6 +91,11 @@ final class DeletedRanges implements AutoCloseable {
   /** The thread of the store's manual compactions, which {@link #cancel} stops. */
   ScheduledExecutorService thread() {
     return thread;
+  }
+
+  /** How many deletions of files have begun. They ignore snapshots. */
+  long fileDeletions() {
+    return fileDeletions.get();
   }
 
   /** Compacts a range now, until {@link #cancel}. The caller holds a lease. */
@@ -218,6 +225,7 @@ final class DeletedRanges implements AutoCloseable {
       }
       ColumnFamilyHandle family = families[range.family.id()];
       if (isPermanent) {
+        fileDeletions.incrementAndGet();
         // Deletes the files that lie completely within the range. The compaction below rewrites the
         // others.
         database.deleteFilesInRanges(family, List.of(range.start, range.end), false);

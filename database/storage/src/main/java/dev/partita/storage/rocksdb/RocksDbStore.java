@@ -361,6 +361,11 @@ public final class RocksDbStore implements WritableStore {
   }
 
   @Override
+  public long reclaimCount() {
+    return deletedRanges.fileDeletions();
+  }
+
+  @Override
   public void compact(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {
     deletedRanges.addReusable(family, startInclusive, endExclusive);
   }

@@ -1,0 +1,190 @@
+package dev.partita.replication.ratis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.replication.AppendOutcome;
+import dev.partita.replication.LogEntry;
+import dev.partita.replication.ratis.comparison.ComparisonResult;
+import dev.partita.replication.ratis.comparison.ComparisonResult.Outcome;
+import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.WritableStore;
+import dev.partita.storage.WriteSet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replicas whose files are intact, but whose data differs. */
+@Tag("slow")
+class ComparisonTest {
+  @TempDir Path directory;
+  private TestCluster cluster;
+
+  @BeforeEach
+  void open() {
+    cluster = new TestCluster(3, directory);
+    cluster.put("item", "right");
+    cluster.awaitEqualPositions();
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private RatisLog log(int node) {
+    return cluster.replica(node).log;
+  }
+
+  /** Repeats a comparison until every replica has taken part. */
+  private ComparisonResult compare() throws InterruptedException {
+    while (true) {
+      TestCluster.await(() -> IntStream.range(0, 3).allMatch(node -> log(node).health().votes()));
+      ComparisonResult result = cluster.node(0).node.compare(TestCluster.GROUP);
+      if (result.outcome() != Outcome.INCOMPLETE
+          && result.equal().size() + result.differing().size() == 3) {
+        return result;
+      }
+    }
+  }
+
+  private void assertHealed(int node, String preserved) throws Exception {
+    TestCluster.await(() -> log(node).health().repairs() > 0);
+    assertEquals(Outcome.EQUAL, compare().outcome());
+    assertEquals(preserved, Tampering.preservedItem(cluster, node, "item"));
+    for (int each = 0; each < 3; each++) {
+      assertEquals("right", Tampering.item(log(each).store(), "item"));
+    }
+  }
+
+  @Test
+  void oneChangedItemIsFoundAndHealedUnderLoad() throws Exception {
+    Tampering.changeItem(cluster, 1, "item", "wrong");
+    AtomicBoolean isOver = new AtomicBoolean();
+    AtomicInteger written = new AtomicInteger();
+    CompletableFuture<Void> load =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!isOver.get()) {
+                cluster.put("key" + written.get(), "x".repeat(200));
+                written.incrementAndGet();
+              }
+            },
+            Thread::startVirtualThread);
+    try {
+      TestCluster.await(() -> written.get() > 20);
+      ComparisonResult result = compare();
+      // On a slow machine, the scheduled comparison may have come first.
+      assertTrue(
+          result.differing().equals(List.of(cluster.members.get(1).id()))
+              || log(1).health().repairs() > 0,
+          result.toString());
+      assertHealed(1, "wrong");
+    } finally {
+      isOver.set(true);
+      load.join();
+    }
+    cluster.awaitEqualPositions();
+    List<String> contents = TestCluster.contents(log(1).store());
+    assertEquals(
+        written.get() + 1, contents.stream().filter(row -> row.startsWith("ITEMS")).count());
+    assertEquals(0, log(0).health().repairs() + log(2).health().repairs());
+  }
+
+  @Test
+  void withoutAMajorityNothingIsReplacedUntilTheOperatorDecides() throws Exception {
+    Tampering.changeItem(cluster, 1, "item", "wrong");
+    Tampering.changeItem(cluster, 2, "item", "worse");
+
+    assertEquals(Outcome.NO_MAJORITY, compare().outcome());
+
+    cluster.stop(2);
+    cluster.start(2);
+    cluster.put("more", "1");
+    for (int node = 0; node < 3; node++) {
+      assertTrue(log(node).divergence().isDisputed());
+      assertFalse(log(node).isFenced());
+      assertFalse(Files.exists(Tampering.quarantine(cluster, node)));
+    }
+
+    // With a second copy of the right data, the remaining replica is a minority.
+    Tampering.changeItem(cluster, 1, "item", "right");
+    compare();
+    assertHealed(2, "worse");
+    assertTrue(IntStream.range(0, 3).noneMatch(node -> log(node).divergence().isDisputed()));
+  }
+
+  @Test
+  void aReplicaThatKeepsDivergingHaltsInsteadOfFillingTheDisk() throws Exception {
+    for (int set = 1; set <= Divergence.PRESERVED_MAX; set++) {
+      Files.createDirectories(Tampering.quarantine(cluster, 1).resolve("preserved-" + set));
+    }
+
+    log(1).divergence().setAside("it differs", List.of());
+
+    assertTrue(log(1).divergence().isHalted());
+    assertEquals("it differs, and its quarantine is full", log(1).divergence().reason());
+  }
+
+  @Test
+  void aReplicaIsRebuiltOnlyFromTheMajority() throws Exception {
+    int leader = cluster.leaderIndex();
+    int trusted = (leader + 1) % 3;
+    int node = (leader + 2) % 3;
+    WriteSet mark = new WriteSet();
+    mark.put(ColumnFamily.ITEMS, "source".getBytes(UTF_8), "trusted".getBytes(UTF_8));
+    ((WritableStore) log(trusted).store()).write(mark, new WriteSet());
+
+    log(node).divergence().setAside("it differs", List.of(cluster.members.get(trusted).id()));
+
+    TestCluster.await(() -> log(node).health().repairs() > 0);
+    assertEquals("trusted", Tampering.item(log(node).store(), "source"));
+  }
+
+  @Test
+  void theRunningChecksumFindsAnEntryThatTheLeaderAppliedDifferently() throws Exception {
+    int leader;
+    do {
+      leader = cluster.leaderIndex();
+    } while (!(applyDifferently(cluster.replica(leader)) instanceof AppendOutcome.Applied));
+    int diverged = leader;
+    // The stores are equal again, so only the checksum of the entries can find anything.
+    cluster.put("item", "right");
+
+    TestCluster.await(() -> log(diverged).health().repairs() > 0);
+
+    String reason =
+        Files.readString(Tampering.quarantine(cluster, leader).resolve("preserved-1/REASON"));
+    assertTrue(reason.contains("in the log entries"), reason);
+    assertEquals(Outcome.EQUAL, compare().outcome());
+  }
+
+  /** Changes an entry after it was encoded, in a callback, during which nothing is applied. */
+  private static AppendOutcome applyDifferently(TestReplica leader) {
+    byte[] key = "item".getBytes(UTF_8);
+    CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
+    leader.log.append(
+        TestCluster.next(leader, key, "right".getBytes(UTF_8)),
+        first -> {
+          if (first instanceof AppendOutcome.Applied) {
+            LogEntry entry = TestCluster.next(leader, key, "right".getBytes(UTF_8));
+            leader.log.append(entry, outcome::complete);
+            entry.writeSet().put(ColumnFamily.ITEMS, key, "wrong".getBytes(UTF_8));
+          } else {
+            outcome.complete(first);
+          }
+        });
+    return TestCluster.outcome(outcome);
+  }
+}
