@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis;
 
+import java.io.IOException;
 import java.util.function.LongFunction;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -18,27 +19,25 @@ record CommittedPrefix(
     TermIndex applied, long commitIndex, LongFunction<@Nullable TermIndex> entries) {
 
   /**
-   * Halts the replica if a leader's request conflicts with its committed entries.
-   *
-   * @return whether the request may proceed
+   * Halts the replica and throws if a current leader's request conflicts with its committed
+   * entries. Call it within the ordered step of the append, in which the term cannot change.
    */
-  static boolean admits(
-      AppendEntriesRequestProto append, RaftMember member, Replica replica, Divergence divergence) {
-    RaftLog log = member.division.getRaftLog();
+  static void check(
+      AppendEntriesRequestProto append, RaftLog log, Replica replica, Divergence divergence)
+      throws IOException {
     String conflict =
         new CommittedPrefix(replica.applied(), log.getLastCommittedIndex(), log::getTermIndex)
             .conflictWith(append);
-    // Read last: if a later leader has committed the local entry meanwhile, the request is stale.
-    if (conflict == null || append.getLeaderTerm() < member.term()) {
-      return true;
+    if (conflict != null) {
+      String reason =
+          "the log of leader %s in term %d %s"
+              .formatted(
+                  append.getServerRequest().getRequestorId().toStringUtf8(),
+                  append.getLeaderTerm(),
+                  conflict);
+      divergence.halt(reason);
+      throw new IOException(reason);
     }
-    divergence.halt(
-        "the log of leader %s in term %d %s"
-            .formatted(
-                append.getServerRequest().getRequestorId().toStringUtf8(),
-                append.getLeaderTerm(),
-                conflict));
-    return false;
   }
 
   private @Nullable String conflictWith(AppendEntriesRequestProto append) {

@@ -80,14 +80,16 @@ final class FollowerWatch implements RequestGuard.Group {
     RaftMember member = startedMember();
     return member
         .order
-        .append(request, conflictIndex -> check(request, conflictIndex))
+        .append(request, conflictIndex -> check(request, member, conflictIndex))
         .thenApply(reply -> {
           awaitDurable(member, reply.getMatchIndex());
           return reply;
         });
   }
 
-  private void check(AppendEntriesRequestProto request, long conflictIndex) throws IOException {
+  private void check(AppendEntriesRequestProto request, RaftMember member, long conflictIndex)
+      throws IOException {
+    CommittedPrefix.check(request, member.division.getRaftLog(), replica, log.divergence());
     if (conflictIndex >= 0) {
       seat.record().truncate(request.getLeaderTerm(), conflictIndex - 1);
     }

@@ -91,7 +91,7 @@ final class Repair {
     this.divergence = new Divergence(node, groupId, this::refence);
   }
 
-  /** Fences a replica that was halted or being rebuilt when its node stopped. */
+  /** Fences the replica if it is halted or to be rebuilt, such as after a restart. */
   void resume() {
     Divergence.State state = divergence.state();
     Fault stored = state == null ? null : state.fault();
@@ -447,6 +447,8 @@ final class Repair {
         repairs.incrementAndGet();
         fault = null;
       }
+      // The operator may have asked for another rebuild during the installation.
+      resume();
     }
   }
 

@@ -154,8 +154,12 @@ final class ReplicaComparison implements ComparisonService.Subject {
     ComparisonResult result = monitor.check(members);
     if (result != null) {
       LOGGER.error("group {}: the running checksums differ: {}", groupId, result.problems());
-      schedule.makeDue(node.clock().monotonicNanos());
+      makeDue();
     }
+  }
+
+  void makeDue() {
+    schedule.makeDue(node.clock().monotonicNanos());
   }
 
   private void endCheck() {

@@ -103,6 +103,18 @@ class ComparisonTest {
   }
 
   @Test
+  void theScheduledComparisonNeedsNoCommand() throws Exception {
+    Tampering.changeItem(cluster, 1, "item", "wrong");
+
+    TestCluster.await(() -> {
+      IntStream.range(0, 3).forEach(node -> log(node).comparison().makeDue());
+      return log(1).isFenced() || log(1).health().repairs() > 0;
+    });
+
+    assertHealed(1, "wrong");
+  }
+
+  @Test
   void withoutAMajorityNothingIsReplacedUntilTheOperatorDecides() throws Exception {
     Tampering.changeItem(cluster, 1, "item", "wrong");
     Tampering.changeItem(cluster, 2, "item", "worse");
