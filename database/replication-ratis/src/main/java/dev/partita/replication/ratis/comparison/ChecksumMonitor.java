@@ -64,11 +64,12 @@ public final class ChecksumMonitor implements AutoCloseable {
    * @return null if no checksum differed
    */
   public @Nullable ComparisonResult check(List<Participant> members) throws InterruptedException {
-    for (Participant former : List.copyOf(followers.keySet())) {
-      if (!members.contains(former)) {
-        followers.remove(former).disconnect();
+    followers.forEach((member, follower) -> {
+      if (!members.contains(member)) {
+        follower.disconnect();
       }
-    }
+    });
+    followers.keySet().retainAll(members);
     for (Participant member : members) {
       if (!member.node().equals(self)) {
         RunningChecksum.Window differing =

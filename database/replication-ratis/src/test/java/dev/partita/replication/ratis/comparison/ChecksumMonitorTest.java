@@ -20,9 +20,9 @@ class ChecksumMonitorTest {
   }
 
   private void apply(String nodes, long first, long last) {
-    for (char node : nodes.toCharArray()) {
+    for (String node : FakeGroup.names(nodes)) {
       for (long index = first; index <= last; index++) {
-        group.replica(String.valueOf(node)).checksum().add(1, index, 31 * index);
+        group.replica(node).checksum().add(1, index, 31 * index);
       }
     }
   }

@@ -44,14 +44,17 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
   private final Map<String, Replica> replicas = new TreeMap<>();
 
   FakeGroup(String nodes) {
-    for (char name : nodes.toCharArray()) {
-      String node = String.valueOf(name);
-      members.add(new Participant(node, 1, "unused", 1, Character.isLowerCase(name)));
+    for (String node : names(nodes)) {
+      members.add(new Participant(node, 1, "unused", 1, Character.isLowerCase(node.charAt(0))));
       replicas.put(node, new Replica(node, volume.store(replicas.size())));
       for (int row = 0; row < ROWS; row++) {
         put(node, ColumnFamily.ITEMS, key(row), "value");
       }
     }
+  }
+
+  static List<String> names(String nodes) {
+    return nodes.chars().mapToObj(Character::toString).toList();
   }
 
   static String key(int row) {
