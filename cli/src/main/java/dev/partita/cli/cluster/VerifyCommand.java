@@ -17,8 +17,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description =
-        "Compares the replicas of every group, and rebuilds a minority that differs. Exits with 0 if"
-            + " all are equal, 1 after a difference or a failure, 3 if some were not compared.")
+        "Compares the replicas of every group, and rebuilds a minority that differs. Exits with 0"
+            + " if all are equal, 1 after a difference or a failure, 3 if some were not compared.")
 final class VerifyCommand implements Callable<Integer> {
   private static final String EQUAL = "EQUAL";
   private static final int NOT_ALL_COMPARED = 3;
