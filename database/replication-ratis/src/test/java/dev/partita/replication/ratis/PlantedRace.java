@@ -1,6 +1,5 @@
 package dev.partita.replication.ratis;
 
-import dev.partita.replication.ratis.RaftSafety.Property;
 import dev.partita.testing.schedule.Agents;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.instruction.InvokeInstruction;

@@ -200,7 +200,8 @@ class ReplicaOrderTest {
     return server.appendEntriesAsync(request.build());
   }
 
-  private InstallSnapshotReplyProto notifySnapshot(long term, long configurationIndex) throws IOException {
+  private InstallSnapshotReplyProto notifySnapshot(long term, long configurationIndex)
+      throws IOException {
     return server.installSnapshot(
         InstallSnapshotRequestProto.newBuilder()
             .setServerRequest(route())

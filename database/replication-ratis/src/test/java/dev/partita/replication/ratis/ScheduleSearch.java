@@ -1,6 +1,5 @@
 package dev.partita.replication.ratis;
 
-import java.util.Collection;
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.testing.schedule.Pause;
 import dev.partita.testing.schedule.PausePoint;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,8 +67,7 @@ final class ScheduleSearch {
     group.awaitRecovery();
     group.finish(
         "%d steps, %d points, %d writes, %s"
-            .formatted(
-                steps, PausePoints.reachedCount(), group.safety.lastAcknowledged(), counts));
+            .formatted(steps, PausePoints.reachedCount(), group.safety.lastAcknowledged(), counts));
   }
 
   private void step() {
@@ -124,7 +123,9 @@ final class ScheduleSearch {
   }
 
   private static boolean isReached(Collection<Pause> pauses, int millis) {
-    for (int waited = 0; waited < millis && pauses.stream().noneMatch(Pause::isReached); waited += 2) {
+    for (int waited = 0;
+        waited < millis && pauses.stream().noneMatch(Pause::isReached);
+        waited += 2) {
       WatchedGroup.sleep(2);
     }
     return pauses.stream().anyMatch(Pause::isReached);

@@ -69,7 +69,10 @@ final class WatchedGroup {
       // Ratis closes a replica's log without waiting for the leader's event thread.
       safety.require(
           failure.toString().endsWith("is expected to be opened but it is CLOSED"),
-          Property.NO_FAILURE, "thread %s died: %s", thread.getName(), failure);
+          Property.NO_FAILURE,
+          "thread %s died: %s",
+          thread.getName(),
+          failure);
     });
     PausePoints.exemptCurrentThread();
     checker.execute(PausePoints::exemptCurrentThread);

@@ -1,9 +1,9 @@
 package dev.partita.testing.schedule;
 
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Holds the threads that reach certain points, until it is closed. */
 public final class Pause implements AutoCloseable {

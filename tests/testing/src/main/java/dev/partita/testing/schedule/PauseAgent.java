@@ -5,7 +5,6 @@ import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -52,9 +51,7 @@ public final class PauseAgent {
 
   private static void pauseOnce(RandomGenerator random, Path seedFile) throws InterruptedException {
     List<Pause> pauses =
-        PausePoints.draw(random).stream()
-            .map(point -> Pause.at(point::equals, 1))
-            .toList();
+        PausePoints.draw(random).stream().map(point -> Pause.at(point::equals, 1)).toList();
     int millis = 1 + random.nextInt(PAUSE_MILLIS_MAX >> random.nextInt(6));
     for (; millis > 0 && Files.exists(seedFile); millis -= POLL_MILLIS) {
       TimeUnit.MILLISECONDS.sleep(Math.min(millis, POLL_MILLIS));

@@ -1,17 +1,14 @@
 package dev.partita.testing.schedule;
 
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import java.util.LinkedHashSet;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The pause points of this process. Static, because instrumented code calls it. */
 public final class PausePoints {
@@ -25,7 +22,7 @@ public final class PausePoints {
 
   private static final class Slot {
     final PausePoint point;
-    
+
     volatile boolean wasReached;
     volatile boolean boundsStep;
 

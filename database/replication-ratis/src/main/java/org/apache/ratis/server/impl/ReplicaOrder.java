@@ -205,7 +205,9 @@ public final class ReplicaOrder {
       }
       try {
         InstallSnapshotRequestProto passed =
-            adopts ? request : request.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
+            adopts
+                ? request
+                : request.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
         return withCommitIndex(server.installSnapshot(passed), request);
       } finally {
         MemberCare.takeRole(server);
