@@ -4,6 +4,7 @@ import dev.partita.base.Invariant;
 import dev.partita.replication.AppendCallback;
 import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.LogEntry;
+import dev.partita.replication.LogPosition;
 import dev.partita.storage.NoSpaceException;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreClosedException;
@@ -64,12 +65,13 @@ final class EntryPipeline {
       callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
       return;
     }
-    if (entry.batchNumber() != replica.position().batchNumber() + 1 && leadership.term() != term) {
+    LogPosition last = replica.position();
+    if (entry.batchNumber() != last.batchNumber() + 1 && leadership.term() != term) {
       // Another leader has logged something since the term was looked at.
       callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
       return;
     }
-    replica.checkFollows(entry);
+    Replica.checkFollows(entry, last);
     int bytes = entry.writeSet().byteSize();
     Invariant.check(bytes <= RatisLog.ENTRY_BYTES_MAX, "entry is too large", "bytes", bytes);
     if (!(entry.isUrgent()

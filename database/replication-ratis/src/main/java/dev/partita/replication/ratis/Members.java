@@ -59,10 +59,12 @@ public record Members(List<Member> voters, List<Member> learners) {
    * Joint consensus does not ensure that in Ratis: a new leader replaces a joint configuration by
    * its new half even if it is not committed.
    *
-   * <p>Voters leave after the new ones have come, because nobody votes for an unknown candidate.
-   * Several new ones become learners first, so that none is added unless all can be.
+   * <p>Voters that respond leave after the new ones have come, because nobody votes for an unknown
+   * candidate. One that does not respond leaves first, or every quorum would need a new member,
+   * which cannot vote before a leader has activated it. New members then become learners first, so
+   * that they have the data; so do several, so that none is added unless all can be.
    *
-   * @param answering says who can still vote; the others leave first
+   * @param answering says who can still vote
    */
   Members stepTowards(Members wanted, Predicate<Member> answering) {
     List<Member> added = without(wanted.voters, voters);
@@ -70,19 +72,19 @@ public record Members(List<Member> voters, List<Member> learners) {
     if (added.size() + leaving.size() <= 1) {
       return wanted;
     }
-    if (added.isEmpty()) {
-      List<Member> next =
-          List.of(leaving.stream().filter(answering.negate()).findFirst().orElse(leaving.get(0)));
-      return new Members(
-          without(voters, next),
-          wanted.hasLearner(next.getFirst()) ? join(learners, next) : learners);
-    }
+    List<Member> down = leaving.stream().filter(answering.negate()).toList();
     List<Member> unknown = without(added, learners);
-    if (added.size() > 1 && !unknown.isEmpty()) {
+    if (!unknown.isEmpty() && (added.size() > 1 || !down.isEmpty())) {
       return new Members(voters, join(learners, unknown));
     }
-    List<Member> next = added.subList(0, 1);
-    return new Members(join(voters, next), without(learners, next));
+    if (down.isEmpty() && !added.isEmpty()) {
+      List<Member> next = added.subList(0, 1);
+      return new Members(join(voters, next), without(learners, next));
+    }
+    List<Member> next = (down.isEmpty() ? leaving : down).subList(0, 1);
+    return new Members(
+        without(voters, next),
+        wanted.hasLearner(next.getFirst()) ? join(learners, next) : learners);
   }
 
   private static List<Member> without(List<Member> members, List<Member> others) {

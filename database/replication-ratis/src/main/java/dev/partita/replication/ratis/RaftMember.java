@@ -302,7 +302,6 @@ final class RaftMember {
   /** Does what Ratis leaves undone. Called every few heartbeats. */
   void tend() {
     MemberCare.tend(division);
-    order.tick();
   }
 
   /** As {@link MemberCare#isStranded}. */

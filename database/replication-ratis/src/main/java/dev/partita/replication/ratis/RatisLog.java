@@ -419,7 +419,7 @@ public final class RatisLog implements ReplicationLog {
    * does not answer for 3 election timeouts (of the longest kind), the change fails. Then, and
    * whenever it fails, the same call can be made again, by whoever leads. The group has the members
    * before or the new ones then, or is on its way: voters are added and removed one at a time, and
-   * several new ones are learners first.
+   * new ones may be learners first.
    *
    * <p>{@link Peers} overrides the address with which a member was added.
    *

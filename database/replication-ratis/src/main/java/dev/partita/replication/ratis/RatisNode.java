@@ -77,6 +77,10 @@ public final class RatisNode implements AutoCloseable {
   private final LostLeaders lostLeaders;
   private final ThreadScheduler scrubbing = new ThreadScheduler("replication-scrub", 1);
   private final ThreadScheduler comparing = new ThreadScheduler("replication-compare", 1);
+
+  /** Not the shared scheduler, whose threads can wait for another group's store. */
+  private final ThreadScheduler electing = new ThreadScheduler("replication-elections", 1);
+
   private final PeerAddresses addresses;
   private final ProcessorPressure pressure = new ProcessorPressure();
   private final Map<RaftGroupId, RatisLog> groups = new ConcurrentHashMap<>();
@@ -196,6 +200,7 @@ public final class RatisNode implements AutoCloseable {
       node.server.start();
       node.scheduler.schedule(node::tick, TICK_MILLIS);
       node.scrubbing.execute(node::scrub);
+      node.electing.execute(node::startElections);
       return node;
     } catch (IOException e) {
       throw new StorageException(
@@ -274,6 +279,19 @@ public final class RatisNode implements AutoCloseable {
   private @Nullable FollowerWatch receiver(RaftGroupId id) {
     RatisLog log = groups.get(id);
     return log == null ? null : log.followerWatch();
+  }
+
+  private void startElections() {
+    for (RaftMember member : members()) {
+      try {
+        member.order.tick();
+      } catch (RuntimeException failed) {
+        LOGGER.error("group {}: failed to start an election", member.groupId(), failed);
+      }
+    }
+    if (!closed) {
+      electing.schedule(this::startElections, TICK_MILLIS);
+    }
   }
 
   private void scrub() {
@@ -395,6 +413,7 @@ public final class RatisNode implements AutoCloseable {
     flushing.close();
     connecting.close();
     scrubbing.close();
+    electing.close();
     comparing.close();
   }
 }

@@ -120,8 +120,7 @@ final class Replica {
    *
    * @throws dev.partita.base.InvariantBrokenException if it does not follow the last one
    */
-  void checkFollows(LogEntry entry) {
-    LogPosition last = position;
+  static void checkFollows(LogEntry entry, LogPosition last) {
     Invariant.check(
         entry.batchNumber() == last.batchNumber() + 1,
         "entry does not follow the last batch",

@@ -30,8 +30,8 @@ class MemberStepsTest {
         long changed =
             nodes.stream().filter(node -> before.hasVoter(node) != next.hasVoter(node)).count();
         assertTrue(changed <= 1, change);
-        assertTrue(next.voters().size() >= fewest, change);
-        assertTrue(step <= nodes.size(), change);
+        assertTrue(next.voters().size() + next.learners().size() >= fewest, change);
+        assertTrue(step <= nodes.size() + 1, change);
         present = next;
       }
     }
@@ -44,6 +44,24 @@ class MemberStepsTest {
     assertEquals(
         nodes.subList(0, 4),
         present.stepTowards(wanted, node -> !node.equals(nodes.get(4))).voters());
+  }
+
+  /** The two voters that respond are a quorum at every step. */
+  @Test
+  void aVoterThatIsDownLeavesWhenItsReplacementIsALearner() {
+    Members present = new Members(nodes.subList(0, 3), List.of());
+    Members wanted = new Members(List.of(nodes.get(0), nodes.get(1), nodes.get(3)), List.of());
+    List<Members> steps = new ArrayList<>();
+    while (!present.equals(wanted)) {
+      present = present.stepTowards(wanted, node -> !node.equals(nodes.get(2)));
+      steps.add(present);
+    }
+    assertEquals(
+        List.of(
+            new Members(nodes.subList(0, 3), nodes.subList(3, 4)),
+            new Members(nodes.subList(0, 2), nodes.subList(3, 4)),
+            wanted),
+        steps);
   }
 
   /** The first node leads, and so is a voter. */

@@ -263,15 +263,13 @@ class MembersTest {
   }
 
   @Test
-  void votersLeaveAfterTheNewOnesHaveCome() {
+  void votersThatCanStillVoteLeaveAfterTheNewOnesHaveCome() {
     List<Member> nodes = Ports.members(4);
     Members present = new Members(nodes.subList(0, 3), List.of());
     Members wanted = new Members(List.of(nodes.get(0), nodes.get(1), nodes.get(3)), List.of());
     Members next = present.stepTowards(wanted, _ -> true);
     assertEquals(new Members(nodes, List.of()), next);
     assertEquals(wanted, next.stepTowards(wanted, _ -> true));
-    assertEquals(
-        next, present.stepTowards(wanted, node -> !node.equals(nodes.get(2))), "one is down");
   }
 
   /** Each has to know who the others are, and that it may vote. */

@@ -131,7 +131,13 @@ final class Elections {
 
     @Override
     public void onNewLeaderElectionCompletion() {
-      ended = Timestamp.currentTime();
+      synchronized (server) {
+        if (isCandidate()) {
+          ended = Timestamp.currentTime();
+        } else if (equals(current)) {
+          cancel(); // A later candidacy in this term must not wait as if this one had failed.
+        }
+      }
       ratis.onNewLeaderElectionCompletion();
     }
 
