@@ -17,7 +17,7 @@ enum ForcedRace {
     @Override
     void force(WatchedGroup group, int leader, int first, int second) {
       separate(group, leader, second, true);
-      Pause append = Pause.at(APPEND_TO_LOG, 1);
+      Pause append = Pause.at(ForcedRace::isAppendToLog, 1);
       Thread writer = startWrite(group, leader, append);
       Thread.ofPlatform().start(() -> group.member(second).standForElection(true));
       group.await("the vote", () -> group.member(second).leads() || isBlockedIn("requestVote"));
@@ -33,7 +33,7 @@ enum ForcedRace {
     @Override
     void force(WatchedGroup group, int leader, int first, int second) {
       separate(group, leader, second, true);
-      Pause append = Pause.at(APPEND_TO_LOG, 1);
+      Pause append = Pause.at(ForcedRace::isAppendToLog, 1);
       Thread writer = startWrite(group, leader, append);
       separate(group, leader, first, true);
       long term = group.member(first).term();
@@ -116,11 +116,11 @@ enum ForcedRace {
   private static final int ELECTION_MILLIS = 2_000;
 
   /** On a follower: after the checks of an append, and before its entries are in the log. */
-  private static final Predicate<PausePoint> APPEND_TO_LOG =
-      point ->
-          point.owner().equals("RaftLogBase")
-              && point.target().equals("runSequentially")
-              && point.line() == 361;
+  private static boolean isAppendToLog(PausePoint point) {
+    return point.owner().equals("RaftLogBase")
+        && point.target().equals("runSequentially")
+        && point.line() == 361;
+  }
 
   abstract void force(WatchedGroup group, int leader, int first, int second);
 
