@@ -56,6 +56,7 @@ final class RaftSafety {
     return violations;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
   void require(boolean holds, Property property, String format, Object... arguments) {
     if (!holds) {
       violations.putIfAbsent(property, format.formatted(arguments));
