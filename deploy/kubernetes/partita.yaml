@@ -1,4 +1,4 @@
-# A cluster of three nodes, each in a zone of its own. docs/operate/deploy.md explains how to use it.
+# A cluster of three nodes, each in a zone of its own. docs/operate/kubernetes.md explains it.
 
 # How the nodes find each other, also before they are ready.
 apiVersion: v1
@@ -54,7 +54,7 @@ metadata:
   labels: {app: partita}
 spec:
   serviceName: partita-peers
-  # One pod per zone. For more nodes than zones, see docs/operate/deploy.md.
+  # One pod per zone. For more nodes than zones, see docs/operate/kubernetes.md.
   replicas: 3
   # A node is ready once most nodes are there, so none may wait for the one before.
   podManagementPolicy: Parallel

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** {@code partita cert}: makes certificates for nodes and servers; docs/operate/cluster.md. */
+/** {@code partita cert}: certificates for nodes and servers; docs/operate/certificates.md. */
 @Command(
     name = "cert",
     description = "Creates certificates for TLS: between the nodes of a cluster, and for clients.",

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /_partita/metrics}: metrics for monitoring; docs/operate/monitoring.md describes them.
+ * {@code GET /_partita/metrics}: metrics for monitoring; docs/reference/metrics.md describes them.
  */
 final class MetricsCommand implements AdminCommand.Action {
   private static final double MILLIS_PER_SECOND = 1_000;

@@ -85,7 +85,7 @@ class MonitoringTest {
   @Test
   void thePageExplainsEveryMetricAndNoOther() throws IOException {
     Set<String> explained = new TreeSet<>();
-    find(ROW, file("docs/operate/monitoring.md"))
+    find(ROW, file("docs/reference/metrics.md"))
         .forEach(names -> explained.addAll(find(METRIC, names)));
     Set<String> declared = new TreeSet<>();
     Matcher declarations = DECLARED.matcher(metrics);

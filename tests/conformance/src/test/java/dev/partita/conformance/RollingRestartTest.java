@@ -18,7 +18,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 /**
- * An operator restarts one node after the other, as docs/operate/deploy.md describes it. Clients
+ * An operator restarts one node after the other, as docs/operate/upgrade.md describes it. Clients
  * with the settings that an SDK has by itself notice nothing.
  */
 @Tag("slow")
