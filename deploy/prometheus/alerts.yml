@@ -26,6 +26,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Replication group {{ $labels.group }} has no leader: its items cannot be written"
+          runbook: docs/operate/lost-quorum.md
       - alert: PartitaErrors
         expr: >
           sum by (job) (rate(partita_request_errors_total{status=~"5.."}[5m]))
@@ -47,6 +48,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} refuses writes: its disk is full"
+          runbook: docs/operate/full-disk.md
       - alert: PartitaDiskSoonFull
         expr: >
           partita_disk_free_bytes < 3 * partita_disk_reserved_bytes
@@ -56,32 +58,38 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} will soon refuse writes: {{ $value | humanize1024 }}B left"
+          runbook: docs/operate/full-disk.md
       - alert: PartitaDamagedFiles
         expr: partita_group_damaged_files > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has damaged data in group {{ $labels.group }}"
+          runbook: docs/operate/damaged-data.md
       - alert: PartitaReplicaFenced
         expr: partita_group_fenced == 1
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "The damaged replica of group {{ $labels.group }} on {{ $labels.instance }} is not rebuilt yet"
+          runbook: docs/operate/damaged-replica.md
       - alert: PartitaReplicaRepaired
         expr: partita_group_repairs_total > 0 unless partita_group_repairs_total == partita_group_repairs_total offset 1h
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} rebuilt its replica of group {{ $labels.group }}: check its disk"
+          runbook: docs/operate/damaged-replica.md
       - alert: PartitaReplicaHalted
         expr: partita_group_halted == 1
         labels: {severity: critical}
         annotations:
           summary: "The replica of group {{ $labels.group }} on {{ $labels.instance }} has diverged and is halted"
+          runbook: docs/operate/diverged-replica.md
       - alert: PartitaReplicasDisagree
         expr: max by (job, group) (partita_group_disputed) == 1
         labels: {severity: critical}
         annotations:
           summary: "The replicas of group {{ $labels.group }} differ, and no majority agrees"
+          runbook: docs/operate/diverged-replica.md
       - alert: PartitaReplicaBehind
         expr: partita_group_behind_seconds > 10
         for: 2m
@@ -94,6 +102,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The time of group {{ $labels.group }} is {{ $value | humanizeDuration }} ahead of the clock"
+          runbook: docs/operate/wrong-clock.md#group-time-ahead
       - alert: PartitaElections
         expr: sum by (job, group) (increase(partita_group_leaderships_total[30m])) > 5
         labels: {severity: warning}
@@ -137,18 +146,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clocks of {{ $labels.instance }} and {{ $labels.peer }} differ by {{ $value }} s"
+          runbook: docs/operate/wrong-clock.md
       - alert: PartitaClockNotFollowed
         expr: abs(partita_clock_machine_ahead_seconds) > 1
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.instance }} differs from the confirmed time by {{ $value }} s"
+          runbook: docs/operate/wrong-clock.md
       - alert: PartitaDeletionPaused
         expr: partita_clock_deletion_paused == 1
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} doubts the time and has paused deletion by age"
+          runbook: docs/operate/wrong-clock.md
       - alert: PartitaCertificateEnds
         expr: partita_certificate_days < 14 or partita_link_certificate_days_left < 14
         labels: {severity: warning}

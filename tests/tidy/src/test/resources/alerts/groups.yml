@@ -16,6 +16,7 @@ tests:
           - exp_labels: {severity: critical, job: partita, group: "1"}
             exp_annotations:
               summary: "Replication group 1 has no leader: its items cannot be written"
+              runbook: docs/operate/lost-quorum.md
       - {alertname: PartitaNoLeader, eval_time: 5m, exp_alerts: []}
 
   - name: a group is an hour ahead of its leader's clock, another only of a follower's
@@ -37,6 +38,7 @@ tests:
           - exp_labels: {severity: critical, job: partita, group: "1"}
             exp_annotations:
               summary: "The time of group 1 is 1h 0m 0s ahead of the clock"
+              runbook: docs/operate/wrong-clock.md#group-time-ahead
       - {alertname: PartitaGroupTimeAhead, eval_time: 3m, exp_alerts: []}
 
   - name: a file is found damaged
@@ -52,6 +54,7 @@ tests:
           - exp_labels: {severity: critical, job: partita, instance: a, group: "1"}
             exp_annotations:
               summary: "a has damaged data in group 1"
+              runbook: docs/operate/damaged-data.md
 
   - name: a repair takes long
     interval: 1m
@@ -66,6 +69,7 @@ tests:
           - exp_labels: {severity: critical, job: partita, instance: a, group: "1"}
             exp_annotations:
               summary: "The damaged replica of group 1 on a is not rebuilt yet"
+              runbook: docs/operate/damaged-replica.md
       - {alertname: PartitaReplicaFenced, eval_time: 8m, exp_alerts: []}
 
   - name: a repair is reported for an hour
@@ -81,6 +85,7 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a, group: "1"}
             exp_annotations:
               summary: "a rebuilt its replica of group 1: check its disk"
+              runbook: docs/operate/damaged-replica.md
       - {alertname: PartitaReplicaRepaired, eval_time: 62m, exp_alerts: []}
 
   - name: a halted replica is reported at once
@@ -96,6 +101,7 @@ tests:
           - exp_labels: {severity: critical, job: partita, instance: a, group: "1"}
             exp_annotations:
               summary: "The replica of group 1 on a has diverged and is halted"
+              runbook: docs/operate/diverged-replica.md
       - {alertname: PartitaReplicaHalted, eval_time: 2m, exp_alerts: []}
 
   - name: replicas without a majority are reported once for their group
@@ -113,6 +119,7 @@ tests:
           - exp_labels: {severity: critical, job: partita, group: "1"}
             exp_annotations:
               summary: "The replicas of group 1 differ, and no majority agrees"
+              runbook: docs/operate/diverged-replica.md
       - {alertname: PartitaReplicasDisagree, eval_time: 2m, exp_alerts: []}
 
   - name: a replica falls behind

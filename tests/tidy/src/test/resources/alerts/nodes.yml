@@ -111,6 +111,7 @@ tests:
           - exp_labels: {severity: critical, job: partita, instance: a}
             exp_annotations:
               summary: "a refuses writes: its disk is full"
+              runbook: docs/operate/full-disk.md
       - {alertname: PartitaDiskFull, eval_time: 2m, exp_alerts: []}
 
   - name: less than three reserves are free
@@ -132,6 +133,7 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a}
             exp_annotations:
               summary: "a will soon refuse writes: 2MiB left"
+              runbook: docs/operate/full-disk.md
 
   - name: the free space lasts less than a day
     interval: 1m
@@ -148,6 +150,7 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a}
             exp_annotations:
               summary: "a will soon refuse writes: 993MiB left"
+              runbook: docs/operate/full-disk.md
 
   - name: pauses rise from 5 % to 20 % of the time
     interval: 1m
@@ -194,6 +197,7 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a, peer: b}
             exp_annotations:
               summary: "The clocks of a and b differ by 2 s"
+              runbook: docs/operate/wrong-clock.md
 
   - name: the clock of a server steps, and is corrected after three minutes
     interval: 1m
@@ -213,11 +217,13 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a}
             exp_annotations:
               summary: "The clock of a differs from the confirmed time by 3600 s"
+              runbook: docs/operate/wrong-clock.md
       - alertname: PartitaDeletionPaused
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, job: partita, instance: a}
             exp_annotations:
               summary: "a doubts the time and has paused deletion by age"
+              runbook: docs/operate/wrong-clock.md
       - {alertname: PartitaClockNotFollowed, eval_time: 4m, exp_alerts: []}
       - {alertname: PartitaDeletionPaused, eval_time: 4m, exp_alerts: []}
