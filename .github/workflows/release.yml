@@ -1,4 +1,4 @@
-# Publishes a version when its tag is pushed; CONTRIBUTING.md explains how.
+# Publishes a version when its tag is pushed; docs/internals/releasing.md explains how.
 name: Release
 
 on:

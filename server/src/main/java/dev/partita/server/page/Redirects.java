@@ -27,12 +27,12 @@ final class Redirects {
           entry("/docs/life-of-a-request.md", "/docs/internals/architecture.md"),
           entry("/docs/like-aws.md", "/docs/use/testing.md"),
           entry("/docs/limits.md", "/docs/reference/limits.md"),
-          entry("/docs/metrics.md", "/docs/operate/monitoring.md"),
+          entry("/docs/metrics.md", "/docs/reference/metrics.md"),
           entry("/docs/operations.md", "/docs/operate/deploy.md"),
           entry("/docs/peers.md", "/docs/internals/formats.md"),
           entry("/docs/test-controls.md", "/docs/use/testing.md"),
           entry("/docs/triggers.md", "/docs/use/triggers.md"),
-          entry("/docs/releasing.md", "/CONTRIBUTING.md"));
+          entry("/docs/releasing.md", "/docs/internals/releasing.md"));
 
   private Redirects() {}
 
