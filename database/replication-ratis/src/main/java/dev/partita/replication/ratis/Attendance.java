@@ -182,7 +182,10 @@ final class Attendance {
     changing.lock();
     try {
       leave();
-      if (question.isRemoved()) {
+      MembershipQuestion.Answer answer = question.ask();
+      if (answer != null
+          && answer.isRemoved()
+          && log.repair().compareBeforeRemoval(answer.leader())) {
         LOGGER.info("group {}: this replica was removed from the group", groupId);
         isOver = true;
       }

@@ -159,6 +159,14 @@ public final class Divergence {
     }
   }
 
+  /** Halts the replica if its history conflicts with the one that {@code source} describes. */
+  void haltIfConflicting(TermHistory own, TermHistory other, String source) {
+    String conflict = own.conflictWith(other);
+    if (conflict != null) {
+      halt(source + " " + conflict);
+    }
+  }
+
   /** Has the replica rebuilt from one of the nodes of the {@code majority} that it differs from. */
   void setAside(String reason, List<String> majority) throws IOException {
     boolean isFull = Quarantine.preservedCount(node.path("quarantine", groupId)) >= PRESERVED_MAX;

@@ -219,6 +219,9 @@ public final class RatisLog implements ReplicationLog {
       scrub.makeDue();
       return ByteString.EMPTY;
     }
+    if (request.equals(TermHistory.REQUEST)) {
+      return ByteString.copyFrom(replica.history().encode());
+    }
     if (ReplicaComparison.is(request)) {
       return comparison.answer(request);
     }

@@ -40,6 +40,7 @@ final class Repair {
   private static final long RETRY_MILLIS_MAX = 8_000;
   private static final long REPORT_NANOS = 60_000_000_000L;
   private static final Duration CLOSE_MAX = Duration.ofSeconds(60);
+  private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(4);
   private static final long CAUGHT_UP_MILLIS = 5_000;
   private static final long FETCHED_IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
   private static final long NONE = Long.MIN_VALUE;
@@ -178,6 +179,26 @@ final class Repair {
                   .build());
           LOGGER.warn("group {}: forced recovery made this replica the only voter", groupId);
         });
+  }
+
+  /**
+   * Halts the stopped replica if it conflicts with the {@code leader} that has removed it, so that
+   * its files are preserved.
+   *
+   * @return false if the removal must wait for another attempt
+   */
+  boolean compareBeforeRemoval(Member leader) {
+    try (PeerClient client = new PeerClient(node, groupId, leader)) {
+      byte[] history = client.ask(TermHistory.REQUEST, HISTORY_TIMEOUT).toByteArray();
+      divergence.haltIfConflicting(
+          replica.history(), TermHistory.decode(history), "the log of leader " + leader.id());
+      divergence.store();
+      return true;
+    } catch (IOException failed) {
+      LOGGER.debug("group {}: failed to compare with node {}", groupId, leader.id(), failed);
+      // An older release has no history to wait for.
+      return String.valueOf(failed.getMessage()).contains(StoreCopy.NOT_UNDERSTOOD);
+    }
   }
 
   /** Installs a snapshot, unless the replica applies {@code index} by itself first. */
@@ -427,14 +448,13 @@ final class Repair {
         fence(ofLog);
       }
     }
-    if (found == null) {
-      haltIfConflicting(snapshot);
-    }
+    divergence.haltIfConflicting(
+        replica.history(), snapshot.history(), "the snapshot of node " + snapshot.source().id());
     Divergence.State diverged = divergence.state();
     if (isCancelled(found) || divergence.isHalted()) {
       return;
     }
-    replacement.install(snapshot, found, diverged);
+    replacement.install(snapshot, replica.applied(), found, diverged);
     if (diverged != null) {
       divergence.clear(diverged);
     }
@@ -449,14 +469,6 @@ final class Repair {
       }
       // The operator may have asked for another rebuild during the installation.
       resume();
-    }
-  }
-
-  private void haltIfConflicting(StoreFetch.Snapshot snapshot) {
-    String conflict =
-        new CommittedPrefix(replica.applied(), -1, _ -> null).conflictWith(snapshot.last());
-    if (conflict != null) {
-      divergence.halt("the snapshot of node " + snapshot.source().id() + " " + conflict);
     }
   }
 

@@ -9,11 +9,14 @@ import dev.partita.storage.ChecksummedFile;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Directories;
+import dev.partita.storage.DiskSpace;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.WritableStore;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,11 +54,15 @@ final class Replacement {
   /**
    * Replaces the store, and also the log if {@code fault} says that it is lost.
    *
+   * @param applied the last entry in the replica's store
    * @param fault null if the replica is intact and only behind
    * @param diverged null unless the replica may hold the only copy of some data
    */
   void install(
-      StoreFetch.Snapshot snapshot, @Nullable Fault fault, Divergence.@Nullable State diverged)
+      StoreFetch.Snapshot snapshot,
+      TermIndex applied,
+      @Nullable Fault fault,
+      Divergence.@Nullable State diverged)
       throws IOException {
     ReplicaRecord record = seat.record();
     TermIndex last = snapshot.last();
@@ -72,6 +79,8 @@ final class Replacement {
               logDirectory,
               fault.reason());
       LOGGER.info("group {}: the replica's previous files are kept in {}", groupId, kept);
+    } else if (!snapshot.history().contains(applied)) {
+      keepUnproven(applied);
     }
     boolean isLogLost = fault != null && fault.isLogLost();
     if (fault != null && isLogLost) {
@@ -94,6 +103,36 @@ final class Replacement {
           new ReplicaRecord.Vote(last.getTerm(), snapshot.source().raftId().toString()));
     }
     LOGGER.info("group {}: installed the snapshot, at entry {}", groupId, last.getIndex());
+  }
+
+  /**
+   * Keeps a store that is most likely only behind, but only while more is free than the node's
+   * stores and quarantine take: a catch-up must neither fill the disk nor wait for the operator.
+   */
+  private void keepUnproven(TermIndex applied) throws IOException {
+    String reason =
+        "the snapshot does not show whether it contains entry %d of term %d"
+            .formatted(applied.getIndex(), applied.getTerm());
+    Path root = node.directory().path();
+    long usedBytes =
+        bytesIn(root.resolve("groups").toFile()) + bytesIn(root.resolve("quarantine").toFile());
+    DiskSpace space = node.diskSpace();
+    if (space.freeBytes().orElse(0) - space.watermarkBytes() > usedBytes) {
+      Path kept =
+          Quarantine.keep(node.path("quarantine", groupId), this::copyStore, logDirectory, reason);
+      LOGGER.info("group {}: {}; the previous files are kept in {}", groupId, reason, kept);
+    } else {
+      LOGGER.warn(
+          "group {}: {}, but there is no space to keep the previous files", groupId, reason);
+    }
+  }
+
+  /** Files that vanish meanwhile count as empty. */
+  private static long bytesIn(File file) {
+    File[] children = file.listFiles();
+    return children == null
+        ? file.length()
+        : Arrays.stream(children).mapToLong(Replacement::bytesIn).sum();
   }
 
   /** Prefers a checkpoint: links to the files of an open store can miss a compaction's output. */

@@ -47,6 +47,9 @@ final class Replica {
   /** The last message that was applied. */
   private volatile TermIndex applied;
 
+  /** Stored with the first position of each term. */
+  private volatile TermHistory terms;
+
   /** The last message whose effect is on disk, with all before it. */
   private volatile TermIndex flushed;
 
@@ -65,6 +68,7 @@ final class Replica {
       opened.flush();
     }
     epochBase = reached.epochBase();
+    terms = TermHistory.of(opened);
     stored = reached.last();
     applied = stored;
     flushed = stored;
@@ -83,6 +87,24 @@ final class Replica {
     WriteSet writeSet = new WriteSet(64);
     writeSet.put(ColumnFamily.META, RaftPosition.key(), position.encode());
     return writeSet;
+  }
+
+  /** The records that make {@code last} the last message that the store names. */
+  private WriteSet recordsFor(TermIndex last) {
+    WriteSet records = record(new RaftPosition(last, epochBase));
+    if (last.getTerm() > stored.getTerm()) {
+      records.put(ColumnFamily.META, TermHistory.key(), termsThrough(last).encode());
+    }
+    return records;
+  }
+
+  private TermHistory termsThrough(TermIndex at) {
+    return at.getTerm() > applied.getTerm() ? terms.with(applied).with(at) : terms;
+  }
+
+  /** What is known of the applied log, including its last message. */
+  TermHistory history() {
+    return terms.with(applied);
   }
 
   WritableStore store() {
@@ -143,6 +165,7 @@ final class Replica {
     }
     if (at.getIndex() > applied.getIndex()) {
       checksum.add(at.getTerm(), at.getIndex(), effect);
+      terms = termsThrough(at);
       applied = at;
     }
   }
@@ -227,7 +250,7 @@ final class Replica {
     if (writeSet != null) {
       int digest = writeSet.digest();
       effect = (next.batchNumber() << Integer.SIZE) | Integer.toUnsignedLong(digest);
-      WriteSet positions = record(new RaftPosition(at, epochBase));
+      WriteSet positions = recordsFor(at);
       positions.put(ColumnFamily.META, PositionRecord.key(), PositionRecord.encode(next, digest));
       store.write(writeSet, positions);
       stored = at;
@@ -278,7 +301,7 @@ final class Replica {
     try {
       TermIndex last = beforePieces == null ? applied : beforePieces;
       if (last.getIndex() > stored.getIndex()) {
-        store.write(record(new RaftPosition(last, epochBase)), new WriteSet());
+        store.write(recordsFor(last), new WriteSet());
         stored = last;
       }
       return new Named(store, last);
@@ -306,6 +329,7 @@ final class Replica {
     dropPieces();
     isStopped = false;
     epochBase = reached.epochBase();
+    terms = TermHistory.of(copy);
     stored = reached.last();
     applied = stored;
     flushed = stored;

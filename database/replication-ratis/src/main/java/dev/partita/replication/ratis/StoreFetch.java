@@ -54,7 +54,12 @@ final class StoreFetch implements AutoCloseable {
   private long reportedAtNanos;
 
   /** A verified store in {@code directory} that contains the log through {@code last}. */
-  record Snapshot(Path directory, TermIndex last, RaftConfigurationProto members, Member source) {}
+  record Snapshot(
+      Path directory,
+      TermIndex last,
+      TermHistory history,
+      RaftConfigurationProto members,
+      Member source) {}
 
   /** Has {@code source} create a snapshot. */
   StoreFetch(
@@ -148,7 +153,7 @@ final class StoreFetch implements AutoCloseable {
       files.link(file.getValue(), target.resolve(file.getKey()));
     }
     Directories.force(target);
-    return new Snapshot(target, open(), members, source.peer());
+    return open(members);
   }
 
   private Path download(int number, int speedup) throws IOException {
@@ -190,8 +195,8 @@ final class StoreFetch implements AutoCloseable {
     }
   }
 
-  /** Opens the store, which checks its MANIFEST, and returns its last entry. */
-  private TermIndex open() {
+  /** Opens the store, which checks its MANIFEST. */
+  private Snapshot open(RaftConfigurationProto members) {
     try (WritableStore store = node.storeOpener().apply(target)) {
       store.verify(ColumnFamily.META, _ -> {});
       if (store.statistics().damagedFiles() > 0) {
@@ -204,7 +209,7 @@ final class StoreFetch implements AutoCloseable {
         throw new DamagedFileException(
             target.toString(), 0, "ends before entry " + copy.lastIndex(), null);
       }
-      return last;
+      return new Snapshot(target, last, TermHistory.of(store).with(last), members, source.peer());
     }
   }
 

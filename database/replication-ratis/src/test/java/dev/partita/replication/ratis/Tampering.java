@@ -44,9 +44,13 @@ final class Tampering {
   /** Reads an item from the first set of files that a node has preserved. */
   static @Nullable String preservedItem(TestCluster cluster, int node, String key)
       throws IOException {
+    return quarantinedItem(cluster, node, "preserved-1", key);
+  }
+
+  static @Nullable String quarantinedItem(TestCluster cluster, int node, String set, String key)
+      throws IOException {
     try (SharedMemory memory = new SharedMemory(8 << 20, 16 << 20);
-        WritableStore store =
-            open(quarantine(cluster, node).resolve("preserved-1/store"), memory)) {
+        WritableStore store = open(quarantine(cluster, node).resolve(set + "/store"), memory)) {
       return item(store, key);
     }
   }

@@ -289,7 +289,9 @@ final class TestCluster implements AutoCloseable {
     for (ColumnFamily family : ColumnFamily.values()) {
       try (Cursor cursor = store.cursor(family, new byte[0], new byte[0], Direction.FORWARD)) {
         for (; cursor.isValid(); cursor.next()) {
-          if (family != ColumnFamily.META || !Arrays.equals(cursor.key(), RaftPosition.key())) {
+          if (family != ColumnFamily.META
+              || !(Arrays.equals(cursor.key(), RaftPosition.key())
+                  || Arrays.equals(cursor.key(), TermHistory.key()))) {
             contents.add(
                 family + Arrays.toString(cursor.key()) + "=" + Arrays.hashCode(cursor.value()));
           }

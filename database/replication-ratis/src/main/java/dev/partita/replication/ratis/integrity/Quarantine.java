@@ -86,6 +86,12 @@ public final class Quarantine {
    * @return the new directory
    */
   public static Path keep(Path directory, Path store, Path log, String reason) throws IOException {
+    return keep(directory, target -> link(store, target), log, reason);
+  }
+
+  /** As above, for a store that copies itself. */
+  public static Path keep(Path directory, StoreSource store, Path log, String reason)
+      throws IOException {
     Directories.createDurably(directory);
     List<Long> numbers =
         Directories.names(directory).stream()
@@ -99,7 +105,7 @@ public final class Quarantine {
     Path target = directory.resolve(Long.toString(numbers.isEmpty() ? 1 : numbers.getLast() + 1));
     Directories.createDurably(target);
     Files.writeString(target.resolve("REASON"), reason + "\n");
-    link(store, target.resolve("store"));
+    store.copyTo(target.resolve("store"));
     link(log, target.resolve("log"));
     return target;
   }
