@@ -17,6 +17,7 @@ import dev.partita.peer.PeerConfiguration;
 import dev.partita.peer.PeerNetwork;
 import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireHandler;
+import dev.partita.replication.BrokenInvariants;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.server.access.AccessSettings;
 import dev.partita.server.admin.ClusterVerification;
@@ -110,7 +111,7 @@ final class ClusterLink {
             cluster.certificates(),
             PeerConfiguration.Limits.DEFAULT),
         basics.clock(),
-        basics.scheduler(),
+        BrokenInvariants.withoutHalts(basics.scheduler()),
         basics.random());
   }
 

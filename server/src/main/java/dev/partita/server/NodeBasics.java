@@ -11,6 +11,7 @@ import dev.partita.engine.metering.SplitHistory;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.model.api.Database;
+import dev.partita.replication.BrokenInvariants;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.server.account.FullMemoryErrors;
 import dev.partita.server.setting.Settings;
@@ -77,7 +78,8 @@ record NodeBasics(
       RandomSource random) {
     ShiftableClock serviceClock = new ShiftableClock(clock);
     serviceClock.onShift(clock::confirm); // A test that moves the clock expects things to expire.
-    ThreadScheduler scheduler = new ThreadScheduler("side-flow", SIDE_FLOW_THREADS);
+    FatalErrorHandler halting = FatalErrorHandler.halting();
+    ThreadScheduler scheduler = BrokenInvariants.scheduler("side-flow", SIDE_FLOW_THREADS, halting);
     return new NodeBasics(
         configuration,
         identity,
@@ -85,7 +87,7 @@ record NodeBasics(
         serviceClock,
         random,
         scheduler,
-        FatalErrorHandler.halting(),
+        halting,
         new Capacities(serviceClock, configuration.capacity()),
         new SplitHistory(clock),
         regionCount,

@@ -18,7 +18,7 @@ import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.RetiredPartition;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.engine.task.BrokenInvariants;
+import dev.partita.replication.BrokenInvariants;
 import dev.partita.storage.StorageException;
 import java.util.ArrayList;
 import java.util.HashMap;

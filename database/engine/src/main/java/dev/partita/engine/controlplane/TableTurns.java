@@ -4,7 +4,7 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.engine.task.BrokenInvariants;
+import dev.partita.replication.BrokenInvariants;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;

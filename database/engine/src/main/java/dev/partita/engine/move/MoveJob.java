@@ -13,7 +13,7 @@ import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.engine.task.BrokenInvariants;
+import dev.partita.replication.BrokenInvariants;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,6 @@
 package dev.partita.engine.task;
 
+import dev.partita.replication.BrokenInvariants;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.partita.base.Invariant;
 import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.RandomSource;
 import dev.partita.base.ThreadScheduler;
+import dev.partita.replication.BrokenInvariants;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.ratis.comparison.ComparisonResult;
 import dev.partita.replication.ratis.integrity.Quarantine;
@@ -70,16 +71,16 @@ public final class RatisNode implements AutoCloseable {
   private final NodeParts parts;
   private final ThreadScheduler scheduler;
   private final ThreadScheduler background;
-  private final ThreadScheduler flushing = new ThreadScheduler("replication-flush", 2);
+  private final ThreadScheduler flushing;
   private final ThreadScheduler connecting;
   private final RaftServer server;
   private final SilentConnections silentConnections;
   private final LostLeaders lostLeaders;
-  private final ThreadScheduler scrubbing = new ThreadScheduler("replication-scrub", 1);
-  private final ThreadScheduler comparing = new ThreadScheduler("replication-compare", 1);
+  private final ThreadScheduler scrubbing;
+  private final ThreadScheduler comparing;
 
   /** Not the shared scheduler, whose threads can wait for another group's store. */
-  private final ThreadScheduler electing = new ThreadScheduler("replication-elections", 1);
+  private final ThreadScheduler electing;
 
   private final PeerAddresses addresses;
   private final ProcessorPressure pressure = new ProcessorPressure();
@@ -97,9 +98,13 @@ public final class RatisNode implements AutoCloseable {
       Clock clock,
       FatalErrorHandler fatalErrorHandler)
       throws IOException {
-    this.scheduler = new ThreadScheduler("replication", 2);
-    this.background = new ThreadScheduler("replication-disk", 1);
-    this.connecting = new ThreadScheduler("replication-connections", 1);
+    this.scheduler = BrokenInvariants.scheduler("replication", 2, fatalErrorHandler);
+    this.background = BrokenInvariants.scheduler("replication-disk", 1, fatalErrorHandler);
+    this.connecting = BrokenInvariants.scheduler("replication-connections", 1, fatalErrorHandler);
+    this.flushing = BrokenInvariants.scheduler("replication-flush", 2, fatalErrorHandler);
+    this.scrubbing = BrokenInvariants.scheduler("replication-scrub", 1, fatalErrorHandler);
+    this.comparing = BrokenInvariants.scheduler("replication-compare", 1, fatalErrorHandler);
+    this.electing = BrokenInvariants.scheduler("replication-elections", 1, fatalErrorHandler);
     RaftProperties properties = ServerProperties.of(settings);
     this.parts =
         new NodeParts(
@@ -285,8 +290,8 @@ public final class RatisNode implements AutoCloseable {
     for (RaftMember member : members()) {
       try {
         member.order.tick();
-      } catch (RuntimeException failed) {
-        LOGGER.error("group {}: failed to start an election", member.groupId(), failed);
+      } catch (RuntimeException defect) {
+        failed("an election of group " + member.groupId(), defect);
       }
     }
     if (!closed) {
@@ -355,13 +360,13 @@ public final class RatisNode implements AutoCloseable {
     try {
       parts.fullDisks().tick(groups.values());
     } catch (RuntimeException defect) {
-      LOGGER.error("Failed to check the disk", defect);
+      failed("the check of the disk", defect);
     }
     for (RatisLog group : groups.values()) {
       try {
         group.tick(now, isCareDue);
       } catch (RuntimeException defect) {
-        LOGGER.error("Log maintenance failed", defect);
+        failed("log maintenance", defect);
       }
     }
     try {
@@ -373,11 +378,16 @@ public final class RatisNode implements AutoCloseable {
         pressure.sample();
       }
     } catch (RuntimeException defect) {
-      LOGGER.error("Failure detection failed", defect);
+      failed("failure detection", defect);
     }
     if (!closed) {
       scheduler.schedule(this::tick, TICK_MILLIS);
     }
+  }
+
+  private void failed(String work, RuntimeException defect) {
+    LOGGER.error("Failure in {}", work, defect);
+    BrokenInvariants.haltIfFound(work, defect, parts.fatalErrorHandler());
   }
 
   /**

@@ -37,6 +37,8 @@ final class TestNode implements AutoCloseable {
   /** Wraps the stores that are opened from now on. */
   volatile UnaryOperator<WritableStore> decorator = UnaryOperator.identity();
 
+  volatile FatalErrorHandler fatalErrorHandler = NOT_EXPECTED;
+
   TestNode(Member self, Path path) {
     this(self, path, BUDGET, ELECTION_MILLIS, new PeerSecurity.Plain());
   }
@@ -64,7 +66,7 @@ final class TestNode implements AutoCloseable {
                 decorator.apply(RocksDbStore.open(store, Durability.LOGGED, memory, Clock.SYSTEM)),
             new DiskSpace(freeBytes::get, 64 << 20, probeClock()),
             Clock.SYSTEM,
-            NOT_EXPECTED);
+            (message, cause) -> fatalErrorHandler.fatal(message, cause));
   }
 
   private Clock probeClock() {

@@ -1,10 +1,14 @@
-package dev.partita.engine.task;
+package dev.partita.replication;
 
+import dev.partita.base.Internal;
 import dev.partita.base.InvariantBrokenException;
-import dev.partita.replication.FatalErrorHandler;
+import dev.partita.base.Scheduler;
+import dev.partita.base.ThreadScheduler;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.format.DamagedValueException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which failures of background work halt the node. Work that found a broken invariant is
@@ -15,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * any bytes they cannot read, so code that decodes foreign bytes must translate it into an {@link
  * IllegalArgumentException}, or into an exception without that cause.
  */
+@Internal
 public final class BrokenInvariants {
+  private static final Logger LOGGER = LoggerFactory.getLogger(BrokenInvariants.class);
+
   /** A chain of causes may be cyclic. */
   private static final int CAUSES_MAX = 32;
 
@@ -36,6 +43,42 @@ public final class BrokenInvariants {
       cause = cause.getCause();
     }
     return null;
+  }
+
+  /**
+   * A scheduler that logs what its steps throw, and calls {@code handler} for a broken invariant.
+   */
+  public static ThreadScheduler scheduler(String name, int threadCount, FatalErrorHandler handler) {
+    return new ThreadScheduler(
+        name,
+        threadCount,
+        failure -> {
+          LOGGER.error("A step of {} failed", name, failure);
+          haltIfFound("a step of " + name, failure, handler);
+        });
+  }
+
+  /** Only logs what steps throw: for those that decode foreign bytes without translating errors. */
+  public static Scheduler withoutHalts(Scheduler scheduler) {
+    return new Scheduler() {
+      @Override
+      public void execute(Runnable step) {
+        scheduler.execute(() -> runAndLog(step));
+      }
+
+      @Override
+      public void schedule(Runnable step, long delayMillis) {
+        scheduler.schedule(() -> runAndLog(step), delayMillis);
+      }
+    };
+  }
+
+  private static void runAndLog(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException failure) {
+      LOGGER.error("Failed to process a message", failure);
+    }
   }
 
   /** Halts the process if {@code failure} is a broken invariant; for loops that are not tasks. */
