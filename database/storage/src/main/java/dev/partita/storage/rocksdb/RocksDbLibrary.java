@@ -28,6 +28,7 @@ final class RocksDbLibrary {
       loadFromJar();
     }
     RocksDB.loadLibrary();
+    ExitHandler.install();
   }
 
   private static void loadFromJar() {
