@@ -11,6 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +30,9 @@ class ScheduleTest {
 
   /** A new group now and then keeps the checks of its history short. */
   private static final long RUN_SECONDS_MAX = 300;
+
+  /** A search keeps one processor almost busy. */
+  private static final int WORKERS = Math.min(4, Runtime.getRuntime().availableProcessors());
 
   private static final int PRINTED_LINES_MAX = 400;
 
@@ -49,28 +58,66 @@ class ScheduleTest {
 
   @Test
   void noRandomScheduleViolatesSafety() throws Exception {
-    long seed = seed();
-    for (long left = Long.getLong("partita.schedule.seconds", 30);
-        left > 0;
-        left -= RUN_SECONDS_MAX) {
-      assertPassed(run(null, ScheduleSearch.class, seed++, Math.min(left, RUN_SECONDS_MAX)));
-    }
+    long seconds = Long.getLong("partita.schedule.seconds", 30);
+    AtomicLong left = new AtomicLong(seconds);
+    AtomicLong seed = new AtomicLong(seed());
+    inParallel(
+        seconds > RUN_SECONDS_MAX ? WORKERS : 1,
+        () -> {
+          for (long rest; (rest = left.getAndAdd(-RUN_SECONDS_MAX)) > 0; ) {
+            long length = Math.min(rest, RUN_SECONDS_MAX);
+            assertPassed(run(null, ScheduleSearch.class, seed.getAndIncrement(), length));
+          }
+          return false;
+        });
   }
 
   @Tag("long")
   @ParameterizedTest
   @EnumSource
+  @SuppressWarnings("EnumOrdinal") // Any distinct numbers do.
   void theSearchFindsAPlantedRace(PlantedRace planted) throws Exception {
     long start = System.nanoTime();
-    long seed = seed();
-    List<String> output = List.of();
-    while (!shows(planted, output)) {
-      long left = PLANTED_SEARCH_MAX.minusNanos(System.nanoTime() - start).toSeconds();
-      assertTrue(left > 0, planted + " was not found");
-      output = run(planted, ScheduleSearch.class, seed++, Math.min(left, RUN_SECONDS_MAX));
-    }
+    // The first two races have the same fix, and must not repeat each other's runs.
+    AtomicLong seed = new AtomicLong(seed() + 1_000L * planted.ordinal());
+    boolean isFound =
+        inParallel(
+            WORKERS,
+            () -> {
+              for (long left;
+                  (left = PLANTED_SEARCH_MAX.minusNanos(System.nanoTime() - start).toSeconds())
+                      > 0; ) {
+                long length = Math.min(left, RUN_SECONDS_MAX);
+                if (shows(
+                    planted, run(planted, ScheduleSearch.class, seed.getAndIncrement(), length))) {
+                  return true;
+                }
+              }
+              return false;
+            });
+    assertTrue(isFound, planted + " was not found");
     System.out.printf(
         "found %s after %d s%n", planted, (System.nanoTime() - start) / 1_000_000_000);
+  }
+
+  /** Returns true as soon as one worker does. That, or a failure, interrupts the others. */
+  private static boolean inParallel(int count, Callable<Boolean> worker) throws Exception {
+    try (ExecutorService threads = Executors.newFixedThreadPool(count)) {
+      CompletionService<Boolean> results = new ExecutorCompletionService<>(threads);
+      try {
+        for (int started = 0; started < count; started++) {
+          var _ = results.submit(worker);
+        }
+        for (int ended = 0; ended < count; ended++) {
+          if (results.take().get()) {
+            return true;
+          }
+        }
+        return false;
+      } finally {
+        threads.shutdownNow();
+      }
+    }
   }
 
   private static long seed() {
@@ -121,7 +168,7 @@ class ScheduleTest {
     try {
       process.waitFor();
     } finally {
-      process.destroyForcibly();
+      process.destroyForcibly().onExit().join();
     }
     List<String> output = Files.readAllLines(log);
     System.out.println(List.of(arguments) + " " + output.getLast());

@@ -7,13 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the threads that reach certain points, until it is closed. */
 public final class Pause implements AutoCloseable {
+  private final @Nullable Object monitor;
   private final Predicate<PausePoint> points;
   private final int threadsMax;
   private final AtomicInteger arrivals = new AtomicInteger();
   private final Semaphore release = new Semaphore(0);
-  private volatile @Nullable Object monitor;
 
-  private Pause(Predicate<PausePoint> points, int threadsMax) {
+  private Pause(@Nullable Object monitor, Predicate<PausePoint> points, int threadsMax) {
+    this.monitor = monitor;
     this.points = points;
     this.threadsMax = threadsMax;
   }
@@ -25,7 +26,15 @@ public final class Pause implements AutoCloseable {
    * @param threadsMax later arrivals pass
    */
   public static Pause at(Predicate<PausePoint> points, int threadsMax) {
-    Pause pause = new Pause(points, threadsMax);
+    return start(new Pause(null, points, threadsMax));
+  }
+
+  /** Like {@link #at}, but only before a block takes this monitor and after it has released it. */
+  public static Pause atBoundaryOf(Object monitor, Predicate<PausePoint> points, int threadsMax) {
+    return start(new Pause(monitor, points, threadsMax));
+  }
+
+  private static Pause start(Pause pause) {
     PausePoints.ACTIVE.add(pause);
     return pause;
   }
@@ -35,14 +44,10 @@ public final class Pause implements AutoCloseable {
     return arrivals.get() > 0;
   }
 
-  /** The monitor that a held thread is about to take or has just released, if there is one. */
-  public @Nullable Object monitor() {
-    return monitor;
-  }
-
   void arrive(PausePoint point, @Nullable Object boundaryOf) {
-    if (points.test(point) && arrivals.getAndIncrement() < threadsMax) {
-      monitor = boundaryOf;
+    if ((monitor == null || monitor.equals(boundaryOf))
+        && points.test(point)
+        && arrivals.getAndIncrement() < threadsMax) {
       // An interrupt does not resume a thread that the operating system has descheduled.
       release.acquireUninterruptibly();
     }
