@@ -3,11 +3,14 @@ package dev.partita.storage.rocksdb;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.format.KeyRange;
 import dev.partita.storage.rocksdb.DeletedRanges.DeletedRange;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.LevelMetaData;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -15,6 +18,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.SstFileMetaData;
+import org.rocksdb.TableProperties;
 
 /**
  * Finds key ranges that take up space although they have no live keys. The caller holds a lease.
@@ -68,6 +73,38 @@ final class DeadSpace {
       keys.status();
       return keys.isValid() ? keys.key() : null;
     }
+  }
+
+  /**
+   * Whether deleting the files within a range could delete a range tombstone. The keys that it
+   * covers in files that reach beyond the range would then reappear, on this replica alone. RocksDB
+   * deletes no file of level 0, but a running compaction may move a tombstone from there.
+   */
+  boolean dependsOnInnerTombstones(DeletedRange range) {
+    ColumnFamilyHandle family = families[range.family().id()];
+    Map<String, TableProperties> properties;
+    try {
+      // Not getPropertiesOfTablesInRange: its Java binding returns an array instead of the map.
+      properties = database.getPropertiesOfAllTables(family);
+    } catch (RocksDBException damaged) {
+      return false; // No compaction can remove a damaged file.
+    }
+    for (LevelMetaData level : database.getColumnFamilyMetaData(family).levels()) {
+      for (SstFileMetaData file : level.files()) {
+        TableProperties table = properties.get(Path.of(file.path(), file.fileName()).toString());
+        if (table != null
+            && table.getNumRangeDeletions() > 0
+            && (file.beingCompacted() || (level.level() > 0 && isWithin(file, range)))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isWithin(SstFileMetaData file, DeletedRange range) {
+    return Arrays.compareUnsigned(file.smallestKey(), range.start()) >= 0
+        && Arrays.compareUnsigned(file.largestKey(), range.end()) <= 0;
   }
 
   /** Whether a range takes up enough space to be worth a compaction. */

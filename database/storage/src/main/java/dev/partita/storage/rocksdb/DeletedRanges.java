@@ -224,7 +224,7 @@ final class DeletedRanges implements AutoCloseable {
         return;
       }
       ColumnFamilyHandle family = families[range.family.id()];
-      if (isPermanent) {
+      if (isPermanent && !deadSpace.dependsOnInnerTombstones(range)) {
         fileDeletions.incrementAndGet();
         // Deletes the files that lie completely within the range. The compaction below rewrites the
         // others.

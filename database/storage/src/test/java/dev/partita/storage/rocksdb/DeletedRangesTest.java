@@ -2,6 +2,7 @@ package dev.partita.storage.rocksdb;
 
 import static dev.partita.storage.rocksdb.OpenedStore.bytes;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,11 +12,18 @@ import dev.partita.storage.rocksdb.DeletedRanges.DeletedRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 class DeletedRangesTest {
   private static final int VALUES = 200;
@@ -68,6 +76,46 @@ class DeletedRangesTest {
       }
       assertEquals("before", opened.get("a"));
       assertEquals("behind", opened.get("z"));
+    }
+  }
+
+  @Test
+  void keysDoNotReappearWhenTheirTombstoneHasLeftLevelZero() throws Exception {
+    RocksDbLibrary.load();
+    try (Options options = new Options().setCreateIfMissing(true).setDisableAutoCompactions(true);
+        RocksDB database = RocksDB.open(options, directory.toString())) {
+      byte[] value = new byte[VALUES * VALUE_BYTES];
+      new Random(1).nextBytes(value);
+      for (String key : List.of("a", "d", "z")) {
+        database.put(bytes(key), key.equals("d") ? value : bytes(key));
+      }
+      flushToLevel(database, 6);
+      database.deleteRange(bytes("d"), bytes("e"));
+      flushToLevel(database, 5);
+      database.deleteRange(bytes("e"), bytes("f"));
+
+      ColumnFamilyHandle[] families = new ColumnFamilyHandle[ColumnFamily.values().length];
+      Arrays.fill(families, database.getDefaultColumnFamily());
+      try (DeletedRanges ranges =
+          new DeletedRanges(directory, database, families, new Leases("test"), null)) {
+        ranges.add(ColumnFamily.ITEMS, bytes("d"), bytes("f"));
+        ranges.thread().schedule(() -> {}, DeletedRanges.PAUSE_MILLIS, MILLISECONDS).get();
+        ranges.cancel();
+        assertTrue(ranges.thread().awaitTermination(WAIT_MILLIS_MAX, MILLISECONDS));
+      }
+
+      assertTrue(database.get(bytes("d")) == null, "the deleted key is back");
+      assertEquals("z", new String(database.get(bytes("z")), UTF_8));
+    }
+    assertTrue(fileBytes() < VALUE_BYTES, "the space was not reclaimed");
+  }
+
+  private static void flushToLevel(RocksDB database, int level) throws RocksDBException {
+    try (FlushOptions flush = new FlushOptions();
+        CompactionOptions compaction = new CompactionOptions()) {
+      database.flush(flush);
+      String file = database.getColumnFamilyMetaData().levels().get(0).files().get(0).fileName();
+      database.compactFiles(compaction, List.of(file), level, 0, null);
     }
   }
 
