@@ -146,6 +146,7 @@ public final class GroupComparison {
       if (found.values().stream().allMatch(RangeDigest::isReliable)) {
         if (classes.equals(suspected)) {
           panel.separate(digests, subject);
+          panel.suspect(subject);
           return found;
         }
         suspected = classes;

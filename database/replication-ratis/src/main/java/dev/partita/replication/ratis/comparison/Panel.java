@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ final class Panel implements AutoCloseable {
   private final Clock clock;
   private final Map<String, RemoteReplica> present = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
+  private final Set<String> suspects = new HashSet<>();
   private List<List<String>> classes;
 
   /** Where the replicas were first found to differ, and their classes there. */
@@ -111,6 +113,21 @@ final class Panel implements AutoCloseable {
     if (difference.isEmpty() && classes.size() > 1) {
       difference = subject;
       firstSplit = classes;
+    }
+  }
+
+  /**
+   * Has the replicas outside a majority record that they differ. The verdict may be hours away, and
+   * a replica that fails before it would otherwise count as healthy.
+   */
+  void suspect(String subject) throws InterruptedException {
+    String reason = "the replicas %s differ in %s".formatted(classes, subject);
+    for (List<String> nodes : classes) {
+      if (!isMajority(nodes)) {
+        List<String> untold =
+            nodes.stream().filter(present::containsKey).filter(suspects::add).toList();
+        tell(untold, replica -> replica.dispute(reason));
+      }
     }
   }
 

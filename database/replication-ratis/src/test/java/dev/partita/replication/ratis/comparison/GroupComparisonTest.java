@@ -8,6 +8,7 @@ import dev.partita.replication.ratis.comparison.ComparisonResult.Outcome;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WriteSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class GroupComparisonTest {
@@ -51,7 +52,8 @@ class GroupComparisonTest {
 
           assertEquals(List.of("b"), group.compare(false).differing(), "row " + row);
           assertEquals(
-              List.of("a confirmed", "c confirmed", "b set aside for [a, c]"), group.verdicts);
+              List.of("b disputed", "a confirmed", "c confirmed", "b set aside for [a, c]"),
+              group.verdicts);
         }
       }
     }
@@ -77,7 +79,7 @@ class GroupComparisonTest {
 
       assertEquals(Outcome.NO_MAJORITY, group.compare(false).outcome());
       assertEquals(List.of(), verdicts(group, "aside"));
-      assertEquals(3, verdicts(group, "disputed").size());
+      assertEquals(3, Set.copyOf(verdicts(group, "disputed")).size());
     }
   }
 
@@ -148,7 +150,23 @@ class GroupComparisonTest {
 
       assertEquals(Outcome.INCOMPLETE, result.outcome());
       assertTrue(result.problems().getLast().contains("[[a, c], [b]] differed"), result.toString());
-      assertEquals(List.of(), group.verdicts);
+      assertEquals(List.of("b disputed"), group.verdicts);
+    }
+  }
+
+  @Test
+  void aReplicaThatFailsAfterADifferenceStaysDisputed() throws InterruptedException {
+    try (FakeGroup group = new FakeGroup("abc")) {
+      change(group, "b", 5);
+      group.beforeMarker =
+          marker -> {
+            if (marker == 9) {
+              group.down.add("b");
+            }
+          };
+
+      assertEquals(Outcome.INCOMPLETE, group.compare(false).outcome());
+      assertEquals(List.of("b disputed", "a confirmed", "c confirmed"), group.verdicts);
     }
   }
 }
