@@ -36,6 +36,7 @@ final class Replacement {
   private final Path logDirectory;
   private volatile Path storeDirectory;
   private @Nullable WritableStore replaced;
+  private Divergence.@Nullable State preservedFor;
 
   Replacement(NodeParts node, int groupId, RaftSeat seat, RatisLog log, Path storeDirectory) {
     this.node = node;
@@ -67,10 +68,7 @@ final class Replacement {
     ReplicaRecord record = seat.record();
     TermIndex last = snapshot.last();
     if (diverged != null) {
-      Path kept =
-          Quarantine.preserve(
-              node.path("quarantine", groupId), this::copyStore, logDirectory, diverged.reason());
-      LOGGER.warn("group {}: the replica's previous files are preserved in {}", groupId, kept);
+      preserveOnce(diverged);
     } else if (fault != null) {
       Path kept =
           Quarantine.keep(
@@ -102,7 +100,19 @@ final class Replacement {
           last.getIndex(),
           new ReplicaRecord.Vote(last.getTerm(), snapshot.source().raftId().toString()));
     }
+    preservedFor = null;
     LOGGER.info("group {}: installed the snapshot, at entry {}", groupId, last.getIndex());
+  }
+
+  /** Retries of a failed installation would otherwise fill the quarantine. */
+  private void preserveOnce(Divergence.State diverged) throws IOException {
+    if (!diverged.equals(preservedFor)) {
+      Path kept =
+          Quarantine.preserve(
+              node.path("quarantine", groupId), this::copyStore, logDirectory, diverged.reason());
+      preservedFor = diverged;
+      LOGGER.warn("group {}: the replica's previous files are preserved in {}", groupId, kept);
+    }
   }
 
   /**
