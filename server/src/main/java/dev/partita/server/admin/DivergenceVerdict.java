@@ -33,8 +33,8 @@ final class DivergenceVerdict {
       return verdict;
     }
     String step =
-        "copy the data directories of the diverged replicas, then run 'partita cluster rebuild NODE"
-            + " GROUP' for those to replace";
+        "start all nodes and run 'partita cluster verify'; if a replica stays diverged, copy its"
+            + " data directory and run 'partita cluster rebuild NODE GROUP --from NODE'";
     return verdict.verdict().equals("unavailable")
         ? new ClusterVerdict(
             "unavailable", problems, verdict.nextStep() + ". Besides that: " + step)

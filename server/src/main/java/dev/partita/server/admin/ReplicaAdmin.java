@@ -65,7 +65,7 @@ public final class ReplicaAdmin {
         "cluster/recover",
         AdminCommand.post(
             (_, reply) -> runAlone("recovery", isRecovering, () -> recovery.run(true), reply)));
-    commands.put("cluster/rebuild", AdminCommand.post(this::rebuild, "Node", "Group"));
+    commands.put("cluster/rebuild", AdminCommand.post(this::rebuild, "Node", "Group", "From"));
     ClusterVerification verify = verification;
     if (verify != null) {
       commands.put(
@@ -78,11 +78,12 @@ public final class ReplicaAdmin {
   private void rebuild(AdminParameters parameters, AdminReply reply) throws AdminException {
     String node = parameters.text("Node");
     int group = parameters.number("Group", 0, Integer.MAX_VALUE);
+    String source = parameters.optionalText("From");
     runAlone(
         "rebuild",
         isRebuilding,
         () -> {
-          recovery.rebuild(node, group);
+          recovery.rebuild(node, group, source);
           return Map.of("Node", node, "Group", group);
         },
         reply);

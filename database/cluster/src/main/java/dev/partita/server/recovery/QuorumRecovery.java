@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Coordinates a recovery from any node. The metadata group comes first, because nodes may need it
@@ -80,16 +82,38 @@ public final class QuorumRecovery {
   /**
    * Has a node rebuild its halted or disputed replica of a group. Returns once that has started.
    *
+   * @param source the node whose data it takes; null for any
    * @throws IOException with a message for the operator
    */
-  public void rebuild(String node, int group) throws IOException {
+  public void rebuild(String node, int group, @Nullable String source)
+      throws IOException, InterruptedException {
     NodeId id =
         catalog.membership().members().stream()
             .map(ClusterNode::id)
             .filter(member -> member.text().equals(node))
             .findFirst()
             .orElseThrow(() -> new IOException("the cluster has no node " + node));
-    agent.rebuild(id, group);
+    Map<String, ReplicaReport> intact = new TreeMap<>();
+    for (ReplicaReport replica : survey("the nodes' reports", _ -> true)) {
+      if (replica.group() == group && replica.isIntact()) {
+        intact.put(replica.self().node().text(), replica);
+      }
+    }
+    if (source != null && (source.equals(node) || !intact.containsKey(source))) {
+      throw new IOException(
+          "the source must be another node whose replica of group " + group + " is in service");
+    }
+    // Taking one more voter out could cost the quorum, and an absent one could end the dispute.
+    ReplicaReport serving = intact.get(node);
+    for (Voter voter : serving == null ? List.<Voter>of() : serving.voters()) {
+      if (!intact.containsKey(voter.node().text())) {
+        throw new IOException(
+            ("the replica of group %d on %s is out of service; bring it back and run 'partita"
+                    + " cluster verify' first")
+                .formatted(group, voter.node()));
+      }
+    }
+    agent.rebuild(id, group, source);
   }
 
   /** A founding group holds nothing, and the metadata leader abandons it. */

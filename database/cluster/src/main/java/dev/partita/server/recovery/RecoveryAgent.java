@@ -34,6 +34,7 @@ public final class RecoveryAgent {
   private static final int RETIRE = 2;
   private static final int ABANDON_GROUP = 3;
   private static final int REBUILD_GROUP = 4;
+  private static final int REBUILD_SOURCE = 5;
 
   // Fields of responses.
   private static final int REPLICA = 1;
@@ -85,8 +86,12 @@ public final class RecoveryAgent {
   }
 
   /** Has a node rebuild its diverged replica of a group. */
-  void rebuild(NodeId node, int group) throws IOException {
-    if (!call(node, new FieldWriter().integer(REBUILD_GROUP, group)).has(REBUILDING)) {
+  void rebuild(NodeId node, int group, @Nullable String source) throws IOException {
+    FieldWriter request = new FieldWriter().integer(REBUILD_GROUP, group);
+    if (source != null) {
+      request.text(REBUILD_SOURCE, source);
+    }
+    if (!call(node, request).has(REBUILDING)) {
       throw new IOException("node " + node + " is starting, or runs an older version");
     }
   }
@@ -132,7 +137,7 @@ public final class RecoveryAgent {
         FieldReader request = FieldReader.ofRecord(body);
         change(node, request);
         if (request.has(REBUILD_GROUP)) {
-          startRebuild(node, (int) request.integer(REBUILD_GROUP, 0));
+          startRebuild(node, request);
           response.integer(REBUILDING, 1);
         }
         node.logs.forEach((group, log) -> {
@@ -147,12 +152,13 @@ public final class RecoveryAgent {
     return response.toRecord();
   }
 
-  private static void startRebuild(Opened node, int group) throws IOException {
+  private static void startRebuild(Opened node, FieldReader request) throws IOException {
+    int group = (int) request.integer(REBUILD_GROUP, 0);
     RatisLog log = node.logs.get(group);
     if (log == null) {
       throw new IOException("it has no replica of group " + group);
     }
-    log.divergence().rebuild();
+    log.divergence().rebuild(request.has(REBUILD_SOURCE) ? request.text(REBUILD_SOURCE) : null);
   }
 
   private static void change(Opened node, FieldReader request) throws IOException {

@@ -123,18 +123,22 @@ public final class Divergence {
   }
 
   /**
-   * Starts to rebuild a halted or disputed replica from its group's leader, which needs a quorum of
-   * the other replicas. Only the operator may request this.
+   * Starts to rebuild a halted or disputed replica, which needs a quorum of the other replicas.
+   * Only the operator may request this.
    *
+   * @param source the node whose data it takes; null for any, unless the replica is disputed
    * @throws IOException if the replica has not diverged, or the request cannot be stored
    */
-  public void rebuild() throws IOException {
+  public void rebuild(@Nullable String source) throws IOException {
     synchronized (this) {
       State current = state.get();
       if (current == null) {
         throw new IOException("its replica of group " + groupId + " has not diverged");
       }
-      change(Kind.REBUILDING, List.of(), current.reason);
+      if (source == null && current.kind == Kind.DISPUTED) {
+        throw new IOException("its replica is disputed; name the correct one's node with --from");
+      }
+      change(Kind.REBUILDING, source == null ? List.of() : List.of(source), current.reason);
     }
     store();
   }

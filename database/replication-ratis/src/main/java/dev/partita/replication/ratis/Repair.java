@@ -412,7 +412,7 @@ final class Repair {
       // First, because the leader's offer sets the barrier even if it must not be the source.
       long required = Repair.this.requiredIndex(found, offeredIndex);
       if (!divergence.allowsSource(source)) {
-        throw new IOException("it was not among the replicas that agreed");
+        throw new IOException("it is not among the chosen sources");
       }
       return required;
     }

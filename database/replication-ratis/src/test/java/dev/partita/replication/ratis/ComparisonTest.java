@@ -3,6 +3,7 @@ package dev.partita.replication.ratis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.replication.AppendOutcome;
@@ -12,6 +13,7 @@ import dev.partita.replication.ratis.comparison.ComparisonResult.Outcome;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -159,6 +161,24 @@ class ComparisonTest {
     ((WritableStore) log(trusted).store()).write(mark, new WriteSet());
 
     log(node).divergence().setAside("it differs", List.of(cluster.members.get(trusted).id()));
+
+    TestCluster.await(() -> log(node).health().repairs() > 0);
+    assertEquals("trusted", Tampering.item(log(node).store(), "source"));
+  }
+
+  @Test
+  void aDisputedReplicaIsRebuiltOnlyFromTheNodeThatTheOperatorNames() throws Exception {
+    int leader = cluster.leaderIndex();
+    int trusted = (leader + 1) % 3;
+    int node = (leader + 2) % 3;
+    WriteSet mark = new WriteSet();
+    mark.put(ColumnFamily.ITEMS, "source".getBytes(UTF_8), "trusted".getBytes(UTF_8));
+    ((WritableStore) log(trusted).store()).write(mark, new WriteSet());
+    log(node).divergence().dispute("it differs");
+
+    assertThrows(IOException.class, () -> log(node).divergence().rebuild(null));
+    assertFalse(log(node).isFenced());
+    log(node).divergence().rebuild(cluster.members.get(trusted).id());
 
     TestCluster.await(() -> log(node).health().repairs() > 0);
     assertEquals("trusted", Tampering.item(log(node).store(), "source"));

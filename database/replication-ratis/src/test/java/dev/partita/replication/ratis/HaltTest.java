@@ -10,12 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.PositionRecord;
 import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.StorageException;
 import dev.partita.storage.WriteSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -94,7 +97,7 @@ class HaltTest {
 
   @Test
   void aSkippedBatchHaltsTheReplicaUntilTheOperatorRebuildsIt() throws IOException {
-    assertThrows(IOException.class, () -> log().divergence().rebuild());
+    assertThrows(IOException.class, () -> log().divergence().rebuild(null));
     diverge();
 
     log().repair().fence(Fault.ofLog("damage"));
@@ -107,10 +110,31 @@ class HaltTest {
     cluster.start(node);
     assertHalted("does not follow");
 
-    log().divergence().rebuild();
+    log().divergence().rebuild(null);
     assertRebuilt();
     cluster.stop(node);
     assertNull(cluster.start(node).log.health().fault());
+  }
+
+  @Test
+  void aRetriedInstallationPreservesTheFilesOnce() throws IOException {
+    diverge();
+    Path quarantine = Tampering.quarantine(cluster, node);
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    cluster.node(node).decorator =
+        store -> {
+          if (Files.exists(quarantine.resolve("preserved-1")) && !hasFailed.getAndSet(true)) {
+            store.close();
+            throw new StorageException("an injected failure", null);
+          }
+          return store;
+        };
+
+    log().divergence().rebuild(null);
+
+    assertRebuilt();
+    assertTrue(hasFailed.get());
+    assertEquals(1, Quarantine.preservedCount(quarantine));
   }
 
   @Test

@@ -130,7 +130,7 @@ class PurgedConflictTest {
     cluster.start(away);
 
     assertHalts();
-    log().divergence().rebuild();
+    log().divergence().rebuild(null);
     TestCluster.await(() -> log().health().repairs() > 0);
     assertEquals("kept", Tampering.preservedItem(cluster, away, ONLY_COPY));
   }

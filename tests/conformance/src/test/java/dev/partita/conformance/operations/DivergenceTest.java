@@ -17,6 +17,7 @@ import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.rocksdb.RocksDbStore;
 import dev.partita.storage.rocksdb.SharedMemory;
+import dev.partita.testing.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,6 +75,41 @@ class DivergenceTest {
     assertTrue(Files.exists(cluster.data("c").resolve("quarantine/1/preserved-1/REASON")));
 
     aHaltedReplicaWaitsForTheOperator();
+
+    cluster.stop("c");
+    thePreservedFilesCanBeSalvaged();
+    aDisputeWaitsForTheMissingVoter();
+  }
+
+  /** The steps of the runbook. */
+  private void thePreservedFilesCanBeSalvaged() throws Exception {
+    Path copy = directory.resolve("copy");
+    Directories.copy(cluster.data("c"), copy);
+    Directories.delete(copy.resolve("groups/1"));
+    Files.move(copy.resolve("quarantine/1/preserved-1/store"), copy.resolve("groups/1"));
+    CommandRun run =
+        CommandRun.of(
+            "admin", "salvage", "--data", "" + copy, "--to", "" + directory.resolve("saved"));
+    assertEquals(0, run.exitCode(), run.output());
+    assertTrue(run.output().contains("\"Items\" : 19"), run.output());
+  }
+
+  private void aDisputeWaitsForTheMissingVoter() throws Exception {
+    cluster.stop("b");
+    change("b", DivergenceTest::deleteAnItem);
+    cluster.start("b");
+    CommandRun found = verifyAll();
+    assertTrue(found.output().contains("DIFFERS without a majority"), found.output());
+    // This would let the wrong replica outvote c.
+    String refusal = cluster.command("a", 1, "rebuild a 1 --from b");
+    assertTrue(refusal.contains("on c is out of service"), refusal);
+
+    cluster.start("c");
+    CommandRun.of("cluster", "verify", "--endpoint", "" + cluster.node("a").address());
+    cluster.awaitText("b", "metrics", "partita_group_repairs_total{group=\"1\"} 1");
+    assertEquals(0, verifyAll().exitCode());
+    cluster.awaitHealthy();
+    cluster.assertAllItemsAtOnce("b");
   }
 
   private void aHaltedReplicaWaitsForTheOperator() throws Exception {
