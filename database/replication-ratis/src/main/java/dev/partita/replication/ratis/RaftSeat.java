@@ -30,6 +30,7 @@ final class RaftSeat {
   private final ReplicaRecord record;
   private final ClientId client = ClientId.randomId();
   private long calls;
+  private @Nullable Thread eviction;
   private volatile boolean isTaken;
 
   RaftSeat(NodeParts node, RaftServer server, int groupId, List<Member> founders, Replica replica) {
@@ -90,6 +91,7 @@ final class RaftSeat {
       send(GroupManagementRequest.newAdd(client, server.getId(), ++calls, group, false));
       RaftServer.Division division = server.getDivision(group.getGroupId());
       SegmentCache.allowEviction(division.getRaftLog(), lastClosed);
+      eviction = SegmentCache.takeEvictionThread(division.getRaftLog());
       // Ratis forgets the commit index, and would apply nothing until a leader is elected.
       ReplicationProgress.restoreCommitIndex(division, record.committed());
     } catch (IOException failed) {
@@ -119,6 +121,10 @@ final class RaftSeat {
   }
 
   private void remove() throws IOException {
+    if (eviction != null) {
+      eviction.interrupt();
+      eviction = null;
+    }
     send(
         GroupManagementRequest.newRemove(
             client, server.getId(), ++calls, node.raftId(groupId), false, false));

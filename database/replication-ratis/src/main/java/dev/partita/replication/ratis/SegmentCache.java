@@ -4,8 +4,10 @@ import dev.partita.replication.ratis.integrity.Segment;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets Ratis evict the segments that a starting replica replays. Until its next segment is closed,
@@ -27,6 +29,15 @@ final class SegmentCache {
   static void allowEviction(RaftLog log, long index) {
     RaftLogIndex safe = (RaftLogIndex) read(read(log, "fileLogWorker"), "safeCacheEvictIndex");
     safe.updateToMax(index, _ -> {});
+  }
+
+  /**
+   * Returns the log's eviction thread, which the caller must interrupt to end it. Ratis would join
+   * it while it holds the log's write lock, for which that thread may be waiting.
+   */
+  static @Nullable Thread takeEvictionThread(RaftLog log) {
+    var thread = (AtomicReference<?>) read(read(log, "cacheEviction"), "daemon");
+    return (Thread) thread.getAndSet(null);
   }
 
   static Object read(Object owner, String name) {

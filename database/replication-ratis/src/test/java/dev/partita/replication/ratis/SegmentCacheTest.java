@@ -1,8 +1,15 @@
 package dev.partita.replication.ratis;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Set;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.util.AwaitToRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,5 +44,43 @@ class SegmentCacheTest {
       cluster.awaitEqualPositions();
       TestCluster.await(() -> cachedSegments(follower) < 15);
     }
+  }
+
+  @Test
+  void aLogClosesWhileItsEvictionWaitsForTheLock(@TempDir Path directory) throws Exception {
+    Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+    try (TestCluster cluster = new TestCluster(1, directory, SMALL_SEGMENTS, 1_000)) {
+      cluster.put("key", "value");
+      RatisLog log = cluster.replica(0).log;
+      RaftLogBase raftLog = (RaftLogBase) log.leadership().member().division.getRaftLog();
+      Object cache = SegmentCache.read(raftLog, "cache");
+      Field segmentsMax = cache.getClass().getDeclaredField("maxCachedSegments");
+      segmentsMax.setAccessible(true);
+      segmentsMax.setInt(cache, -1);
+      Thread eviction =
+          Thread.getAllStackTraces().keySet().stream()
+              .filter(
+                  thread -> !earlier.contains(thread) && thread.getName().contains("cacheEviction"))
+              .findAny()
+              .orElseThrow();
+      Thread closer = Thread.ofPlatform().daemon().unstarted(log::close);
+
+      try (var _ = raftLog.readLock()) {
+        closer.start();
+        TestCluster.await(() -> isWaitingForTheLock("close"));
+        ((AwaitToRun) SegmentCache.read(raftLog, "cacheEviction")).signal();
+        TestCluster.await(() -> isWaitingForTheLock("checkAndEvictCache") || !eviction.isAlive());
+      }
+
+      assertTrue(closer.join(Duration.ofMinutes(2)), "the log does not close");
+      TestCluster.await(() -> !eviction.isAlive());
+    }
+  }
+
+  private static boolean isWaitingForTheLock(String method) {
+    return Thread.getAllStackTraces().values().stream()
+        .map(Arrays::toString)
+        .anyMatch(stack ->
+            stack.contains(".writeLock(") && stack.contains("SegmentedRaftLog." + method + "("));
   }
 }
