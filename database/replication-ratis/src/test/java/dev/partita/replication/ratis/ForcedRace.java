@@ -162,7 +162,7 @@ enum ForcedRace {
     group.cluster.network.setStalled(other, one, isSeparated);
   }
 
-  private static boolean isBlockedIn(String method) {
+  static boolean isBlockedIn(String method) {
     return Thread.getAllStackTraces().entrySet().stream()
         .anyMatch(thread ->
             thread.getKey().getState() == Thread.State.BLOCKED

@@ -1,11 +1,14 @@
 package dev.partita.replication.ratis.transport;
 
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wakes a follower's sender thread only if it has something to send. Ratis also wakes it for every
@@ -38,6 +41,32 @@ sealed class OnDemandAppender extends GrpcLogAppender permits DirectAppender {
   @Override
   public boolean onFollowerTerm(long followerTerm) {
     return ReplicationProgress.stepDownFor(this, followerTerm);
+  }
+
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    resendIfUnconfirmed();
+    return super.newAppendEntriesRequest(callId, heartbeat);
+  }
+
+  /**
+   * If the reply to the last entry is lost, Ratis only sends heartbeats, whose replies confirm no
+   * entry. Nothing follows an entry that is not committed, so the group would stall under its
+   * leader.
+   */
+  private void resendIfUnconfirmed() {
+    FollowerInfo follower = getFollower();
+    long last = follower.getNextIndex() - 1;
+    if (follower.getMatchIndex() < last
+        && getHeartbeatWaitTimeMs() <= 0
+        && !hasPendingDataRequests()
+        && follower.getLastRpcResponseTime().elapsedTimeMs()
+            < getServer().properties().maxRpcTimeoutMs()
+        && last == getRaftLog().getNextIndex() - 1
+        && getRaftLog().getTermIndex(last) != null) {
+      follower.computeNextIndex(next -> Math.min(next, last));
+    }
   }
 
   private boolean hasWork() {
