@@ -89,7 +89,7 @@ final class ScheduleSearch {
     WatchedGroup.sleep(random.nextInt(20));
     Map<PausePoint, Pause> pauses = pause(step, new Situation(step.role, wanted.action));
     if (pauses.values().stream().anyMatch(Pause::isReached) || random.nextInt(4) == 0) {
-      interfere(step);
+      interfere(step, wanted.action);
     }
     pauses.forEach((point, pause) -> {
       boolean wasReached = pause.isReached();
@@ -163,9 +163,10 @@ final class ScheduleSearch {
   }
 
   /** Changes what the paused thread has seen: the term, the role, the log or the members. */
-  private void interfere(ScheduleStep step) {
+  private void interfere(ScheduleStep step, Action paused) {
     List<Action> actions =
         new ArrayList<>(List.of(Action.ELECT_VICTIM, Action.ELECT_ANOTHER, Action.CHANGE_MEMBERS));
+    actions.remove(paused);
     if (random.nextInt(4) == 0) {
       actions.add(Action.OPERATE);
     }
@@ -173,7 +174,7 @@ final class ScheduleSearch {
     actions
         .subList(0, random.nextInt(3) == 0 ? 2 : 1)
         .forEach(action -> action.perform.accept(step));
-    if (random.nextInt(5) < 2) {
+    if (random.nextInt(paused == Action.NONE ? 3 : 2) == 0) {
       step.isolateVictim();
     }
     WatchedGroup.sleep(random.nextInt(10) == 0 ? random.nextInt(4 * ELECTION_MILLIS) : 0);

@@ -258,6 +258,13 @@ final class WatchedGroup {
         System.out.printf(
             "node %d: %s in term %d, %s%n",
             node, member.division.getInfo().getCurrentRole(), member.term(), log(node).position());
+        System.out.printf(
+            "    serves term %d, committed %d, applied %d, next of followers %s, %s%n",
+            log(node).leadership().term(),
+            member.division.getRaftLog().getLastCommittedIndex(),
+            member.division.getInfo().getLastAppliedIndex(),
+            Arrays.toString(member.division.getInfo().getFollowerNextIndices()),
+            member.division.getRaftConf());
       }
       end(VIOLATED + safety.violations(), 1);
     }
