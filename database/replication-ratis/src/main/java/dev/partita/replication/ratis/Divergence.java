@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.base.Internal;
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.storage.ChecksummedFile;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * diverged/GROUP}. While there is one, the replica's files are preserved in the quarantine before
  * anything replaces or deletes them. Thread-safe.
  */
+@Internal
 public final class Divergence {
   /** With this many preserved sets, a group's replica halts instead of being rebuilt again. */
   static final int PRESERVED_MAX = 3;
