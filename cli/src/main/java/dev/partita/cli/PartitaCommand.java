@@ -1,5 +1,7 @@
 package dev.partita.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+
 import dev.partita.base.Clock;
 import dev.partita.cli.account.AccountsCommand;
 import dev.partita.cli.backup.BackupCommand;
@@ -46,6 +48,13 @@ import picocli.CommandLine.Help.Ansi;
     name = "partita",
     description = "A self-hosted database with the Amazon DynamoDB API.",
     synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "%nCommands:%n",
+    footer = {
+      "",
+      "Example:",
+      "  partita start --in-memory     serves http://127.0.0.1:8000 until Ctrl-C",
+      "  partita demo                  in a second terminal: creates a sample table"
+    },
     versionProvider = VersionLines.class,
     mixinStandardHelpOptions = true)
 public final class PartitaCommand {
@@ -93,6 +102,7 @@ public final class PartitaCommand {
     }
     Surroundings surroundings = Surroundings.ofProcess(environment);
     CommandLine commandLine = new CommandLine(this);
+    commandLine.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, new CommandGroups());
     Map<String, Supplier<Object>> commands = commands(surroundings);
     Supplier<Object> only = commands.get(words.getFirst());
     // Creating all subcommands with their options takes longer than many of them need to run.

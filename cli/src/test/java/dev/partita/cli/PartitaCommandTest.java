@@ -133,6 +133,28 @@ class PartitaCommandTest {
   }
 
   @Test
+  void helpGroupsEveryCommandByTaskAndShowsAnExample() {
+    assertEquals(0, run("--help"));
+    String help = out.toString();
+    String other = help.substring(help.indexOf("Other:"), help.indexOf("Example:"));
+    assertEquals(
+        List.of("completion", "help"),
+        other
+            .lines()
+            .filter(line -> line.matches("  \\S.*"))
+            .map(line -> line.strip().split(" ", -1)[0])
+            .toList());
+    assertTrue(help.matches("(?s).*Get started:\\R  start .*Operate:\\R  health .*"), help);
+  }
+
+  @Test
+  void helpOfStartListsTheOptionsOfDevelopersFirst() {
+    assertEquals(0, run("start", "--help"));
+    String help = out.toString();
+    assertTrue(help.indexOf("--accounts") < help.indexOf("--durability"), help);
+  }
+
+  @Test
   void versionIsThatOfTheBuild() {
     assertEquals(0, run("--version"));
     assertTrue(out.toString().matches("(?s)partita \\d.*"), out.toString());
