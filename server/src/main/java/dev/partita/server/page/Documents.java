@@ -5,14 +5,24 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.ext.heading.anchor.IdGenerator;
+import org.commonmark.node.Code;
+import org.commonmark.node.Delimited;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.jspecify.annotations.Nullable;
@@ -25,44 +35,66 @@ final class Documents {
   static final String README = "/README.md";
   static final String START = "/docs/use/start.md";
 
-  /** The documents for newcomers, in reading order. */
-  static final List<String> SHOWN =
-      List.of(
-          README,
-          START,
-          "/docs/use/console.md",
-          "/docs/use/testing.md",
-          "/docs/use/capacity.md",
-          "/docs/use/cloudwatch.md",
-          "/docs/use/triggers.md",
-          "/docs/use/dax.md",
-          "/docs/use/global-tables.md",
-          "/docs/use/iam.md",
-          "/docs/operate/deploy.md",
-          "/docs/operate/checklist.md",
-          "/docs/operate/upgrade.md",
-          "/docs/operate/security.md",
-          "/docs/operate/cluster.md",
-          "/docs/operate/monitoring.md",
-          "/docs/operate/recovery.md",
-          "/docs/operate/troubleshooting.md",
-          "/docs/reference/configuration.md",
-          "/docs/reference/commands.md",
-          "/docs/reference/compatibility.md",
-          "/docs/reference/limits.md",
-          "/docs/reference/durability.md",
-          "/docs/reference/benchmarks.md",
-          "/docs/reference/glossary.md",
-          "/docs/internals/architecture.md",
-          "/CHANGELOG.md");
+  /** The section of the README that lists all pages. */
+  static final String CONTENTS = "Documentation";
 
   private static final Pattern PATH =
       Pattern.compile("/(?:[A-Z]+|docs/[a-z]+/(?:adr/)?[A-Za-z0-9-]+)\\.md");
   private static final Pattern TITLE = Pattern.compile("(?m)^# (.+)$");
+  private static final Pattern LINK = Pattern.compile("]\\(([\\w/-]+\\.md)\\)");
   private static final List<Extension> EXTENSIONS =
       List.of(TablesExtension.create(), HeadingAnchorExtension.create());
 
   private final Parser parser = Parser.builder().extensions(EXTENSIONS).build();
+
+  /** A heading, with its page's title, and the plain text up to the next heading. */
+  record Section(String address, String title, String text) {}
+
+  /** The README and the pages that it lists. */
+  List<String> paths() {
+    String contents = section(Objects.requireNonNullElse(find(README), ""), CONTENTS);
+    Stream<String> listed = LINK.matcher(contents).results().map(link -> "/" + link.group(1));
+    return Stream.concat(Stream.of(README), listed).distinct().toList();
+  }
+
+  /** The sections of a page, with the anchors that {@link #html} gives their headings. */
+  List<Section> sections(String path) {
+    String document = Objects.requireNonNullElse(find(path), "");
+    IdGenerator ids = IdGenerator.builder().build();
+    List<Section> sections = new ArrayList<>();
+    for (Node node = parser.parse(document).getFirstChild(); node != null; node = node.getNext()) {
+      if (node instanceof Heading heading) {
+        String name = plainText(heading).strip();
+        StringBuilder text = new StringBuilder();
+        for (Node next = node.getNext();
+            next != null && !(next instanceof Heading);
+            next = next.getNext()) {
+          text.append(plainText(next)).append(' ');
+        }
+        sections.add(
+            new Section(
+                path + "#" + ids.generateId(name),
+                heading.getLevel() == 1 ? name : title(document) + ": " + name,
+                text.toString().replaceAll("\\s+", " ").strip()));
+      }
+    }
+    return sections;
+  }
+
+  private static String plainText(Node node) {
+    return switch (node) {
+      case Text text -> text.getLiteral();
+      case Code code -> code.getLiteral();
+      case FencedCodeBlock block -> block.getLiteral();
+      default -> {
+        StringBuilder text = new StringBuilder();
+        for (Node child = node.getFirstChild(); child != null; child = child.getNext()) {
+          text.append(plainText(child));
+        }
+        yield node instanceof Link || node instanceof Delimited ? text.toString() : text + " ";
+      }
+    };
+  }
 
   /** The text of a document; null if there is none at this path. */
   @Nullable String find(String path) {

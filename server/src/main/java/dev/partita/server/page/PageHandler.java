@@ -12,12 +12,14 @@ import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
+import dev.partita.http.query.QueryForm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,7 @@ public final class PageHandler implements RequestHandler {
   private final String region;
   private final Scheduler scheduler;
   private final Documents documents = new Documents();
+  private final ManualSearch search = new ManualSearch(documents);
 
   /** Creates pages about the tables of {@code catalog} on threads of {@code scheduler}. */
   public PageHandler(
@@ -87,6 +90,9 @@ public final class PageHandler implements RequestHandler {
     if (request.path().equals("/")) {
       return framed(200, "Partita", startPage(url, tables, counts), request);
     }
+    if (request.path().equals(ManualSearch.PATH)) {
+      return searchPage(request);
+    }
     String moved = Redirects.target(request.path());
     if (moved != null && documents.find(moved) != null) {
       return HttpResponse.empty(301).withHeader("Location", moved);
@@ -103,6 +109,18 @@ public final class PageHandler implements RequestHandler {
             Documents.title(document),
             here(documents.html(document, request.path()), url),
             request);
+  }
+
+  private HttpResponse searchPage(HttpRequest request) {
+    byte[] form = Objects.requireNonNullElse(request.query(), "").getBytes(StandardCharsets.UTF_8);
+    List<QueryForm.Parameter> words;
+    try {
+      words = QueryForm.parse(form, "q"::equals);
+    } catch (IllegalArgumentException malformed) {
+      return framed(400, "Search", "<h1>Search</h1><p>The address is malformed.</p>", request);
+    }
+    String query = words.stream().map(QueryForm.Parameter::value).collect(Collectors.joining(" "));
+    return framed(200, "Search", search.html(query), request);
   }
 
   /**
@@ -142,16 +160,11 @@ public final class PageHandler implements RequestHandler {
       page.markup("<h2>Five minutes</h2>")
           .markup(here(documents.html(section, Documents.START), url));
     }
-    page.markup("<h2>Documentation</h2><ul>");
-    for (String path : Documents.SHOWN) {
-      String document = documents.find(path);
-      if (document != null) {
-        page.markup("<li><a href=\"" + path + "\">")
-            .text(path.equals(Documents.README) ? "README" : Documents.title(document))
-            .markup("</a></li>");
-      }
-    }
-    return page.markup("</ul>").toString();
+    String readme = Objects.requireNonNullElse(documents.find(Documents.README), "");
+    String contents = Documents.section(readme, Documents.CONTENTS);
+    return page.markup("<h2>Documentation</h2>")
+        .markup(documents.html(contents.substring(contents.indexOf("\n|") + 1), Documents.README))
+        .toString();
   }
 
   private void tables(Html page, List<TableDescriptor> tables, @Nullable TableCounts counts) {
@@ -197,7 +210,7 @@ public final class PageHandler implements RequestHandler {
             "Content-Security-Policy",
             "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'nonce-"
                 + request.requestId()
-                + "'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'")
+                + "'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'")
         .withHeader("X-Content-Type-Options", "nosniff")
         .withHeader("Referrer-Policy", "no-referrer")
         .withHeader("Cache-Control", "no-store");

@@ -106,6 +106,15 @@ class PagesTest {
   }
 
   @Test
+  void theManualCanBeSearched() throws Exception {
+    assertTrue(page("/docs/use/start.md").body().contains("<form action=\"/docs/search\""));
+    String results = page("/docs/search?q=lost+quorum").body();
+    assertTrue(results.contains("href=\"/docs/operate/lost-quorum.md#"), results);
+    assertEquals(200, page("/docs/search").statusCode());
+    assertEquals(400, page("/docs/search?q").statusCode());
+  }
+
+  @Test
   void formerAddressesRedirect() throws Exception {
     String names =
         """
