@@ -40,7 +40,8 @@ final class ClockSkew {
       }
     }
     // Both clocks are read in whole milliseconds.
-    best = new Estimate(aheadMillis[least], tripNanos[least] / 2 / NANOS_PER_MILLI + 1);
+    long tripMillis = tripNanos[least] / NANOS_PER_MILLI;
+    best = new Estimate(aheadMillis[least], tripMillis - tripMillis / 2 + 1);
   }
 
   /** Any thread. */

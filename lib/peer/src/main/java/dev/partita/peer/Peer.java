@@ -263,9 +263,11 @@ final class Peer {
   /** The other node has answered a ping. */
   void clockSeen(long sentNanos, long wallMillis) {
     responded();
+    // First, so that the round trip includes any delay before this reading.
+    long ownMillis = here.clock().machineMillis();
     long nowNanos = here.clock().monotonicNanos();
     lastPong = new Pong(sentNanos, nowNanos, wallMillis);
-    skew.add(sentNanos, nowNanos, wallMillis, here.clock().machineMillis());
+    skew.add(sentNanos, nowNanos, wallMillis, ownMillis);
     ClockSkew.Estimate best = skew.best();
     boolean isOff = Math.abs(best.aheadMillis()) - best.errorMillis() > CLOCK_OFF_MILLIS;
     if (isOff && !clockIsOff) {

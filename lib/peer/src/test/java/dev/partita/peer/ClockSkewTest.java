@@ -39,6 +39,13 @@ class ClockSkewTest {
   }
 
   @Test
+  void theErrorCoversTheRoundingOfBothClocks() {
+    // Equal clocks, read at 0.9 ms and at 4.8 ms.
+    skew.add(0, 3_900_000, 0, 4);
+    assertEquals(new ClockSkew.Estimate(-3, 3), skew.best());
+  }
+
+  @Test
   void oldAnswersAreForgotten() {
     ping(1, 1);
     for (int i = 0; i < 8; i++) {
