@@ -81,11 +81,6 @@ public final class BrokenInvariants {
     }
   }
 
-  /** Halts the process if {@code failure} is a broken invariant; for loops that are not tasks. */
-  public static void haltIfFound(String work, Throwable failure) {
-    haltIfFound(work, failure, FatalErrorHandler.halting());
-  }
-
   /**
    * Calls {@code handler} if {@code failure} is a broken invariant.
    *

@@ -5,9 +5,9 @@ import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Defects;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TableStatus;
-import dev.partita.replication.BrokenInvariants;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -53,7 +53,7 @@ public final class MovePlans {
               @Override
               public void broken(RuntimeException defect) {
                 LOGGER.error("failed to move a partition of table {}", tableName, defect);
-                BrokenInvariants.haltIfFound("a partition move", defect);
+                Defects.haltIfFatal("a partition move", defect);
                 failed.run();
               }
             });

@@ -18,7 +18,7 @@ import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.RetiredPartition;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.replication.BrokenInvariants;
+import dev.partita.engine.task.Defects;
 import dev.partita.storage.StorageException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,7 +129,7 @@ final class PartitionInstaller {
               try {
                 found.accept(new InstalledPartitions(figures));
               } catch (RuntimeException defect) {
-                BrokenInvariants.haltIfFound("the installation of partitions", defect);
+                Defects.haltIfFatal("the installation of partitions", defect);
                 // Nobody else hears of it here, and the table waits for the end.
                 end.accept(new StepOutcome.Unavailable("unforeseen: " + defect));
               }

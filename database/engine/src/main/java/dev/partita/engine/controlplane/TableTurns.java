@@ -4,7 +4,7 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.replication.BrokenInvariants;
+import dev.partita.engine.task.Defects;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class TableTurns {
     /** Called when a step threw {@code defect}, which has ended the turn. */
     default void broken(RuntimeException defect) {
       LOGGER.error("failed to change table status", defect);
-      BrokenInvariants.haltIfFound("a change of table status", defect);
+      Defects.haltIfFatal("a change of table status", defect);
     }
   }
 

@@ -13,7 +13,7 @@ import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.replication.BrokenInvariants;
+import dev.partita.engine.task.Defects;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -441,7 +441,7 @@ final class MoveJob {
       step.run();
     } catch (RuntimeException defect) {
       if (!isOver()) {
-        BrokenInvariants.haltIfFound(toString(), defect);
+        Defects.haltIfFatal(toString(), defect);
       }
       LOGGER.error("{} failed and will be resumed", this, defect);
       resumeAfter(RETRY.maxMillis());

@@ -6,9 +6,9 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.task.Defects;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
-import dev.partita.replication.BrokenInvariants;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -80,7 +80,7 @@ public final class PlacementKeeper {
       look();
     } catch (RuntimeException defect) {
       LOGGER.error("Replica reconciliation failed", defect);
-      BrokenInvariants.haltIfFound("replica reconciliation", defect);
+      Defects.haltIfFatal("replica reconciliation", defect);
     }
     scheduler.schedule(this::lookRegularly, settings.interval().toMillis());
   }

@@ -115,7 +115,10 @@ final class ScheduleSearch {
     } else if (choice < 75) {
       return new Situation(Role.FOLLOWER, Action.ELECT_VICTIM);
     }
-    return new Situation(Role.values()[random.nextInt(3)], Action.values()[random.nextInt(5)]);
+    List<Role> roles = List.of(Role.values());
+    List<Action> actions = List.of(Action.values());
+    return new Situation(
+        roles.get(random.nextInt(roles.size())), actions.get(random.nextInt(actions.size())));
   }
 
   /** Sets pauses, and tries to bring a thread to one of them. */

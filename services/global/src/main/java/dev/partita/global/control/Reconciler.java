@@ -7,13 +7,13 @@ import dev.partita.engine.metadata.GlobalTable;
 import dev.partita.engine.metadata.Member;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Defects;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskContext;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
 import dev.partita.global.replication.ReplicationProgress;
 import dev.partita.model.api.ApiException;
-import dev.partita.replication.BrokenInvariants;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.HashSet;
@@ -179,7 +179,7 @@ final class Reconciler implements AutoCloseable {
           LOGGER.debug("global table {} waits: {}", table.name(), unavailable.toString());
         } catch (RuntimeException defect) {
           if (!context.isOver()) {
-            BrokenInvariants.haltIfFound("the reconciliation of a global table", defect);
+            Defects.haltIfFatal("the reconciliation of a global table", defect);
           }
           if (!defect.toString().equals(slot.failure)) {
             // The interrupt at the end of a leadership can cause any failure.

@@ -9,8 +9,8 @@ import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.feed.TableReplica;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwnership;
+import dev.partita.engine.task.Defects;
 import dev.partita.global.replication.ReplicaStatus.State;
-import dev.partita.replication.BrokenInvariants;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -110,7 +110,7 @@ final class Sender implements Runnable {
         subscriber.broke(Messages.reason(broken));
       } catch (IOException | RuntimeException | OutOfMemoryError failure) {
         if (!Thread.currentThread().isInterrupted()) {
-          BrokenInvariants.haltIfFound("replication to another region", failure);
+          Defects.haltIfFatal("replication to another region", failure);
           backOff(figures.failed(failure));
         }
       }

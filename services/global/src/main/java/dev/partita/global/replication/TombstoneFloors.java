@@ -5,11 +5,11 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.TableReplica;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Defects;
 import dev.partita.engine.task.Ownership;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
-import dev.partita.replication.BrokenInvariants;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +103,7 @@ final class TombstoneFloors implements AutoCloseable {
           new TableReplica(host.feed(asked.table)).collectTombstones(floor);
         }
       } catch (IOException | RuntimeException failure) {
-        if (BrokenInvariants.find(failure) != null) {
+        if (Defects.isFatal(failure)) {
           throw failure;
         }
         // Tombstones stay until the next pass; the senders report an unreachable member.
