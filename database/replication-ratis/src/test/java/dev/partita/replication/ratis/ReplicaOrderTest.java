@@ -158,7 +158,7 @@ class ReplicaOrderTest {
         member.standForElection(true);
         return member.leads();
       });
-      synchronized (division) {
+      synchronized (member.division) {
         assertEquals(member.term(), member.lastEntry().getTerm(), "the leader's first entry");
       }
       TestCluster.await(() -> voter.log.members().hasLearner(members.get(1)));
