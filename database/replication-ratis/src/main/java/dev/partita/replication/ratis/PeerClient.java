@@ -44,12 +44,27 @@ final class PeerClient implements AutoCloseable {
     return peer;
   }
 
+  /** The peer runs a release that does not know the request. */
+  static final class OlderPeerException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private OlderPeerException(IOException rejection) {
+      super("it runs an older version", rejection);
+    }
+  }
+
   /** Sends a request to {@link RatisLog#answer}. */
   ByteString ask(ByteString request, Duration timeout) throws IOException {
-    return call(
-            () -> client.io().sendStaleRead(Message.valueOf(request), 0, peer.raftId()), timeout)
-        .getMessage()
-        .getContent();
+    try {
+      return call(
+              () -> client.io().sendStaleRead(Message.valueOf(request), 0, peer.raftId()), timeout)
+          .getMessage()
+          .getContent();
+    } catch (IOException failed) {
+      throw String.valueOf(failed.getMessage()).contains(StoreCopy.NOT_UNDERSTOOD)
+          ? new OlderPeerException(failed)
+          : failed;
+    }
   }
 
   /** The latest configuration that the peer knows. */

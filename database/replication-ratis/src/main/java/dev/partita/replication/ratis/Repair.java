@@ -197,7 +197,7 @@ final class Repair {
     } catch (IOException failed) {
       LOGGER.debug("group {}: failed to compare with node {}", groupId, leader.id(), failed);
       // An older release has no history to wait for.
-      return String.valueOf(failed.getMessage()).contains(StoreCopy.NOT_UNDERSTOOD);
+      return failed instanceof PeerClient.OlderPeerException;
     }
   }
 

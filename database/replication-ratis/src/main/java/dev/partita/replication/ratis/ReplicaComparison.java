@@ -98,13 +98,7 @@ final class ReplicaComparison implements ComparisonService.Subject {
       return new Participant.Connection() {
         @Override
         public byte[] ask(byte[] request) throws IOException {
-          try {
-            return client.ask(PREFIX.concat(ByteString.copyFrom(request)), TIMEOUT).toByteArray();
-          } catch (IOException failed) {
-            throw String.valueOf(failed.getMessage()).contains(StoreCopy.NOT_UNDERSTOOD)
-                ? new IOException("it runs an older version", failed)
-                : failed;
-          }
+          return client.ask(PREFIX.concat(ByteString.copyFrom(request)), TIMEOUT).toByteArray();
         }
 
         @Override
