@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDB;
@@ -67,7 +69,16 @@ final class DeletedRanges implements AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1,
           Thread.ofPlatform().name("deleted-ranges").daemon(true).factory(),
-          new ThreadPoolExecutor.DiscardPolicy());
+          new ThreadPoolExecutor.DiscardPolicy()) {
+        /** The executor would keep a failure in a future that nobody reads. */
+        @Override
+        protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
+          if (task instanceof Future<?> future && future.state() == Future.State.FAILED) {
+            Thread current = Thread.currentThread();
+            current.getUncaughtExceptionHandler().uncaughtException(current, future.exceptionNow());
+          }
+        }
+      };
   private final List<DeletedRange> waiting = new ArrayList<>();
 
   /** The keys of {@code family} from {@code start} (inclusive) to {@code end} (exclusive). */

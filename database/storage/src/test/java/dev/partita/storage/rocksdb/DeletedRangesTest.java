@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,25 @@ class DeletedRangesTest {
       assertEquals("z", new String(database.get(bytes("z")), UTF_8));
     }
     assertTrue(fileBytes() < VALUE_BYTES, "the space was not reclaimed");
+  }
+
+  @Test
+  void aFailedStepIsReported() throws Exception {
+    RocksDbLibrary.load();
+    try (DeletedRanges ranges =
+        new DeletedRanges(directory, null, null, new Leases("test"), null)) {
+      CompletableFuture<Throwable> reported = new CompletableFuture<>();
+      IllegalStateException failure = new IllegalStateException("a defect");
+      ranges
+          .thread()
+          .execute(() -> {
+            Thread.currentThread()
+                .setUncaughtExceptionHandler((_, thrown) -> reported.complete(thrown));
+            throw failure;
+          });
+      assertEquals(failure, reported.get(WAIT_MILLIS_MAX, MILLISECONDS));
+      ranges.cancel();
+    }
   }
 
   private static void flushToLevel(RocksDB database, int level) throws RocksDBException {
