@@ -1,6 +1,5 @@
 package dev.partita.server.page;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +23,14 @@ final class ManualSearch {
   private final Documents documents;
 
   /** Read at the first search. */
-  private @Nullable List<Documents.Section> sections;
+  private @Nullable List<Entry> entries;
+
+  /** A section with its title and text in lower case. */
+  private record Entry(Documents.Section section, String title, String text) {
+    boolean contains(String word) {
+      return title.contains(word) || text.contains(word);
+    }
+  }
 
   private record Match(Documents.Section section, int score) {}
 
@@ -41,9 +47,9 @@ final class ManualSearch {
     }
     List<String> words = Stream.of(lower(query).strip().split("\\s+", -1)).distinct().toList();
     List<Match> matches =
-        sections().stream()
-            .map(section -> new Match(section, score(section, words)))
-            .filter(match -> match.score != Integer.MIN_VALUE)
+        entries().stream()
+            .filter(entry -> words.stream().allMatch(entry::contains))
+            .map(entry -> new Match(entry.section, score(entry, words)))
             .sorted(Comparator.comparingInt(Match::score).reversed())
             .toList();
     page.markup("<p class=\"quiet\">Sections with <q>")
@@ -63,37 +69,32 @@ final class ManualSearch {
     return page.toString();
   }
 
-  private synchronized List<Documents.Section> sections() {
-    if (sections == null) {
-      List<Documents.Section> read = new ArrayList<>();
-      documents.paths().forEach(path -> read.addAll(documents.sections(path)));
-      sections = read;
+  private synchronized List<Entry> entries() {
+    if (entries == null) {
+      entries =
+          documents.paths().stream()
+              .flatMap(path -> documents.sections(path).stream())
+              .map(section -> new Entry(section, lower(section.title()), lower(section.text())))
+              .toList();
     }
-    return sections;
+    return entries;
   }
 
-  /** The least integer if a word is missing. */
-  private static int score(Documents.Section section, List<String> words) {
-    String address = section.address();
+  private static int score(Entry entry, List<String> words) {
+    String address = entry.section.address();
     int score = 0;
     if (address.startsWith("/docs/use/") || address.startsWith("/docs/operate/")) {
       score = TASK_SCORE;
     } else if (address.startsWith("/docs/internals/")) {
       score = -TASK_SCORE;
     }
-    String title = lower(section.title());
-    String text = lower(section.text());
     for (String word : words) {
-      int points = title.contains(word) ? HEADING_SCORE : 0;
-      int at = text.indexOf(word);
+      score += entry.title.contains(word) ? HEADING_SCORE : 0;
+      int at = entry.text.indexOf(word);
       for (int count = 0; at >= 0 && count < OCCURRENCES_MAX; count++) {
-        points++;
-        at = text.indexOf(word, at + word.length());
+        score++;
+        at = entry.text.indexOf(word, at + word.length());
       }
-      if (points == 0) {
-        return Integer.MIN_VALUE;
-      }
-      score += points;
     }
     return score;
   }
