@@ -3,21 +3,22 @@ package dev.partita.peer.certificate;
 import dev.partita.base.Clock;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MutualTls {
   private static final String PROTOCOL = "TLSv1.3";
+  private static final String[] CIPHERS = {"TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384"};
 
   private final CertificateFiles files;
   private final CertificateName name;
@@ -41,8 +43,7 @@ public final class MutualTls {
       ClusterTrust trust,
       X509Certificate certificate,
       PrivateKey key,
-      SslContext asking,
-      SslContext answering,
+      SSLContext context,
       long endMillis) {
     boolean isOf(List<byte[]> others) {
       for (int file = 0; file < bytes.size(); file++) {
@@ -77,8 +78,13 @@ public final class MutualTls {
    * @param asks whether this node has opened it
    */
   public SslHandler handler(ByteBufAllocator allocator, boolean asks) {
-    SslContext context = asks ? loaded.asking : loaded.answering;
-    SslHandler handler = context.newHandler(allocator);
+    // Without a host, the engine neither resumes a session nor compares host names.
+    SSLEngine engine = loaded.context.createSSLEngine();
+    engine.setUseClientMode(asks);
+    engine.setNeedClientAuth(!asks);
+    engine.setEnabledProtocols(new String[] {PROTOCOL});
+    engine.setEnabledCipherSuites(CIPHERS);
+    SslHandler handler = new SslHandler(engine);
     handler.setHandshakeTimeoutMillis(handshakeMillisMax);
     return handler;
   }
@@ -163,27 +169,23 @@ public final class MutualTls {
       trust.check(certificate);
       file = files.key();
       PrivateKey key = Pem.privateKey(bytes.get(2), certificate.getPublicKey());
-      SslContext asking =
-          SslContextBuilder.forClient()
-              .keyManager(key, certificate)
-              .trustManager(trust)
-              .endpointIdentificationAlgorithm(null) // nodes are known by id, not by host
-              .sslProvider(SslProvider.JDK)
-              .protocols(PROTOCOL)
-              .build();
-      SslContext answering =
-          SslContextBuilder.forServer(key, certificate)
-              .trustManager(trust)
-              .clientAuth(ClientAuth.REQUIRE)
-              .sslProvider(SslProvider.JDK)
-              .protocols(PROTOCOL)
-              .build();
-      return new Loaded(
-          bytes, trust, certificate, key, asking, answering, trust.endMillis(certificate));
+      SSLContext context = context(new NodeKeys(() -> certificate, () -> key), trust);
+      return new Loaded(bytes, trust, certificate, key, context, trust.endMillis(certificate));
     } catch (RefusedCertificateException refused) {
       throw new IOException(file + ": " + refused.getMessage(), refused);
     } catch (IOException wrong) {
       throw new IOException(file + " " + wrong.getMessage(), wrong);
+    }
+  }
+
+  /** Netty's builder would load Bouncy Castle and encrypt a key store, which takes a second. */
+  private static SSLContext context(KeyManager keys, TrustManager trust) {
+    try {
+      SSLContext context = SSLContext.getInstance(PROTOCOL);
+      context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
+      return context;
+    } catch (GeneralSecurityException unsupported) {
+      throw new IllegalStateException("this Java does not support " + PROTOCOL, unsupported);
     }
   }
 }
