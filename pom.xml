@@ -96,8 +96,8 @@
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
     <test.tags>!slow</test.tags>
-    <!-- Whether the servers of black-box tests share a class data archive; only the slow tier repays building it. -->
-    <test.class-archive>false</test.class-archive>
+    <!-- Whether the servers of black-box tests share a class data archive, which takes a minute to build. -->
+    <test.class-archive>true</test.class-archive>
     <!-- Except in the long tier, tests end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- So that -Dtest=NAME works together with -am. -->
@@ -299,17 +299,17 @@
     <!-- All test tiers. -->
     <profile>
       <id>full</id>
-      <properties><test.tags/><test.jit/><test.class-archive>true</test.class-archive></properties>
+      <properties><test.tags/><test.jit/></properties>
     </profile>
     <!-- The tests that CI runs after `mvn verify`. -->
     <profile>
       <id>slow</id>
-      <properties><test.tags>slow &amp; !long</test.tags><test.class-archive>true</test.class-archive></properties>
+      <properties><test.tags>slow &amp; !long</test.tags></properties>
     </profile>
     <!-- Further variants of slow tests, which run every night. -->
     <profile>
       <id>long</id>
-      <properties><test.tags>long</test.tags><test.jit/><test.class-archive>true</test.class-archive></properties>
+      <properties><test.tags>long</test.tags><test.jit/></properties>
     </profile>
     <!-- -Dtest=NAME runs that test once, whatever its tier. -->
     <profile>

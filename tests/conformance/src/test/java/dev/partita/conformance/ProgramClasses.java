@@ -80,7 +80,7 @@ public final class ProgramClasses {
     List<Path> entries =
         Stream.of(CLASS_PATH.split(File.pathSeparator, -1))
             .filter(entry -> !entry.isEmpty())
-            .map(entry -> Path.of(entry).toAbsolutePath())
+            .map(entry -> unpacked(Path.of(entry).toAbsolutePath()))
             .filter(entry -> Files.exists(entry) && !entry.equals(TEST_CLASSES))
             .toList();
     String jars =
@@ -112,6 +112,12 @@ public final class ProgramClasses {
         "-Djava.library.path=" + DIRECTORY,
         "-cp",
         classPath);
+  }
+
+  /** A module's classes instead of its jar, so that mvn verify and mvn test share the archive. */
+  private static Path unpacked(Path entry) {
+    Path classes = entry.resolveSibling("classes");
+    return entry.toString().endsWith(".jar") && Files.isDirectory(classes) ? classes : entry;
   }
 
   /** As in the distribution; on other platforms each server unpacks the library itself. */

@@ -42,11 +42,15 @@ class TidyTest {
 
   @Test
   @Tag("slow")
-  void everyFileIsFormatted() {
+  void everyFileIsFormatted() throws IOException, InterruptedException {
     Formatter formatter = new Formatter();
+    Set<Path> released = ReleasedFiles.withKnownFormat();
     assertNone(
         "not as google-java-format would have it; run mvn spotless:apply with JDK 25",
         file -> {
+          if (released.contains(file)) {
+            return false;
+          }
           String text = SourceTree.read(file);
           try {
             // Not formatSourceAndFixImports: unlike Spotless, it also breaks long strings.
