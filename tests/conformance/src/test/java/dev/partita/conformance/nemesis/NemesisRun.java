@@ -36,6 +36,10 @@ final class NemesisRun {
   /** Whether the cluster keeps the default of one group, and the balancer its default patience. */
   private static final boolean HAS_DEFAULTS = Boolean.getBoolean("partita.nemesis.defaults");
 
+  private static final int GROUPS =
+      Integer.getInteger(
+          "partita.nemesis.groups", HAS_DEFAULTS ? 1 : NODES > 2 * Surroundings.ZONES ? 3 : 2);
+
   private static final boolean IS_GLOBAL = Boolean.getBoolean("partita.nemesis.global");
 
   /** These can leave groups years ahead, and the other region then holds their writes back. */
@@ -76,7 +80,7 @@ final class NemesisRun {
                 hosts(surroundings, other),
                 directory,
                 "--replication-groups",
-                HAS_DEFAULTS ? "1" : NODES > 2 * Surroundings.ZONES ? "3" : "2",
+                Integer.toString(GROUPS),
                 "--auth=required",
                 "--vector-graph-min=1",
                 "--test-controls")) {
