@@ -70,7 +70,7 @@ final class DeletedRanges implements AutoCloseable {
           1,
           Thread.ofPlatform().name("deleted-ranges").daemon(true).factory(),
           new ThreadPoolExecutor.DiscardPolicy()) {
-        /** The executor would keep a failure in a future that nobody reads. */
+        // The executor would keep a failure in a future that nobody reads.
         @Override
         protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
           if (task instanceof Future<?> future && future.state() == Future.State.FAILED) {
