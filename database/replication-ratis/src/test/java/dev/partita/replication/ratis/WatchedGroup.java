@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -271,11 +272,14 @@ final class WatchedGroup {
   }
 
   private static void printThreads() {
+    // The dump reports a thread as runnable if a virtual thread owns the monitor that blocks it.
+    Map<Long, Thread.State> states = new HashMap<>();
+    Thread.getAllStackTraces().keySet().forEach(one -> states.put(one.threadId(), one.getState()));
     for (var thread : ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)) {
       System.out.printf(
           "%s %s on %s of %s%n",
           thread.getThreadName(),
-          thread.getThreadState(),
+          states.getOrDefault(thread.getThreadId(), thread.getThreadState()),
           thread.getLockName(),
           thread.getLockOwnerName());
       Arrays.stream(thread.getStackTrace())
