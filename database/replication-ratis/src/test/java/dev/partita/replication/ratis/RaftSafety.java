@@ -127,7 +127,7 @@ final class RaftSafety {
       long firstOfTerm = -1;
       TermIndex previous = null;
       for (long index = Math.max(0, log.getStartIndex()); index < log.getNextIndex(); index++) {
-        LogEntryProto entry = log.get(index);
+        LogEntryProto entry = unlessPurged(log, index);
         if (entry != null) {
           checkEntry(node, entry, previous, index <= commitIndex, member.term());
           lastConfiguration = entry.hasConfigurationEntry() ? index : lastConfiguration;
@@ -146,6 +146,18 @@ final class RaftSafety {
           node,
           inUse,
           lastConfiguration);
+    }
+  }
+
+  /** Null if the entry is purged. A purge does not hold the monitor, and can overtake the read. */
+  private static LogEntryProto unlessPurged(RaftLog log, long index) throws IOException {
+    try {
+      return log.get(index);
+    } catch (IOException failed) {
+      if (log.getTermIndex(index) == null) {
+        return null;
+      }
+      throw failed;
     }
   }
 
@@ -181,8 +193,9 @@ final class RaftSafety {
     TermIndex last = member.lastEntry();
     TermIndex before = lastOfLeader.put(term, last);
     // A leader's first entry is a configuration.
-    boolean hasFirstEntry =
-        firstOfTerm <= log.getStartIndex() || log.get(firstOfTerm).hasConfigurationEntry();
+    LogEntryProto first =
+        firstOfTerm <= log.getStartIndex() ? null : unlessPurged(log, firstOfTerm);
+    boolean hasFirstEntry = first == null || first.hasConfigurationEntry();
     require(
         last.getTerm() == term && hasFirstEntry && (before == null || before.compareTo(last) <= 0),
         Property.LEADER_APPEND_ONLY,
