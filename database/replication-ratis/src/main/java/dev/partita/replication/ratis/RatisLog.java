@@ -331,7 +331,9 @@ public final class RatisLog implements ReplicationLog {
     List<Member> leader =
         Stream.ofNullable(member == null ? null : member.otherLeader()).map(Member::of).toList();
     Set<String> seen = new HashSet<>(Set.of(node.self().id()));
-    return Stream.of(named, leader, members().voters(), seat.founders(), node.peers().all())
+    Members own = members();
+    return Stream.of(
+            named, leader, own.voters(), own.learners(), seat.founders(), node.peers().all())
         .flatMap(List::stream)
         .filter(other -> seen.add(other.id()))
         .map(node.peers()::resolve)

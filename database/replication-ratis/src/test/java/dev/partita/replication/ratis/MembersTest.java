@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.replication.ratis.integrity.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,41 @@ class MembersTest {
       Members members = cluster.leader().log.members();
       assertEquals(3, members.voters().size());
       assertFalse(members.hasVoter(cluster.members.get(leaving)));
+    }
+  }
+
+  @Test
+  void aReplicaIsRebuiltByALeaderThatItKnowsAsALearner() {
+    try (TestCluster cluster = new TestCluster(4, 3, directory)) {
+      cluster.start(3, List.of());
+      cluster.change(List.of(0, 1, 2), List.of(3));
+      int victim = (cluster.leaderIndex() + 1) % 3;
+      RatisLog log = cluster.replica(victim).log;
+      TestCluster.await(() -> log.members().hasLearner(cluster.members.get(3)));
+      setIsolated(cluster, victim, true);
+      cluster.change(List.of(0, 1, 2, 3), List.of());
+      TestCluster.await(() -> {
+        cluster.leader().log.handOver(cluster.members.get(3)).handle((_, _) -> true).join();
+        return cluster.leaderIndex() == 3;
+      });
+      cluster.put("key", "1");
+
+      log.repair().fence(new Fault(/* isLogLost= */ true, "damaged by the test"));
+      setIsolated(cluster, victim, false);
+
+      TestCluster.await(() -> !log.isFenced());
+      cluster.awaitEqualPositions();
+      assertEquals(
+          TestCluster.contents(cluster.leader().store()), TestCluster.contents(log.store()));
+    }
+  }
+
+  private static void setIsolated(TestCluster cluster, int node, boolean isIsolated) {
+    for (int other = 0; other < cluster.members.size(); other++) {
+      if (other != node) {
+        cluster.network.setStalled(node, other, isIsolated);
+        cluster.network.setStalled(other, node, isIsolated);
+      }
     }
   }
 
