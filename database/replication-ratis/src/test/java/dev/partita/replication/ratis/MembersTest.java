@@ -64,7 +64,7 @@ class MembersTest {
       int victim = (cluster.leaderIndex() + 1) % 3;
       RatisLog log = cluster.replica(victim).log;
       TestCluster.await(() -> log.members().hasLearner(cluster.members.get(3)));
-      setIsolated(cluster, victim, true);
+      cluster.network.setCut(victim, true);
       cluster.change(List.of(0, 1, 2, 3), List.of());
       TestCluster.await(() -> {
         cluster.leader().log.handOver(cluster.members.get(3)).handle((_, _) -> true).join();
@@ -73,21 +73,12 @@ class MembersTest {
       cluster.put("key", "1");
 
       log.repair().fence(new Fault(/* isLogLost= */ true, "damaged by the test"));
-      setIsolated(cluster, victim, false);
+      cluster.network.setCut(victim, false);
 
       TestCluster.await(() -> !log.isFenced());
       cluster.awaitEqualPositions();
       assertEquals(
           TestCluster.contents(cluster.leader().store()), TestCluster.contents(log.store()));
-    }
-  }
-
-  private static void setIsolated(TestCluster cluster, int node, boolean isIsolated) {
-    for (int other = 0; other < cluster.members.size(); other++) {
-      if (other != node) {
-        cluster.network.setStalled(node, other, isIsolated);
-        cluster.network.setStalled(other, node, isIsolated);
-      }
     }
   }
 
