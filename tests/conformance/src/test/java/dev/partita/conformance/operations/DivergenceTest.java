@@ -1,6 +1,7 @@
 package dev.partita.conformance.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
@@ -68,8 +69,9 @@ class DivergenceTest {
         (found.exitCode() == 1 && found.output().contains("group 1: DIFFERS on c"))
             || cluster.node("c").output().toString().contains("differs from the majority"),
         found.output());
-    cluster.write("a", 20, 100);
+    // An earlier write could still reach the files that are preserved.
     cluster.awaitText("c", "metrics", "partita_group_repairs_total{group=\"1\"} 1");
+    cluster.write("a", 20, 100);
     assertEquals(0, verifyAll().exitCode());
     cluster.assertAllItemsAtOnce("c");
     assertTrue(Files.exists(cluster.data("c").resolve("quarantine/1/preserved-1/REASON")));
@@ -85,13 +87,20 @@ class DivergenceTest {
   private void thePreservedFilesCanBeSalvaged() throws Exception {
     Path copy = directory.resolve("copy");
     Directories.copy(cluster.data("c"), copy);
+    Path log;
+    try (var logs = Files.newDirectoryStream(copy.resolve("logs"), "*-000000000001")) {
+      log = logs.iterator().next();
+    }
     Directories.delete(copy.resolve("groups/1"));
+    Directories.delete(log);
     Files.move(copy.resolve("quarantine/1/preserved-1/store"), copy.resolve("groups/1"));
+    Files.move(copy.resolve("quarantine/1/preserved-1/log"), log);
     CommandRun run =
         CommandRun.of(
             "admin", "salvage", "--data", "" + copy, "--to", "" + directory.resolve("saved"));
     assertEquals(0, run.exitCode(), run.output());
     assertTrue(run.output().contains("\"Items\" : 19"), run.output());
+    assertFalse(run.output().contains("changes are missing"), run.output());
   }
 
   private void aDisputeWaitsForTheMissingVoter() throws Exception {
