@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a package or type that is not a supported API. It is public only for other packages of
- * Partita, and may change or disappear in any release.
+ * Marks a package, type or member that is not a supported API. It is public only for other packages
+ * of Partita, and may change or disappear in any release.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target({ElementType.PACKAGE, ElementType.TYPE})
+@Target({ElementType.PACKAGE, ElementType.TYPE, ElementType.CONSTRUCTOR, ElementType.METHOD})
 public @interface Internal {}

@@ -59,6 +59,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
   /** Whether TLS is not established yet. Nothing can be sent until then. */
   boolean handshaking;
 
+  /** Whether the certificate with which it was opened has been replaced. */
+  boolean isOutdated;
+
   /** How many of its requests wait in the {@link RequestDispatcher}. */
   int queuedRequests;
 
@@ -284,7 +287,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return false;
       }
     }
-    boolean close = !exchange.isKeptAlive() || (loop.isClosing() && exchange.next == null);
+    boolean close =
+        !exchange.isKeptAlive() || ((isOutdated || loop.isClosing()) && exchange.next == null);
     loop.encoder().encode(channel.alloc(), exchange, prepared, close, output);
     remove(exchange);
     if (close) {

@@ -1,5 +1,7 @@
 package dev.partita.http;
 
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -7,11 +9,14 @@ import org.slf4j.LoggerFactory;
 final class ConnectionTimeouts {
   private static final Logger LOGGER = LoggerFactory.getLogger(ConnectionTimeouts.class);
 
+  private static final Duration OUTDATED_IDLE_TIMEOUT = Duration.ofSeconds(30);
+
   private final ConnectionLoop loop;
   private final Connection connection;
   private final RequestDecoder decoder;
   private final RequestReceiver receiver;
   private final ConnectionOutput output;
+  private BooleanSupplier isCertificateReplaced = () -> false;
   private long idleSince;
 
   ConnectionTimeouts(
@@ -36,7 +41,12 @@ final class ConnectionTimeouts {
   void tick() {
     Pace upload = receiver.measure();
     Pace download = output.measure();
-    boolean idle = idleTicks() >= loop.ticks(loop.configuration().idleTimeout());
+    connection.isOutdated = isCertificateReplaced.getAsBoolean();
+    long idleTicksMax = loop.ticks(loop.configuration().idleTimeout());
+    if (connection.isOutdated) {
+      idleTicksMax = Math.min(idleTicksMax, loop.ticks(OUTDATED_IDLE_TIMEOUT));
+    }
+    boolean idle = idleTicks() >= idleTicksMax;
     if (isHandshakeLate() || output.isStuck(loop.tick()) || (!output.isLingering() && idle)) {
       LOGGER.debug("A connection timed out: idle={} {}", idle, connection);
       connection.closeNow();
@@ -54,6 +64,11 @@ final class ConnectionTimeouts {
               receiver.slowBytes() + output.slowBytes(),
               Math.max(upload.bytesPerSecond(), download.bytesPerSecond())));
     }
+  }
+
+  /** Once the condition holds, the connection ends with its next response, or when it is idle. */
+  void endWhen(BooleanSupplier certificateIsReplaced) {
+    isCertificateReplaced = certificateIsReplaced;
   }
 
   private boolean isHandshakeLate() {

@@ -39,6 +39,8 @@ final class TlsHandshake extends ChannelDuplexHandler {
       input.release();
     } else if (input.getByte(input.readerIndex()) == RequestDecoder.TLS_HANDSHAKE) {
       begun = true;
+      long version = tls.version();
+      connection.timeouts().endWhen(() -> tls.version() != version);
       context.pipeline().addFirst(tls.newHandler(context.alloc())).fireChannelRead(input);
     } else {
       begun = true;

@@ -120,8 +120,20 @@ class TlsServerTest {
       TestCertificates.write(directory, "pkcs1");
       TestServer.await("the files are polled", () -> tls.problem() == null);
       assertEquals("CN=pkcs1", subject());
-      open.send(GET);
-      assertEquals(200, open.read().status());
+      // The old connection serves until a response announces its end.
+      TestServer.await("the old connection ends", () -> announcesEnd(open));
+      assertTrue(open.isEnded());
+    }
+  }
+
+  private static boolean announcesEnd(WireClient client) {
+    try {
+      client.send(GET);
+      WireClient.Response response = client.read();
+      assertEquals(200, response.status());
+      return "close".equals(response.header("Connection"));
+    } catch (IOException failed) {
+      throw new AssertionError(failed);
     }
   }
 

@@ -75,18 +75,8 @@ final class AnsweringConnection extends Connection {
     if (objection == null) {
       objection = here().certificateObjection(channel(), hello.node());
     }
-    if (objection == null && hello.node().equals(here().configuration().node())) {
-      objection =
-          hello.process() == here().process()
-              ? "it is this node itself"
-              : "two nodes are called " + hello.node() + ", this one and that at " + address;
-    }
     if (objection == null) {
-      String other = here().visitors().enter(hello.node(), hello.process(), address);
-      if (other != null) {
-        objection =
-            "two nodes are called " + hello.node() + ", one at " + other + " and one at " + address;
-      }
+      objection = hello.process() == here().process() ? "it is this node itself" : enter(hello);
     }
     if (objection != null) {
       endWith(Hello.refusal(objection), hello.node() + " is rejected: " + objection);
@@ -99,6 +89,24 @@ final class AnsweringConnection extends Connection {
       peer.retryNow();
     }
     welcome(hello);
+  }
+
+  /** Returns null, or the objection if another process has the caller's name. */
+  private @Nullable String enter(Hello hello) {
+    NodeId node = hello.node();
+    String places;
+    if (node.equals(here().configuration().node())) {
+      places = "this one and that at " + address;
+    } else {
+      String other = here().visitors().enter(node, hello.process(), address);
+      if (other == null) {
+        return null;
+      }
+      places = "one at " + other + " and one at " + address;
+    }
+    String objection = "two nodes are called " + node + ", " + places;
+    here().visitors().rejected(node, hello.process(), objection, here().clock().monotonicNanos());
+    return objection;
   }
 
   private void regionIntroduced(RegionHandshake regions, Hello hello) {

@@ -68,6 +68,12 @@ final class AskingConnection extends Connection {
     }
   }
 
+  /** The lane has a newer connection: closes once all responses have arrived. */
+  void retire() {
+    left = true;
+    closeWhenDone("it was replaced");
+  }
+
   /** Lets the lane look for another connection. */
   private void leave(String why) {
     if (!left) {

@@ -1,5 +1,7 @@
 package dev.partita.peer;
 
+import dev.partita.peer.certificate.MutualTls;
+import dev.partita.peer.certificate.RefusedCertificateException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -30,6 +32,7 @@ abstract class Connection extends ByteToMessageDecoder {
   private final Output output;
   private long heardNanos;
   private boolean active;
+  private boolean isSecured;
   private boolean channelClosed;
 
   /** Why it closes when all is done; null if it goes on. */
@@ -97,6 +100,17 @@ abstract class Connection extends ByteToMessageDecoder {
     long silentNanos = here.clock().monotonicNanos() - heardNanos;
     if (active && silentNanos > here.configuration().limits().silenceMax().toNanos()) {
       end("heartbeat timed out after " + silentNanos / 1_000_000_000 + " seconds");
+    }
+  }
+
+  /** A handshake that is still running uses the present CAs, or times out before this is called. */
+  final void endIfUntrusted(MutualTls tls) {
+    try {
+      if (isSecured) {
+        tls.verifyAgain(channel);
+      }
+    } catch (RefusedCertificateException refused) {
+      end(Failures.text(refused));
     }
   }
 
@@ -175,6 +189,7 @@ abstract class Connection extends ByteToMessageDecoder {
       throws Exception {
     if (event instanceof SslHandshakeCompletionEvent handshake && !isEnded()) {
       if (handshake.isSuccess()) {
+        isSecured = true;
         opened();
       } else {
         end(Failures.text(handshake.cause()));

@@ -44,6 +44,10 @@ final class Lane {
   private final List<AskingConnection> standing = new ArrayList<>();
 
   private boolean connecting;
+
+  /** Whether the open connection is to be replaced, because the certificates have changed. */
+  private boolean isRenewalDue;
+
   private boolean closed;
 
   /** Attempts that failed, one after another. */
@@ -178,12 +182,19 @@ final class Lane {
     connect();
   }
 
+  /** Opens a new connection, which replaces the present one once it is open. */
+  void renew() {
+    isRenewalDue = true;
+    connect();
+  }
+
   /** Begins to connect unless that is done, and goes on trying until it is closed. */
   void connect() {
-    if (closed || connecting || connection != null) {
+    if (closed || connecting || (connection != null && !isRenewalDue)) {
       return;
     }
     connecting = true;
+    isRenewalDue = false;
     // Looking up a name blocks.
     Thread.ofVirtual()
         .name("partita-peer-name")
@@ -237,11 +248,15 @@ final class Lane {
       opened.closeWhenDone(Connection.THIS_STOPS);
       return;
     }
+    if (connection != null) {
+      connection.retire();
+    }
     connection = opened;
     standing.add(opened);
     openedNanos = here.clock().monotonicNanos();
     peer.connected();
     write();
+    connect(); // The certificates may have changed during the handshake.
   }
 
   /** One of both sides does not want to talk: a reason to wait longer before the next attempt. */
@@ -274,9 +289,14 @@ final class Lane {
     if (closed) {
       return;
     }
-    peer.disconnected(why);
     attempts = Math.min(attempts + 1, ATTEMPTS_MAX);
-    failWaiting(Reason.NO_CONNECTION);
+    if (connection == null) {
+      peer.disconnected(why);
+      failWaiting(Reason.NO_CONNECTION);
+    } else {
+      isRenewalDue = true;
+      peer.renewalFailed(why);
+    }
     here.scheduler().schedule(() -> peer.execute(this::connect), pauseMillis());
   }
 

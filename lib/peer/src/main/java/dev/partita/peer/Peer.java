@@ -115,6 +115,11 @@ final class Peer {
     execute(() -> lanes().forEach(Lane::connect));
   }
 
+  /** Replaces the connections by new ones, and uses the old ones until then. Any thread. */
+  void renew() {
+    execute(() -> lanes().forEach(Lane::renew));
+  }
+
   /** The node has been heard: if there is no connection to it, now is the time. Any thread. */
   void retryNow() {
     execute(() -> lanes().forEach(Lane::retryNow));
@@ -223,6 +228,10 @@ final class Peer {
     if (!here.connections().isClosing() && isNews(why)) {
       here.notices().say(subject(), ": failed to connect: " + why);
     }
+  }
+
+  void renewalFailed(String why) {
+    here.notices().say(subject(), ": failed to connect with the new certificates: " + why);
   }
 
   /** A node that is just starting is none. */

@@ -1,6 +1,7 @@
 package dev.partita.peer;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Scheduler;
@@ -18,7 +19,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerNetwork implements Transport, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerNetwork.class);
-  private static final long RELOAD_MILLIS = Duration.ofMinutes(1).toMillis();
+  private static final int PINGS_PER_RELOAD = 5;
+
+  /** After a reload, connections have this many silence timeouts to be renewed. */
+  private static final int RENEWAL_TIMEOUTS = 3;
 
   /** With less to go there is a line in the log each day. */
   private static final long CERTIFICATE_DAYS_MIN = 30;
@@ -55,6 +58,9 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private final Map<Integer, Receiver> receivers;
   private @Nullable Channel listener;
   private volatile boolean closed;
+
+  /** Confined to the ticks. */
+  private long ticks;
 
   /**
    * What is known of another node.
@@ -210,25 +216,51 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private void tick() {
     if (!closed) {
       here.connections().each(Connection::tick);
+      if (++ticks % PINGS_PER_RELOAD == 0) {
+        here.scheduler().execute(this::reload);
+      }
       here.scheduler().schedule(this::tick, pingMillis());
     }
   }
 
-  private void reload() {
+  private synchronized void reload() {
     MutualTls tls = sockets.tls();
     if (closed || tls == null) {
       return;
     }
     try {
+      long before = tls.version();
       tls.reload();
+      if (tls.version() != before) {
+        useNewCertificates(tls);
+      }
       here.notices().settled("New certificates");
     } catch (IOException wrong) {
       here.notices().say("New certificates", " cannot be used: " + wrong.getMessage());
     }
-    if (tls.daysLeft() < CERTIFICATE_DAYS_MIN) {
-      here.notices().say("Certificates", " of this node expire in " + tls.daysLeft() + " days");
+    long days = tls.daysLeft();
+    if (days < CERTIFICATE_DAYS_MIN) {
+      String end = days < 0 ? "have expired" : "expire in " + days + " days";
+      here.notices().say("Certificates", " of this node " + end);
     }
-    here.scheduler().schedule(this::reload, RELOAD_MILLIS);
+  }
+
+  /**
+   * Replaces this node's connections without a gap, as the other nodes do after their reloads. Any
+   * connection that is then left with a certificate that is no longer trusted is closed.
+   */
+  private void useNewCertificates(MutualTls tls) {
+    LOGGER.info("Reloaded the certificates of {}", configuration.node());
+    peers.values().forEach(Peer::renew);
+    long version = tls.version();
+    here.scheduler()
+        .schedule(
+            () -> {
+              if (tls.version() == version) { // A later reload has a period of its own.
+                here.connections().each(connection -> connection.endIfUntrusted(tls));
+              }
+            },
+            RENEWAL_TIMEOUTS * configuration.limits().silenceMax().toMillis());
   }
 
   /**
@@ -279,6 +311,19 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   public @Nullable PeerState state(NodeId node) {
     Peer peer = peers.get(node);
     return peer == null ? null : state(peer);
+  }
+
+  /** Why there is no connection to a node; null if there is one, or if the node is unknown. */
+  @Internal
+  public @Nullable String disconnection(NodeId node) {
+    Peer peer = peers.get(node);
+    return peer == null || peer.isConnected() ? null : peer.lastFailure();
+  }
+
+  /** One sentence for each node name that a second process has recently claimed here. */
+  @Internal
+  public List<String> duplicates() {
+    return here.visitors().duplicates(here.clock().monotonicNanos());
   }
 
   @Override

@@ -21,13 +21,18 @@ import dev.partita.peer.certificate.MutualTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -194,6 +199,89 @@ class CertificatesTest {
     assertEquals(
         "no such file: " + files.certificate(),
         assertThrows(IOException.class, tls::reload).getMessage());
+  }
+
+  /** Reloads every half second, and closes untrusted connections 12 s later. */
+  private static PeerConfiguration reloading(String node, CertificateFiles files) {
+    PeerConfiguration.Limits limits =
+        new PeerConfiguration.Limits(
+            1,
+            128 << 20,
+            32 << 20,
+            Duration.ofMillis(100),
+            Duration.ofSeconds(4),
+            Duration.ofMillis(500),
+            Duration.ofSeconds(20));
+    return new PeerConfiguration(
+        TestNodes.CLUSTER, new NodeId(node), "127.0.0.1", 0, Formats.CURRENT, files, limits);
+  }
+
+  private void change(List<PeerNetwork> networks, Path file, String content) throws IOException {
+    List<Long> before = networks.stream().map(network -> network.tls().version()).toList();
+    Path staged = Files.writeString(directory.resolve("staged"), content);
+    Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
+    for (int each = 0; each < networks.size(); each++) {
+      int index = each;
+      TestNodes.await("a reload", () -> networks.get(index).tls().version() > before.get(index));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aNewAuthorityFailsNoRequestAndExcludesOldCertificates() throws Exception {
+    CertificateFiles hers = certificates.issue("alice");
+    CertificateFiles his = certificates.issue("bob");
+    PeerNetwork alice = nodes.start(reloading("alice", hers));
+    PeerNetwork bob = nodes.start(reloading("bob", his));
+    PeerNetwork carol = nodes.start(reloading("carol", certificates.issue("carol")));
+    bob.receive(1, (_, request, responder) -> responder.answer(request.body()));
+    nodes.connect(alice, "bob", bob);
+    nodes.connect(alice, "carol", carol);
+    nodes.connect(carol, "bob", bob);
+
+    AtomicBoolean isDone = new AtomicBoolean();
+    FutureTask<Void> requests =
+        new FutureTask<>(() -> {
+          while (!isDone.get()) {
+            CompletableFuture<Reply> reply = new CompletableFuture<>();
+            alice.send(BOB, new Request(1, new byte[300], 300, 100_000), reply::complete);
+            assertInstanceOf(Reply.Answer.class, reply.get(2, TimeUnit.MINUTES));
+            Thread.sleep(1);
+          }
+          return null;
+        });
+    Thread.startVirtualThread(requests);
+    try {
+      TestCertificates next = new TestCertificates(directory, TestNodes.CLUSTER);
+      CertificateFiles nextHers = next.issue("alice");
+      CertificateFiles nextHis = next.issue("bob");
+      String authority = Files.readString(nextHers.authority());
+      Path trusted = hers.authority();
+      change(List.of(alice, bob, carol), trusted, Files.readString(trusted) + authority);
+      change(List.of(), hers.key(), Files.readString(nextHers.key()));
+      change(List.of(alice), hers.certificate(), Files.readString(nextHers.certificate()));
+      change(List.of(), his.key(), Files.readString(nextHis.key()));
+      change(List.of(bob), his.certificate(), Files.readString(nextHis.certificate()));
+      change(List.of(alice, bob), trusted, authority);
+
+      TestNodes.await("carol is excluded", () -> !TestNodes.isConnected(carol, BOB));
+      NodeId excluded = new NodeId("carol");
+      TestNodes.await("carol is not asked", () -> !TestNodes.isConnected(alice, excluded));
+      assertTrue(alice.disconnection(excluded).contains("not signed by the authority"));
+    } finally {
+      isDone.set(true);
+    }
+    requests.get(2, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void aCertificateThatEndedAnHourAgoHasNegativeDaysLeft() throws IOException {
+    CertificateFiles files = certificates.issue("alice", Instant.now(), Duration.ofDays(1));
+    ShiftableClock clock = new ShiftableClock(Clock.SYSTEM);
+    CertificateName name = new CertificateName(TestNodes.CLUSTER, new NodeId("alice"));
+    MutualTls tls = new MutualTls(files, name, wallOf(clock), Duration.ofSeconds(1));
+    clock.shift(Duration.ofHours(25));
+    assertEquals(-1, tls.daysLeft());
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -114,8 +115,12 @@ class HelloTest {
             + "one at 127.0.0.1 and one at 127.0.0.1");
     nodes.awaitLog("bob | alice at 127.0.0.1");
     assertFalse(TestNodes.isConnected(other, ALICE));
+    assertEquals(
+        List.of("two nodes are called bob, one at 127.0.0.1 and one at 127.0.0.1"),
+        alice.duplicates());
     bob.close();
     TestNodes.await("the other's turn", () -> TestNodes.isConnected(other, ALICE));
+    assertEquals(List.of(), alice.duplicates());
   }
 
   @Test

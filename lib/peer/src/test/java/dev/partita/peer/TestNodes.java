@@ -64,7 +64,7 @@ final class TestNodes implements AutoCloseable {
 
     @Override
     public void schedule(Runnable step, long delayMillis) {
-      if (delayMillis > 100 && delayMillis != 60_000) {
+      if (delayMillis > 100) {
         pauses.add(delayMillis);
       }
       threads.schedule(step, delayMillis);

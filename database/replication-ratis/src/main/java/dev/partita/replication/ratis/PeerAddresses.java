@@ -86,6 +86,17 @@ final class PeerAddresses {
     }
   }
 
+  /** Replaces all connections. Calls that are running have a few seconds to finish. */
+  void reconnect() {
+    closer.execute(() -> {
+      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        for (Object id : List.copyOf(entries.keySet())) {
+          threads.execute(() -> proxies.resetProxy((RaftPeerId) id));
+        }
+      }
+    });
+  }
+
   private String addressOf(Object entry) {
     try {
       return ((RaftPeer) peerOfEntry.get(entry)).getAddress();

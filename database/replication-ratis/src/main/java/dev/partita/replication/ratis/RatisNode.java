@@ -64,6 +64,7 @@ public final class RatisNode implements AutoCloseable {
     GRPC.setLevel(Level.WARNING);
     GRPC.setUseParentHandlers(false);
     GRPC.addHandler(new GrpcLogHandler());
+    TrustWatch.disableResumption();
   }
 
   private static final int COPIES_MAX = 2;
@@ -83,6 +84,7 @@ public final class RatisNode implements AutoCloseable {
   private final ThreadScheduler electing;
 
   private final PeerAddresses addresses;
+  private final TrustWatch trust;
   private final ProcessorPressure pressure = new ProcessorPressure();
   private final Map<RaftGroupId, RatisLog> groups = new ConcurrentHashMap<>();
 
@@ -129,7 +131,8 @@ public final class RatisNode implements AutoCloseable {
     this.lostLeaders =
         new LostLeaders(
             this::members, settings.electionMillis(), peers, parts.fullDisks()::isFullHere);
-    RequestGuard guard = new RequestGuard(settings.self(), peers, this::receiver);
+    this.trust = new TrustWatch(settings.security());
+    RequestGuard guard = new RequestGuard(settings.self(), peers, this::receiver, trust::trusts);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parts.parameters(),
         (builder, types) -> builder.intercept(guard).addTransportFilter(lostLeaders));
@@ -374,6 +377,9 @@ public final class RatisNode implements AutoCloseable {
       lostLeaders.tick(members);
       if (isCareDue) {
         silentConnections.tick(members, now);
+        if (trust.poll()) {
+          addresses.reconnect();
+        }
         addresses.tick();
         pressure.sample();
       }

@@ -1,6 +1,7 @@
 package dev.partita.http.tls;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.secret.SecretFiles;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ public final class ServerTls implements AutoCloseable {
   private final TlsFiles files;
   private final Clock clock;
   private final LongAdder failedHandshakes = new LongAdder();
+  private final AtomicLong version = new AtomicLong();
   private final Thread poller;
   private volatile Loaded loaded;
 
@@ -116,6 +119,12 @@ public final class ServerTls implements AutoCloseable {
     return handler;
   }
 
+  /** Changes whenever another certificate is loaded. */
+  @Internal
+  public long version() {
+    return version.get();
+  }
+
   /** The days until the certificate in use expires; negative if it has expired. */
   public double daysLeft() {
     return (loaded.end().toEpochMilli() - clock.wallMillis()) / MILLIS_PER_DAY;
@@ -138,6 +147,7 @@ public final class ServerTls implements AutoCloseable {
       String key = read(files.key());
       if (!certificates.equals(loaded.certificates()) || !key.equals(loaded.key())) {
         loaded = load(files, certificates, key, now());
+        version.incrementAndGet();
       }
       problem = null;
     } catch (IOException | RuntimeException unusable) {

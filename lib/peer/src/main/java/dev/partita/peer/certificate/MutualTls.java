@@ -1,6 +1,7 @@
 package dev.partita.peer.certificate;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -14,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -35,6 +37,7 @@ public final class MutualTls {
   private final CertificateName name;
   private final Clock clock;
   private final long handshakeMillisMax;
+  private final AtomicLong version = new AtomicLong();
   private volatile Loaded loaded;
 
   /** What was made of the files, and their bytes. */
@@ -111,18 +114,19 @@ public final class MutualTls {
     if (tls == null) {
       return null;
     }
+    CertificateName name = CertificateName.of(certificateOf(tls));
+    if (name == null) {
+      throw new RefusedCertificateException("its certificate identifies no node");
+    }
+    return name;
+  }
+
+  private static X509Certificate certificateOf(SslHandler tls) throws RefusedCertificateException {
     try {
-      if (tls.engine().getSession().getPeerCertificates()[0]
-          instanceof X509Certificate certificate) {
-        CertificateName name = CertificateName.of(certificate);
-        if (name != null) {
-          return name;
-        }
-      }
+      return (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
     } catch (SSLPeerUnverifiedException none) {
       throw new RefusedCertificateException("it has no certificate");
     }
-    throw new RefusedCertificateException("its certificate identifies no node");
   }
 
   /**
@@ -134,12 +138,30 @@ public final class MutualTls {
     List<byte[]> bytes = read();
     if (!loaded.isOf(bytes)) {
       loaded = load(bytes);
+      version.incrementAndGet();
     }
   }
 
   /** How many days the certificate of this node, and that of its authority, are valid. */
   public long daysLeft() {
-    return Duration.ofMillis(loaded.endMillis - clock.wallMillis()).toDays();
+    // As in a handshake, either of the two times may be right.
+    long nowMillis = Math.min(clock.wallMillis(), clock.machineMillis());
+    return Math.floorDiv(loaded.endMillis - nowMillis, Duration.ofDays(1).toMillis());
+  }
+
+  /** Changes whenever {@link #reload} has found new files. */
+  @Internal
+  public long version() {
+    return version.get();
+  }
+
+  /** Throws unless the certificate that an open connection's peer has shown is still trusted. */
+  @Internal
+  public void verifyAgain(Channel channel) throws RefusedCertificateException {
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    if (tls != null) {
+      loaded.trust.check(certificateOf(tls));
+    }
   }
 
   private List<byte[]> read() throws IOException {
