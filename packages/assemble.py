@@ -146,7 +146,7 @@ def wheel_platform(build: Build) -> str:
     """On Linux, names the newest glibc that any binary needs; on macOS, this machine's version."""
     if build.natives.startswith("macos"):
         return f"macosx_{platform.mac_ver()[0].split('.')[0]}_0_arm64"
-    glibc = 17
+    glibc = 27  # RocksDB needs CXXABI_1.3.11, which older tags do not guarantee.
     for file in files(build.home):
         if file.suffix == ".so" or file.name in ("java", "jspawnhelper"):
             glibc = max([glibc, *map(int, re.findall(rb"GLIBC_2\.(\d+)", file.read_bytes()))])

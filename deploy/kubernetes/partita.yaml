@@ -82,6 +82,8 @@ spec:
         runAsUser: 1000
         runAsGroup: 1000
         fsGroup: 1000
+        # Otherwise each mount makes administrator.credentials accessible to the group.
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       # Partita treats each of these pods as a zone, so two of them must never share a real one.
       affinity:
