@@ -40,5 +40,10 @@
         <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>
+    <!-- The simulations run long enough for the optimizing compiler to pay off. -->
+    <profile>
+      <id>slow</id>
+      <properties><test.jit/></properties>
+    </profile>
   </profiles>
 </project>

@@ -107,6 +107,9 @@ public final class ProgramClasses {
     }
     return jvm(
         "-XX:SharedArchiveFile=" + ARCHIVE,
+        // Otherwise each JVM copies the archive's pages to move them to a random address.
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:ArchiveRelocationMode=0",
         "-Xlog:cds=off",
         "-Xlog:aot=off",
         "-Djava.library.path=" + DIRECTORY,
