@@ -140,6 +140,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot reach node {{ $labels.peer }}"
+      - alert: PartitaPartialPartition
+        expr: partita_node_broken_links > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has a broken link with a running node"
+          runbook: docs/operate/partial-partition.md
+      - alert: PartitaNodeNotReady
+        expr: partita_node_not_ready == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready: {{ $labels.reason }}"
       - alert: PartitaClocksDiffer
         expr: abs(partita_peer_clock_ahead_seconds) > 1
         for: 5m
@@ -166,6 +179,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value }} days"
+          runbook: docs/operate/expired-certificates.md
       - alert: PartitaRecoveryBehind
         expr: max by (job, table) (partita_recovery_lag_seconds) > 60
         for: 5m
@@ -198,6 +212,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate that {{ $labels.instance }} shows to clients expires in {{ $value | humanize }} days"
+          runbook: docs/operate/expired-certificates.md
       - alert: PartitaTlsReloadFailing
         expr: partita_tls_reload_failing == 1
         for: 5m

@@ -229,7 +229,14 @@ interface GroupState {
   State: string;
 }
 
+interface NodeHealth {
+  NotReady?: string;
+  BrokenLinks: { To: string; Port: string; Reason: string }[];
+  Certificates: { Use: string; DaysLeft: number }[];
+}
+
 interface NodeStatus extends Growth {
+  Health?: NodeHealth;
   Region: string;
   UptimeSeconds: number;
   Cluster?: string;

@@ -182,6 +182,31 @@ tests:
               summary: "a cannot reach node b"
       - {alertname: PartitaNodesDisconnected, eval_time: 8m, exp_alerts: []}
 
+  - name: a link between running nodes breaks, and a node stays unready
+    interval: 1m
+    input_series:
+      - series: partita_node_broken_links{job="partita", instance="a"}
+        values: 0 1x6 0
+      - series: partita_node_not_ready{job="partita", instance="a", reason="replica-behind"}
+        values: 0 1x6 0
+    alert_rule_test:
+      - {alertname: PartitaPartialPartition, eval_time: 1m, exp_alerts: []}
+      - alertname: PartitaPartialPartition
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: partita, instance: a}
+            exp_annotations:
+              summary: "a has a broken link with a running node"
+              runbook: docs/operate/partial-partition.md
+      - {alertname: PartitaPartialPartition, eval_time: 8m, exp_alerts: []}
+      - {alertname: PartitaNodeNotReady, eval_time: 5m, exp_alerts: []}
+      - alertname: PartitaNodeNotReady
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: partita, instance: a, reason: replica-behind}
+            exp_annotations:
+              summary: "a is not ready: replica-behind"
+
   - name: the clock of a peer falls behind
     interval: 1m
     input_series:

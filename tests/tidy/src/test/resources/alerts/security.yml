@@ -13,6 +13,7 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a}
             exp_annotations:
               summary: "The certificate of a ends in 13 days"
+              runbook: docs/operate/expired-certificates.md
       - {alertname: PartitaCertificateEnds, eval_time: 2m, exp_alerts: []}
 
   - name: a link certificate expires
@@ -30,6 +31,7 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a}
             exp_annotations:
               summary: "The certificate of a ends in 13 days"
+              runbook: docs/operate/expired-certificates.md
 
   - name: the certificate for clients expires
     interval: 1m
@@ -44,6 +46,7 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a}
             exp_annotations:
               summary: "The certificate that a shows to clients expires in 13 days"
+              runbook: docs/operate/expired-certificates.md
       - {alertname: PartitaTlsCertificateExpires, eval_time: 2m, exp_alerts: []}
 
   - name: the new files are unusable

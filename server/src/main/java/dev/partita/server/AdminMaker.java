@@ -8,6 +8,7 @@ import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.admin.BackupRoutes;
 import dev.partita.server.admin.ClusterPlace;
 import dev.partita.server.admin.GrowthRoutes;
+import dev.partita.server.admin.NodeCondition;
 import dev.partita.server.admin.NodeParts;
 import dev.partita.server.admin.RegionRoutes;
 import dev.partita.server.admin.RemoveRegionCommand;
@@ -22,7 +23,9 @@ import dev.partita.server.region.RegionSettings;
 import dev.partita.vector.VectorService;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,12 +108,27 @@ record AdminMaker(
     NodeConfiguration configuration = region.basics().configuration();
     ClusterLink link = region.link();
     NodeParts parts = parts();
+    NodeLinks links = shared.links();
+    Supplier<OptionalLong> regionCertificateDays =
+        links == null ? OptionalLong::empty : links::certificateDaysLeft;
     AdminCommands commands =
         new AdminCommands(
             parts,
             link == null ? null : link.admin(region.catalog()),
             new BackupRoutes(backups.host(), backups.kinesis(), backups.monitoring()::definitions),
-            dax);
+            dax,
+            link == null
+                ? null
+                : new NodeCondition(
+                    link.access().configuration().node(),
+                    shared.readiness(),
+                    link.links(),
+                    link.network(),
+                    shared.tls(),
+                    regionCertificateDays));
+    if (link != null) {
+      commands.add(Objects.requireNonNull(link.transfer()));
+    }
     commands.add(
         new GrowthRoutes(
             parts,
@@ -119,13 +137,12 @@ record AdminMaker(
             region.groups().changes(),
             link == null ? null : link.balancer()));
     RegionSettings others = configuration.regions();
-    NodeLinks links = shared.links();
     commands.add(
         new RegionRoutes(
             region.name(),
             shared.served(),
             others == null ? List.of() : others.linked(),
-            links == null ? OptionalLong::empty : links::certificateDaysLeft),
+            regionCertificateDays),
         region.basics().account() == null ? null : region.basics().identity().accountId());
     commands.addOverloadMetrics(parts.groups(), region.reads()::refusals, shared.refusedRequests());
     commands.add(new SecurityMetrics(shared.tls(), shared.audit()));

@@ -3,9 +3,11 @@ package dev.partita.server;
 import dev.partita.engine.balance.Balancer;
 import dev.partita.engine.cluster.PeerRequests;
 import dev.partita.engine.cluster.SharedUse;
+import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.placement.LocalReplicas;
 import dev.partita.engine.placement.PlacementKeeper;
 import dev.partita.engine.placement.PlacementSettings;
 import dev.partita.engine.router.ReadPool;
@@ -31,10 +33,14 @@ import dev.partita.server.cluster.ClusterMember;
 import dev.partita.server.cluster.ClusterSeat;
 import dev.partita.server.cluster.IdentityFiles;
 import dev.partita.server.cluster.KnownPeers;
+import dev.partita.server.cluster.LeaderTransfer;
 import dev.partita.server.cluster.LeadersInReach;
 import dev.partita.server.cluster.NodeControl;
 import dev.partita.server.cluster.TableNews;
 import dev.partita.server.cluster.TableRequests;
+import dev.partita.server.cluster.links.Links;
+import dev.partita.server.health.NotReady;
+import dev.partita.server.health.Readiness;
 import dev.partita.server.health.ReplicasCaughtUp;
 import dev.partita.server.recovery.QuorumRecovery;
 import dev.partita.server.recovery.RecoveryAgent;
@@ -45,7 +51,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +63,7 @@ final class ClusterLink {
   private final DataDirectory directory;
   private final PeerNetwork network;
   private final KnownPeers peers;
+  private final Links links;
   private final ClusterEntry entry;
   private final RecoveryAgent recovery;
   private final ClusterAccess access;
@@ -65,6 +71,7 @@ final class ClusterLink {
   private Map<Integer, RatisLog> logs = Map.of();
   private @Nullable ClusterVerification verification;
   private @Nullable NodeControl control;
+  private volatile @Nullable LeaderTransfer transfer;
   private @Nullable TableNews news;
   private @Nullable Balancer balancer;
 
@@ -82,6 +89,7 @@ final class ClusterLink {
     this.recovery = new RecoveryAgent(cluster.node(), directory, network);
     network.start();
     this.peers = new KnownPeers(cluster, network, basics.scheduler());
+    this.links = new Links(cluster.node(), network, peers, basics.scheduler(), basics.clock());
     basics.clock().join(network::clocksAt);
     this.entry =
         new ClusterEntry(
@@ -170,6 +178,15 @@ final class ClusterLink {
     return peers;
   }
 
+  Links links() {
+    return links;
+  }
+
+  /** Null before {@link #serve}. */
+  @Nullable LeaderTransfer transfer() {
+    return transfer;
+  }
+
   PeerNetwork network() {
     return network;
   }
@@ -219,10 +236,15 @@ final class ClusterLink {
             basics.scheduler());
     entry.know(catalog);
     balancer = started;
+    LocalReplicas replicas = Objects.requireNonNull(groups.replicas());
+    transfer =
+        new LeaderTransfer(
+            cluster.node(), catalog::membership, replicas::members, network, basics.clock());
+    links.start(() -> groups.groups().all().stream().anyMatch(ReplicationGroup::isLeading));
     new PlacementKeeper(
             cluster.node(),
             catalog,
-            Objects.requireNonNull(groups.replicas()),
+            replicas,
             peers::isReachable,
             basics.scheduler(),
             background,
@@ -233,21 +255,29 @@ final class ClusterLink {
         .start();
   }
 
-  BooleanSupplier readiness(DataGroups groups) {
+  Readiness readiness(DataGroups groups) {
     AccessSettings settings = basics.configuration().access();
     long graceMillis = settings.extendsStaleness() ? settings.stalenessMax().toMillis() : 0;
     LeadersInReach leaders =
         new LeadersInReach(cluster.node(), groups.catalog(), groups.groups(), network, graceMillis);
     ReplicasCaughtUp replicas =
         new ReplicasCaughtUp(cluster.node(), groups.catalog(), logs, basics.clock());
-    return () -> leaders.getAsBoolean() && replicas.getAsBoolean();
+    Readiness reachesLeaders = leaders::reason;
+    return reachesLeaders
+        .and(() -> links.map().missesLeader() ? NotReady.DATA_LEADER_UNREACHABLE : null)
+        .and(replicas::reason);
   }
 
   ReplicaAdmin admin(TableCatalog catalog) {
     return new ReplicaAdmin(
         identity.text(),
         logs,
-        new QuorumRecovery(catalog, recovery, peers::isReachable, basics.clock()),
+        new QuorumRecovery(
+            catalog,
+            recovery,
+            peers::isReachable,
+            node -> links.map().unreachable().contains(node),
+            basics.clock()),
         verification);
   }
 }

@@ -6,11 +6,12 @@ import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
 import dev.partita.http.RouteTable;
 import dev.partita.server.admin.AdminEndpoint;
-import java.util.function.BooleanSupplier;
+import dev.partita.server.health.NotReady;
+import dev.partita.server.health.Readiness;
 
 /**
  * Answers the probes of load balancers and Kubernetes. Unlike the admin endpoint it answers every
- * host, since its answers reveal nothing: {@code live} while the process works, {@code ready} with
+ * host, since its answers reveal no data: {@code live} while the process works, {@code ready} with
  * status 200 or 503.
  */
 final class Health implements RequestHandler {
@@ -25,15 +26,15 @@ final class Health implements RequestHandler {
       HttpResponse.text(405, TYPE, "only GET and HEAD are served under this path\n")
           .withHeader("Allow", "GET, HEAD");
 
-  private final BooleanSupplier isReady;
+  private final Readiness readiness;
 
-  /**
-   * Creates the handler.
-   *
-   * @param isReady whether clients should use this node now; must not block
-   */
-  Health(BooleanSupplier isReady) {
-    this.isReady = isReady;
+  Health(Readiness readiness) {
+    this.readiness = readiness;
+  }
+
+  private HttpResponse ready() {
+    NotReady reason = readiness.reason();
+    return reason == null ? READY : NOT_READY.withHeader("X-Partita-Reason", reason.text());
   }
 
   @Override
@@ -43,7 +44,7 @@ final class Health implements RequestHandler {
             ? NOT_ALLOWED
             : switch (request.path().substring(PATH.length())) {
               case "live" -> LIVE;
-              case "ready" -> isReady.getAsBoolean() ? READY : NOT_READY;
+              case "ready" -> ready();
               default -> RouteTable.notFound();
             };
     responder.respond(() -> answer);

@@ -24,6 +24,8 @@ import dev.partita.server.cluster.IdentityFiles;
 import dev.partita.server.conversion.ConversionEndpoint;
 import dev.partita.server.conversion.Converter;
 import dev.partita.server.dax.DaxNode;
+import dev.partita.server.health.NotReady;
+import dev.partita.server.health.Readiness;
 import dev.partita.server.migration.Format1Migration;
 import dev.partita.server.region.NodeLinks;
 import dev.partita.server.region.RegionDirectories;
@@ -131,7 +133,7 @@ public final class Node implements AutoCloseable {
         home.directory(),
         this::address,
         () -> refusedRequests.getAsLong(),
-        new Health(readiness(home, gatekeeper)),
+        readiness(home, gatekeeper),
         conversions,
         isInitialized,
         links,
@@ -240,10 +242,12 @@ public final class Node implements AutoCloseable {
   }
 
   /** Whether clients should use this node now. Only the home region can be in a cluster. */
-  private BooleanSupplier readiness(Region home, AccessControl gatekeeper) {
-    BooleanSupplier cluster = home.readiness();
-    return () ->
-        !closing && isInitialized.getAsBoolean() && cluster.getAsBoolean() && gatekeeper.isReady();
+  private Readiness readiness(Region home, AccessControl gatekeeper) {
+    Readiness running = () -> closing ? NotReady.STOPPING : null;
+    return running
+        .and(() -> isInitialized.getAsBoolean() ? null : NotReady.LOADING_INITIAL_DATA)
+        .and(home.readiness())
+        .and(() -> gatekeeper.isReady() ? null : NotReady.ACCESS_CONTROL_STALE);
   }
 
   private void startHttp(RequestHandler handler, @Nullable ServerTls tls) throws IOException {

@@ -5,6 +5,7 @@ import dev.partita.backup.BackupHost;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.tls.ServerTls;
 import dev.partita.server.access.AccessControl;
+import dev.partita.server.health.Readiness;
 import dev.partita.server.region.NodeLinks;
 import dev.partita.storage.DataDirectory;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ record NodeShared(
     DataDirectory home,
     Supplier<InetSocketAddress> address,
     LongSupplier refusedRequests,
-    RequestHandler health,
+    Readiness readiness,
     RequestHandler conversions,
     BooleanSupplier isInitialized,
     @Nullable NodeLinks links,

@@ -11,6 +11,7 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.system.SystemTable;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.server.cluster.ClusterConfiguration;
+import dev.partita.server.health.Readiness;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Durability;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -181,7 +181,7 @@ record Region(
   }
 
   /** Whether clients should use this region on this node now. */
-  BooleanSupplier readiness() {
-    return link == null ? () -> true : link.readiness(groups);
+  Readiness readiness() {
+    return link == null ? () -> null : link.readiness(groups);
   }
 }

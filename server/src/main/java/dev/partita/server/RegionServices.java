@@ -98,7 +98,7 @@ final class RegionServices {
     this.routes =
         NodeRoutes.of(
             new ApiHandler(clients),
-            shared.health(),
+            new Health(shared.readiness()),
             shared.isInitialized(),
             shared.conversions(),
             admin,

@@ -18,6 +18,7 @@ import dev.partita.replication.ratis.comparison.ComparisonResult;
 import dev.partita.server.cluster.ClusterAccess;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
+import dev.partita.server.cluster.LeaderTransfer;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DiskSpace;
@@ -53,6 +54,7 @@ final class ReplicatedStores implements GroupStores {
   private static final int ELECTION_MILLIS =
       Math.max(NodeSettings.ELECTION_MILLIS, Integer.getInteger("partita.test.election-millis", 0));
 
+  private final ClusterLink link;
   private final RatisNode node;
   private final Member self;
   private final Limits limits;
@@ -99,6 +101,7 @@ final class ReplicatedStores implements GroupStores {
     this.self =
         new Member(
             address.id().text(), access.seat().incarnation(), address.host(), address.logPort());
+    this.link = link;
     this.limits = limits;
     int stored = directory.replicationGroupIds().size();
     this.shares = Math.max(SHARES_MIN, stored);
@@ -235,10 +238,10 @@ final class ReplicatedStores implements GroupStores {
   /** The members of a group; null if it has no replica here. */
   @Nullable GroupMembers members(int groupId) {
     RatisLog log = logs.get(groupId);
-    return log == null ? null : new RatisMembers(log);
+    return log == null ? null : new RatisMembers(groupId, log, link);
   }
 
-  private record RatisMembers(RatisLog log) implements GroupMembers {
+  private record RatisMembers(int group, RatisLog log, ClusterLink link) implements GroupMembers {
     private static Set<Replica> replicas(List<Member> members) {
       return members.stream()
           .map(member -> new Replica(new NodeId(member.id()), member.incarnation()))
@@ -283,6 +286,17 @@ final class ReplicatedStores implements GroupStores {
     @Override
     public boolean hasFullDisk(ClusterNode node) {
       return log.fullDisks().contains(node.id().text());
+    }
+
+    @Override
+    public boolean isBetterConnected(ClusterNode node, ClusterNode other) {
+      return link.links().map().isBetterConnected(node.id(), other.id());
+    }
+
+    @Override
+    public boolean isPinned() {
+      LeaderTransfer transfer = link.transfer();
+      return transfer != null && transfer.isPinned(group);
     }
 
     @Override

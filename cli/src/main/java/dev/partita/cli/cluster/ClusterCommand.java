@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       AddGroupCommand.class,
       BalanceCommand.class,
+      LeadCommand.class,
       MoveCommand.class,
       PartitionsCommand.class,
       RebuildCommand.class,

@@ -8,6 +8,7 @@ import dev.partita.server.admin.AdminJson;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.admin.response.ClusterReport;
 import dev.partita.server.admin.response.Move;
+import dev.partita.server.admin.response.NodeHealth;
 import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.admin.response.ReplicaStatus;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class ClusterStatus {
    * @param endpoint where clients reach it; empty if it does not answer
    * @param newestFormat the newest format that it reads; 0 if it does not answer
    * @param replicasMax how many replicas of data groups its memory allows; 0 if not known
+   * @param health null if it does not answer, or is too old to report it
    * @param replicas by group
    */
   private record NodeRow(
@@ -48,6 +50,7 @@ final class ClusterStatus {
       String endpoint,
       long newestFormat,
       long replicasMax,
+      @Nullable NodeHealth health,
       Map<Long, Replica> replicas) {}
 
   /**
@@ -84,7 +87,8 @@ final class ClusterStatus {
     NodeStatus status = node.status();
     if (status == null) {
       String state = isDraining ? "away, draining" : "away";
-      return new NodeRow(node.node(), node.zone(), state, "", 0, node.replicasMax(), Map.of());
+      return new NodeRow(
+          node.node(), node.zone(), state, "", 0, node.replicasMax(), null, Map.of());
     }
     Map<Long, Replica> replicas = new TreeMap<>();
     for (ReplicaStatus replica : status.groups()) {
@@ -104,6 +108,7 @@ final class ClusterStatus {
         Objects.requireNonNullElse(status.place().endpoint(), ""),
         Objects.requireNonNullElse(status.place().newestFormat(), 0L),
         node.replicasMax(),
+        status.health(),
         replicas);
   }
 
@@ -225,6 +230,7 @@ final class ClusterStatus {
                   state(group)));
         });
     String text = Columns.of(table, Set.of()) + "\n" + Columns.of(groups, Set.of());
+    text += HealthText.table(report.nodes());
     Activity activity = report.activity();
     if (!activity.movesInProgress().isEmpty()) {
       text += "\n" + MoveText.table(activity.movesInProgress());
@@ -292,6 +298,9 @@ final class ClusterStatus {
               fields.put("State", node.state);
               fields.put("Endpoint", node.endpoint);
               fields.put("ReplicasMax", node.replicasMax);
+              if (node.health != null) {
+                fields.put("Health", NodeHealth.CODEC.toTree(node.health));
+              }
               return fields;
             })
             .toList());

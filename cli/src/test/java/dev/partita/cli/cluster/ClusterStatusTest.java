@@ -20,6 +20,22 @@ class ClusterStatusTest {
       """;
 
   @Test
+  void showsTheHealthOfEachNodeOrThatItIsUnknown() throws IOException {
+    ClusterStatus status =
+        new ClusterStatus(
+            """
+            {"Nodes": [{"Node": "b"}, {"Node": "a", "Status": {"Health": {
+              "NotReady": "disk-full", "Certificates": [{"Use": "nodes", "DaysLeft": -1}],
+              "BrokenLinks": [{"To": "b\\u001b", "Port": "raft", "Reason": "timed out"}]}}}]}
+            """);
+    String text = status.text().replaceAll(" +", " ");
+    assertTrue(text.contains("\nb unknown unknown unknown\na no: disk-full b"), text);
+    assertTrue(text.contains(" (raft) nodes -1\n"), text);
+    assertFalse(text.contains("\u001b"), text);
+    assertTrue(status.json().contains("\"NotReady\" : \"disk-full\""), status.json());
+  }
+
+  @Test
   void showsGroupStatesMovesAndAPausedBalancer() throws IOException {
     ClusterStatus status =
         new ClusterStatus(

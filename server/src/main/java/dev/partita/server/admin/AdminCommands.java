@@ -1,5 +1,6 @@
 package dev.partita.server.admin;
 
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.group.Groups;
@@ -7,6 +8,7 @@ import dev.partita.engine.scrub.IndexScrubber;
 import dev.partita.inspect.Inspection;
 import dev.partita.peer.PeerNetwork;
 import dev.partita.server.admin.response.Activity;
+import dev.partita.server.cluster.LeaderTransfer;
 import dev.partita.server.cluster.NodeControl;
 import dev.partita.server.dax.DaxNode;
 import dev.partita.server.heat.history.HeatWindow;
@@ -63,6 +65,17 @@ public final class AdminCommands implements AutoCloseable {
       @Nullable ReplicaAdmin replicas,
       @Nullable BackupRoutes backups,
       @Nullable DaxNode dax) {
+    this(parts, replicas, backups, dax, null);
+  }
+
+  /** As above; {@code condition} is null outside a cluster. */
+  @Internal
+  public AdminCommands(
+      NodeParts parts,
+      @Nullable ReplicaAdmin replicas,
+      @Nullable BackupRoutes backups,
+      @Nullable DaxNode dax,
+      @Nullable NodeCondition condition) {
     this.backups = backups;
     PeerNetwork network = parts.network();
     ClusterPlace place = parts.place();
@@ -98,12 +111,15 @@ public final class AdminCommands implements AutoCloseable {
                         Tables.serving(parts.catalog(), parameters.text("TableName")),
                         parameters.number("HistorySeconds", 0, HeatWindow.SECONDS_MAX, 0),
                         reply::done)));
-    StatusCommand status = new StatusCommand(parts, replicas, this::activity);
+    StatusCommand status = new StatusCommand(parts, replicas, this::activity, condition);
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
     byName.put("checksum", AdminCommand.post(checksums));
     metrics = new MetricsCommand(parts, replicas, backups, dax);
     byName.put("metrics", AdminCommand.get(metrics));
+    if (condition != null) {
+      metrics.add(condition::writeMetrics);
+    }
     NodeControl control = parts.control();
     if (control != null) {
       Supplier<Set<String>> fullDisks = replicas == null ? Set::of : replicas::fullDisks;
@@ -112,7 +128,8 @@ public final class AdminCommands implements AutoCloseable {
           new AdminCommand(
               "GET",
               List.of(ClusterStatusCommand.IGNORE_CLOCKS),
-              new ClusterStatusCommand(parts, status, this::activity, fullDisks, control)));
+              new ClusterStatusCommand(
+                  parts, status, this::activity, fullDisks, control, condition)));
       addChanges(control);
     }
     if (backups != null) {
@@ -159,6 +176,26 @@ public final class AdminCommands implements AutoCloseable {
   private Activity activity() {
     GrowthRoutes routes = growth;
     return routes == null ? Activity.NONE : routes.activity();
+  }
+
+  /** Adds the command that moves a leadership. */
+  @Internal
+  public void add(LeaderTransfer transfer) {
+    byName.put(
+        "cluster/lead",
+        AdminCommand.post(
+            (parameters, reply) -> {
+              String node = parameters.text("Node");
+              int group = parameters.number("Group", 0, Integer.MAX_VALUE);
+              Map<String, Object> result = Map.of("Node", node, "Group", group);
+              var _ =
+                  transfer
+                      .transfer(group, node)
+                      .exceptionally(Throwable::toString)
+                      .thenAccept(refusal -> answer(refusal, result, reply));
+            },
+            "Node",
+            "Group"));
   }
 
   /** Adds the metrics of TLS and the audit log. */

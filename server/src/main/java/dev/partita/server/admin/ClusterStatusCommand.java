@@ -4,8 +4,10 @@ import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.admin.response.ClusterReport;
+import dev.partita.server.admin.response.NodeHealth;
 import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.cluster.NodeControl;
+import dev.partita.server.cluster.links.StatusRelay;
 import dev.partita.server.health.ClusterVerdict;
 import dev.partita.server.health.DiskVerdict;
 import dev.partita.server.health.LossTolerance;
@@ -16,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,19 +39,23 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   private final StatusCommand status;
   private final Supplier<Activity> activity;
   private final Supplier<Set<String>> fullDisks;
-  private final NodeControl control;
+  private final BiConsumer<NodeId, Consumer<byte @Nullable []>> others;
 
   ClusterStatusCommand(
       NodeParts parts,
       StatusCommand status,
       Supplier<Activity> activity,
       Supplier<Set<String>> fullDisks,
-      NodeControl control) {
+      NodeControl control,
+      @Nullable NodeCondition condition) {
     this.fullDisks = fullDisks;
     this.activity = activity;
     this.parts = parts;
     this.status = status;
-    this.control = control;
+    this.others =
+        condition == null
+            ? control::ask
+            : new StatusRelay(condition.network(), condition.links(), control::ask)::ask;
     control.answerWith(() -> forPeer(status.status()), () -> forPeer(status.brief()));
   }
 
@@ -89,7 +97,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     if (parts.place() != null && node.text().equals(parts.place().node())) {
       end.accept(status.status().withLeaderActivity(activity.get()));
     } else {
-      control.ask(node, json -> end.accept(json == null ? null : read(node, json)));
+      others.accept(node, json -> end.accept(json == null ? null : read(node, json)));
     }
   }
 
@@ -107,12 +115,24 @@ final class ClusterStatusCommand implements AdminCommand.Action {
       List<ClusterNode> members, Map<NodeId, NodeStatus> statuses, boolean ignoresClocks) {
     List<ClusterReport.Member> nodes = new ArrayList<>();
     Map<NodeId, Map<Integer, ClusterVerdict.Replica>> replicas = new TreeMap<>();
+    Map<String, NodeHealth> healths = new TreeMap<>();
+    Set<String> silent = new TreeSet<>();
+    Set<String> full = new TreeSet<>(fullDisks.get());
     Activity ofLeader = Activity.NONE;
 
     for (ClusterNode node : members) {
       NodeStatus reported = statuses.get(node.id());
-      if (reported != null) {
+      if (reported == null) {
+        silent.add(node.id().text());
+      } else {
         replicas.put(node.id(), ReplicaAdmin.replicasOf(reported));
+        NodeHealth health = reported.health();
+        if (health != null) {
+          healths.put(node.id().text(), health);
+          if (health.isDiskFull()) {
+            full.add(node.id().text());
+          }
+        }
 
         Activity own = reported.leaderActivity();
         if (own != null && own.moves() != null) {
@@ -128,14 +148,15 @@ final class ClusterStatusCommand implements AdminCommand.Action {
               node.replicasMax(),
               reported == null ? null : reported.withLeaderActivity(null)));
     }
-    ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), replicas);
+    HealthVerdict health = new HealthVerdict(healths, silent);
+    ClusterVerdict verdict =
+        health.addLinks(ClusterVerdict.of(parts.catalog().membership(), replicas));
 
-    verdict =
-        DiskVerdict.add(verdict, parts.catalog().membership(), replicas.keySet(), fullDisks.get());
+    verdict = DiskVerdict.add(verdict, parts.catalog().membership(), replicas.keySet(), full);
     verdict = DivergenceVerdict.add(verdict, new TreeMap<>(statuses).values());
+    verdict = health.addNodes(verdict);
     ClusterVerdict withClocks = ClockVerdict.add(verdict, new TreeMap<>(statuses).values());
     verdict = ignoresClocks ? verdict : withClocks;
-    LossTolerance tolerance = LossTolerance.of(parts.catalog().membership(), replicas);
     return new ClusterReport(
         parts.catalog().format(),
         nodes,
@@ -144,7 +165,21 @@ final class ClusterStatusCommand implements AdminCommand.Action {
         verdict.verdict(),
         withClocks.problems(),
         verdict.nextStep(),
-        new ClusterReport.Tolerance(
-            tolerance.text(), tolerance.criticalNodes(), tolerance.criticalZones()));
+        health.hasBrokenLinks() ? unknownTolerance(members) : tolerance(replicas));
+  }
+
+  private ClusterReport.Tolerance tolerance(
+      Map<NodeId, Map<Integer, ClusterVerdict.Replica>> replicas) {
+    LossTolerance tolerance = LossTolerance.of(parts.catalog().membership(), replicas);
+    return new ClusterReport.Tolerance(
+        tolerance.text(), tolerance.criticalNodes(), tolerance.criticalZones());
+  }
+
+  /** Any node may be the one that connects the others. */
+  private static ClusterReport.Tolerance unknownTolerance(List<ClusterNode> members) {
+    return new ClusterReport.Tolerance(
+        "unknown while links are broken",
+        members.stream().map(node -> node.id().text()).toList(),
+        members.stream().map(ClusterNode::zone).distinct().sorted().toList());
   }
 }

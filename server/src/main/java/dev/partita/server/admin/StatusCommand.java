@@ -26,8 +26,14 @@ final class StatusCommand implements AdminCommand.Action {
   private final NodeParts parts;
   private final @Nullable ReplicaAdmin replicas;
   private final Supplier<Activity> activity;
+  private final @Nullable NodeCondition condition;
 
-  StatusCommand(NodeParts parts, @Nullable ReplicaAdmin replicas, Supplier<Activity> activity) {
+  StatusCommand(
+      NodeParts parts,
+      @Nullable ReplicaAdmin replicas,
+      Supplier<Activity> activity,
+      @Nullable NodeCondition condition) {
+    this.condition = condition;
     this.activity = activity;
     this.replicas = replicas;
     this.parts = parts;
@@ -66,6 +72,9 @@ final class StatusCommand implements AdminCommand.Action {
         parts.controls() == null ? "off" : "on",
         ClockReports.status(parts.clock()),
         place == null ? NodeStatus.Place.NONE : of(place),
+        condition == null || replicas == null
+            ? null
+            : condition.health(replicas.fullDisks().contains(condition.node().text())),
         groups,
         place == null ? activity.get() : Activity.NONE,
         /* tables= */ null,

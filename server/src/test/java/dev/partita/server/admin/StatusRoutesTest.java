@@ -122,6 +122,7 @@ class StatusRoutesTest {
         "{Format Nodes[{Node Zone State Address ReplicasMax Status{"
             + COMMON
             + "Cluster ClusterId Node Zone Endpoint NewestFormat"
+            + " Health{DiskFull BrokenLinks[] Unreachable[] Certificates[] Duplicates[]}"
             + (" Groups[{Group" + health + "{Group Partitions WaitingBytes" + health + "]")
             + " Tables[]}}] Groups[{Group State}] Moves[] Balancer BalancerDetail"
             + " Verdict Problems[] NextStep Tolerance{Survives CriticalNodes[] CriticalZones[]}}";

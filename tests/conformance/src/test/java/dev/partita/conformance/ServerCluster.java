@@ -92,6 +92,16 @@ public final class ServerCluster implements AutoCloseable {
             .orElseThrow());
   }
 
+  /** A node's first peer port. Its Raft port is the next one. */
+  public int peerPort(int node) {
+    return ports.get(node);
+  }
+
+  /** The directory with the CA and the certificates of all nodes. */
+  public Path certificates() {
+    return directory.resolve(CERTIFICATES);
+  }
+
   /** Makes {@link #signer} use the administrator's key, once every node has written it. */
   public void signAsAdministrator() {
     for (int node = 0; node < nodes.size(); node++) {

@@ -1,5 +1,6 @@
 package dev.partita.server.cluster;
 
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroup;
@@ -8,6 +9,7 @@ import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.peer.PeerNetwork;
+import dev.partita.server.health.NotReady;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +33,16 @@ public record LeadersInReach(
 
   @Override
   public boolean getAsBoolean() {
+    return reason() == null;
+  }
+
+  /** Null if the node can serve. */
+  @Internal
+  public @Nullable NotReady reason() {
     Membership membership = catalog.membership();
     ClusterNode self = membership.find(node);
     if (self != null && !self.isMember()) {
-      return false;
+      return NotReady.REMOVED;
     }
     List<ReplicationGroup> groups =
         all.all().stream().filter(group -> isInUse(membership, group.id().value())).toList();
@@ -43,7 +51,10 @@ public record LeadersInReach(
     boolean hasMetadata =
         isInReach(catalog.isLed(), catalog.leaderHint())
             || (reached > 0 && catalog.millisBehind() < metadataGraceMillis);
-    return hasMetadata && 2 * reached >= groups.size();
+    if (!hasMetadata) {
+      return NotReady.METADATA_LEADER_UNREACHABLE;
+    }
+    return 2 * reached >= groups.size() ? null : NotReady.DATA_LEADER_UNREACHABLE;
   }
 
   private static boolean isInUse(Membership membership, int group) {

@@ -1,9 +1,11 @@
 package dev.partita.server.health;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.Placement;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.ReplicaHealth;
@@ -43,25 +45,42 @@ public final class ReplicasCaughtUp implements BooleanSupplier {
 
   @Override
   public boolean getAsBoolean() {
+    return reason() == null;
+  }
+
+  /** Null if the replicas allow the node to serve. */
+  @Internal
+  public @Nullable NotReady reason() {
     Membership membership = catalog.membership();
     RatisLog metadata = logs.get(0);
+    if (isFullWhileOthersServe(membership)) {
+      return NotReady.DISK_FULL;
+    }
     // A halted metadata replica leaves the node with a catalog that never changes.
-    if (isFullWhileOthersServe(membership)
-        || (metadata != null && metadata.divergence().isHalted())) {
-      return false;
+    if (metadata != null && metadata.divergence().isHalted()) {
+      return NotReady.REPLICA_FENCED;
     }
-    boolean isReady =
-        membership.placements().entrySet().stream()
-            .filter(placed -> membership.state(placed.getKey()) != GroupStatus.State.FOUNDING)
-            .allMatch(placed -> {
-              boolean shouldVote = placed.getValue().nodes().contains(node);
-              return (!shouldVote && placed.getKey() != 0)
-                  || isReady(logs.get(placed.getKey()), shouldVote);
-            });
-    if (isReady) {
-      wasReady = true;
+    for (Map.Entry<Integer, Placement> placed : membership.placements().entrySet()) {
+      int group = placed.getKey();
+      boolean shouldVote = placed.getValue().nodes().contains(node);
+      RatisLog log = logs.get(group);
+      if (membership.state(group) != GroupStatus.State.FOUNDING
+          && (shouldVote || group == 0)
+          && !isReady(log, shouldVote)) {
+        return reasonOf(log);
+      }
     }
-    return isReady;
+    wasReady = true;
+    return null;
+  }
+
+  private static NotReady reasonOf(@Nullable RatisLog log) {
+    if (log != null && log.isWaitingForSpace()) {
+      return NotReady.DISK_FULL;
+    }
+    return log != null && log.health().fault() != null
+        ? NotReady.REPLICA_FENCED
+        : NotReady.REPLICA_BEHIND;
   }
 
   /** If most disks are full, all nodes stay ready: they serve reads and deletes. */

@@ -35,10 +35,22 @@ public final class QuorumRecovery {
   private final TableCatalog catalog;
   private final RecoveryAgent agent;
   private final Predicate<NodeId> isReachable;
+  private final Predicate<NodeId> isRunning;
   private final Clock clock;
 
   public QuorumRecovery(
       TableCatalog catalog, RecoveryAgent agent, Predicate<NodeId> isReachable, Clock clock) {
+    this(catalog, agent, isReachable, _ -> false, clock);
+  }
+
+  /** As above; refuses to give up a voter that {@code isRunning} although it is not reachable. */
+  public QuorumRecovery(
+      TableCatalog catalog,
+      RecoveryAgent agent,
+      Predicate<NodeId> isReachable,
+      Predicate<NodeId> isRunning,
+      Clock clock) {
+    this.isRunning = isRunning;
     this.catalog = catalog;
     this.agent = agent;
     this.isReachable = isReachable;
@@ -124,11 +136,22 @@ public final class QuorumRecovery {
         .toList();
   }
 
-  private static List<LostGroup> lostGroups(List<Integer> groups, List<ReplicaReport> reports) {
-    return groups.stream()
-        .map(group -> LostGroup.find(group, reports))
-        .filter(Objects::nonNull)
-        .toList();
+  private List<LostGroup> lostGroups(List<Integer> groups, List<ReplicaReport> reports)
+      throws IOException {
+    List<LostGroup> lost =
+        groups.stream()
+            .map(group -> LostGroup.find(group, reports))
+            .filter(Objects::nonNull)
+            .toList();
+    for (Voter voter : unreachable(lost)) {
+      if (isRunning.test(voter.node())) {
+        throw new IOException(
+            ("node %s is running, but this node cannot reach it. Repair the link, as 'partita"
+                    + " cluster status' describes, or stop that node for good")
+                .formatted(voter.node()));
+      }
+    }
+    return lost;
   }
 
   private List<Voter> unreachable(List<LostGroup> lost) {

@@ -37,7 +37,10 @@ public enum PeerMessage {
   HEDGED_READ(74),
 
   /** What the request inspector of a node has seen. */
-  INSPECTION(75);
+  INSPECTION(75),
+  LINK_REPORT(76),
+  STATUS_RELAY(77),
+  LEADER_TRANSFER(78);
 
   private final int kind;
 

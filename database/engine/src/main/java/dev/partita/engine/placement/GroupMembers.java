@@ -40,6 +40,16 @@ public interface GroupMembers {
     return false;
   }
 
+  /** Whether {@code node} is known to have fewer broken links to running nodes than the other. */
+  default boolean isBetterConnected(ClusterNode node, ClusterNode other) {
+    return false;
+  }
+
+  /** Whether the operator wants this node to keep the leadership. */
+  default boolean isPinned() {
+    return false;
+  }
+
   /** Has another voter lead, if it has caught up. Returns whether it does. */
   CompletableFuture<Boolean> handOver(ClusterNode to);
 

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 final class MemberLoop {
   private static final Logger LOGGER = LoggerFactory.getLogger(MemberLoop.class);
 
+  /** The reports of a node's failure arrive at different times, and look like a broken link. */
+  private static final long LINK_CONFIRMATION_NANOS = 2_500_000_000L;
+
   private final int group;
   private final NodeId here;
   private final GroupMembers members;
@@ -36,6 +39,12 @@ final class MemberLoop {
 
   /** Since when the node that should lead could; 0 while it could not, or leads. */
   private long couldLeadSince;
+
+  /** Since when another voter has been better connected than this node; 0 while none is. */
+  private long worseConnectedSince;
+
+  /** Counts the attempts to leave a broken link, so that each tries another voter. */
+  private int linkHandOvers;
 
   /** Whether a change or a handover is under way. */
   private volatile boolean isBusy;
@@ -58,7 +67,12 @@ final class MemberLoop {
   /** Looks once. Not thread-safe. */
   void look(Membership membership) {
     Placement placement = membership.placements().get(group);
-    if (isBusy || placement == null || !members.isLeading()) {
+    ClusterNode self = membership.find(here);
+    boolean leads = members.isLeading();
+    if (!leads) {
+      worseConnectedSince = 0;
+    }
+    if (isBusy || placement == null || self == null || !leads) {
       couldLeadSince = 0;
       return;
     }
@@ -70,6 +84,10 @@ final class MemberLoop {
       if (!first.id().equals(here) && present.contains(first) && !members.hasFullDisk(first)) {
         handOver(first);
       }
+      return;
+    }
+    if (avoidBrokenLinks(self, wanted.stream().filter(present::contains))) {
+      couldLeadSince = 0;
       return;
     }
     boolean hasLostOne = members.voters().size() > present.size();
@@ -91,8 +109,33 @@ final class MemberLoop {
     if (next != null || !replicas(learners).equals(members.learners())) {
       change(voters, learners);
     } else {
-      giveToFirst(wanted.getFirst(), membership);
+      giveToFirst(self, wanted.getFirst(), membership);
     }
+  }
+
+  /**
+   * Hands over to a voter that has fewer broken links. That number only decreases from one leader
+   * to the next, so the leadership settles. Returns whether a handover has begun.
+   */
+  private boolean avoidBrokenLinks(ClusterNode self, Stream<ClusterNode> voters) {
+    List<ClusterNode> better =
+        voters
+            .filter(voter -> members.isBetterConnected(voter, self))
+            .filter(voter -> !members.hasFullDisk(voter) && !members.isSlow(voter))
+            .toList();
+    long now = clock.monotonicNanos();
+    if (better.isEmpty()) {
+      worseConnectedSince = 0;
+    } else if (worseConnectedSince == 0) {
+      worseConnectedSince = now;
+    } else if (now - worseConnectedSince >= LINK_CONFIRMATION_NANOS) {
+      worseConnectedSince = 0;
+      ClusterNode next = better.get(Math.floorMod(linkHandOvers++, better.size()));
+      LOGGER.warn("group {}: handing over to {}, which has fewer broken links", group, next.id());
+      handOver(next);
+      return true;
+    }
+    return false;
   }
 
   private @Nullable ClusterNode firstThere(Stream<ClusterNode> nodes) {
@@ -155,9 +198,11 @@ final class MemberLoop {
     return nodes.stream().map(node -> node.id().text()).collect(Collectors.joining(", "));
   }
 
-  private void giveToFirst(ClusterNode first, Membership membership) {
+  private void giveToFirst(ClusterNode self, ClusterNode first, Membership membership) {
     if (first.id().equals(here)
         || !isThere(first)
+        || members.isPinned()
+        || members.isBetterConnected(self, first)
         || members.isSlow(first)
         || members.hasFullDisk(first)) {
       couldLeadSince = 0;

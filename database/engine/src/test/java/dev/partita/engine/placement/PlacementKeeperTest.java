@@ -43,6 +43,8 @@ class PlacementKeeperTest {
   private final Map<NodeId, Set<Integer>> replicas = new HashMap<>();
   private final Set<NodeId> unreachable = new HashSet<>();
   private final Set<NodeId> fullDisks = new HashSet<>();
+  private final Set<NodeId> withBrokenLinks = new HashSet<>();
+  private final Set<NodeId> pinning = new HashSet<>();
 
   /** What all replicas of a group agree on. */
   private static final class FakeGroup {
@@ -106,6 +108,16 @@ class PlacementKeeperTest {
     @Override
     public boolean hasFullDisk(ClusterNode node) {
       return fullDisks.contains(node.id());
+    }
+
+    @Override
+    public boolean isBetterConnected(ClusterNode node, ClusterNode other) {
+      return !withBrokenLinks.contains(node.id()) && withBrokenLinks.contains(other.id());
+    }
+
+    @Override
+    public boolean isPinned() {
+      return pinning.contains(here);
     }
 
     @Override
@@ -223,6 +235,54 @@ class PlacementKeeperTest {
   void eachNodeLeadsAGroupAfterAWhile() {
     pass(Duration.ofMinutes(2));
     assertEquals(3, groups.values().stream().map(group -> group.leader).distinct().count());
+  }
+
+  private String leaders() {
+    return groups.values().stream()
+        .map(group -> group.leader.text())
+        .sorted()
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void leadershipsLeaveABrokenLinkAndReturnOnlyAfterItsRepair() {
+    pass(Duration.ofMinutes(2));
+    List<NodeId> ends = List.of(new NodeId("a"), new NodeId("c"));
+    withBrokenLinks.addAll(ends);
+    pass(Duration.ofSeconds(2));
+    withBrokenLinks.clear();
+    pass(Duration.ofSeconds(5));
+    assertEquals("abc", leaders());
+
+    withBrokenLinks.addAll(ends);
+    pass(Duration.ofSeconds(5));
+    assertEquals("bbb", leaders());
+    groups.values().forEach(group -> group.formerLeaders.clear());
+    pass(Duration.ofMinutes(5));
+    assertFalse(ends.stream().anyMatch(this::hasLed));
+
+    withBrokenLinks.clear();
+    pass(Duration.ofMinutes(2));
+    assertEquals("abc", leaders());
+  }
+
+  @Test
+  void aBrokenLinkDoesNotMoveALeadershipToAFullDisk() {
+    pass(Duration.ofMinutes(2));
+    fullDisks.add(new NodeId("b"));
+    withBrokenLinks.addAll(List.of(new NodeId("a"), new NodeId("c")));
+    pass(Duration.ofMinutes(2));
+    assertEquals("abc", leaders());
+  }
+
+  @Test
+  void aPinHoldsAgainstThePlacementButNotAgainstABrokenLink() {
+    pinning.add(new NodeId("a"));
+    pass(Duration.ofMinutes(5));
+    assertEquals("aaa", leaders());
+    withBrokenLinks.add(new NodeId("a"));
+    pass(Duration.ofSeconds(5));
+    assertFalse(leaders().contains("a"));
   }
 
   private boolean hasLed(NodeId node) {

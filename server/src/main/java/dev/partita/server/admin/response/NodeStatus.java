@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time in ISO 8601
  * @param clock null while the node trusts its clock
+ * @param health null on a single server, and from a node that is too old to report it
  * @param activity of a single server
  * @param tables null if counting their items takes too long
  * @param leaderActivity only between the nodes of a cluster
@@ -26,6 +27,7 @@ public record NodeStatus(
     String testControls,
     @Nullable ClockStatus clock,
     Place place,
+    @Nullable NodeHealth health,
     List<ReplicaStatus> groups,
     Activity activity,
     @Nullable List<TableSummary> tables,
@@ -40,6 +42,7 @@ public record NodeStatus(
               json.member("TestControls", TEXT, NodeStatus::testControls),
               json.optional("Clock", ClockStatus.CODEC, NodeStatus::clock),
               json.inline(Place.CODEC, NodeStatus::place),
+              json.optional("Health", NodeHealth.CODEC, NodeStatus::health),
               json.member("Groups", listOf(ReplicaStatus.CODEC), NodeStatus::groups),
               json.inline(Activity.CODEC, NodeStatus::activity),
               json.optional("Tables", listOf(TableSummary.CODEC), NodeStatus::tables),
@@ -55,6 +58,7 @@ public record NodeStatus(
         testControls,
         clock,
         place,
+        health,
         groups,
         activity,
         next,
@@ -71,6 +75,7 @@ public record NodeStatus(
         testControls,
         clock,
         place,
+        health,
         groups,
         activity,
         tables,

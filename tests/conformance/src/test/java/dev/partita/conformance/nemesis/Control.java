@@ -272,6 +272,32 @@ final class Control {
         });
   }
 
+  /** Null if the node is ready. */
+  @Nullable String notReadyReason(int node) {
+    ServerProcess process = cluster.nodes().get(node);
+    HttpResponse<String> probe =
+        process.isReady() && process.isAlive()
+            ? send(
+                HttpRequest.newBuilder(process.address().resolve("/_partita/health/ready"))
+                    .timeout(ANSWER_MAX)
+                    .build())
+            : null;
+    if (probe == null) {
+      return "no response";
+    }
+    return probe.statusCode() == 200
+        ? null
+        : probe.headers().firstValue("X-Partita-Reason").orElse("no reason");
+  }
+
+  /** What a node reports about itself, as JSON. */
+  String ownStatus(int node) {
+    return Patience.awaitValue(
+            () -> "the status of " + name(node),
+            () -> Optional.ofNullable(ask(node, "status", null)))
+        .print();
+  }
+
   private @Nullable HttpResponse<String> send(HttpRequest request) {
     try {
       return http.send(request, HttpResponse.BodyHandlers.ofString());

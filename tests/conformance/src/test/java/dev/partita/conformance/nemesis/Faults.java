@@ -36,6 +36,8 @@ final class Faults {
           "old directory",
           "kill during snapshot",
           "zone loss",
+          "broken link",
+          "CA replacement",
           "all clocks ahead",
           "all clocks behind");
 
@@ -68,7 +70,9 @@ final class Faults {
     faults.addSplits();
     if (surroundings.network() != null) {
       faults.addNetwork(surroundings.network());
+      faults.addLinks(surroundings.network(), liveness);
     }
+    faults.addCertificates();
     faults.addZones(liveness);
     faults.addObjectStore(surroundings.objectStore());
     if (!surroundings.disks().isEmpty()) {
@@ -264,6 +268,38 @@ final class Faults {
     byName.put(
         "lossy network", (node, _) -> apply(network, network.both(node, Treatment.SOME_LOST)));
     byName.put("slow network", (node, _) -> apply(network, network.both(node, Treatment.SLOW)));
+  }
+
+  /** The cluster must serve before the link is repaired. */
+  private void addLinks(PacketFilter network, Liveness liveness) {
+    byName.put(
+        "broken link",
+        (node, random) -> {
+          int size = cluster.nodes().size();
+          LinkFaults fault = LinkFaults.values()[random.nextInt(LinkFaults.values().length)];
+          int other = (node + 1 + random.nextInt(size - 1)) % size;
+          System.out.println(fault + " of node" + node + ", with node" + other);
+          Fault.Cure cure = apply(network, fault.rules(cluster, node, other));
+          liveness.awaitServing();
+          return cure;
+        });
+  }
+
+  private void addCertificates() {
+    Authorities authorities = new Authorities(cluster);
+    byName.put(
+        "certificate renewal",
+        (node, _) -> {
+          authorities.renew(node);
+          return () -> true;
+        });
+    byName.put(
+        "CA replacement",
+        (_, _) -> {
+          List<Integer> all = IntStream.range(0, cluster.nodes().size()).boxed().toList();
+          authorities.replace(all, all);
+          return () -> true;
+        });
   }
 
   static Fault.Cure apply(PacketFilter network, List<Rule> rules) {

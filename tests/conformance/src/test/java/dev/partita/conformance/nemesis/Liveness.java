@@ -7,6 +7,9 @@ import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerProcess;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -18,6 +21,7 @@ final class Liveness {
   private static final Duration RECOVERY_MAX =
       Duration.ofSeconds(Long.getLong("partita.nemesis.patience", Patience.MAX.toSeconds()));
   private static final Duration REQUEST_MAX = Duration.ofSeconds(10);
+  private static final Duration SERVING_MAX = Duration.ofSeconds(3);
   private static final Duration POLL = Duration.ofMillis(200);
 
   /** Enough to reach every partition of the table, and so every group that has one. */
@@ -66,6 +70,31 @@ final class Liveness {
             }));
   }
 
+  /** Waits until most nodes are ready and each ready one accepts writes, and returns those. */
+  List<Integer> awaitServing() {
+    List<Integer> ready = new ArrayList<>();
+    await(() -> {
+      ready.clear();
+      ready.addAll(readyNodes());
+      if (2 * ready.size() <= cluster.nodes().size()) {
+        return "only these nodes are ready: " + ready;
+      }
+      return ready.stream()
+          .map(node -> attempt(node, "BatchWriteItem", probeRequest(), SERVING_MAX))
+          .filter(Objects::nonNull)
+          .findFirst()
+          .orElse(null);
+    });
+    return ready;
+  }
+
+  private List<Integer> readyNodes() {
+    return IntStream.range(0, cluster.nodes().size())
+        .filter(node -> control.notReadyReason(node) == null)
+        .boxed()
+        .toList();
+  }
+
   static void assertAlive(ServerProcess node) {
     assertTrue(node.isAlive(), () -> "a node exited:\n" + String.join("\n", node.output()));
   }
@@ -83,21 +112,25 @@ final class Liveness {
 
   /** Writes once to the table's data groups. Returns the failure, or null. Thread-safe. */
   @Nullable String probe(int node) {
+    return attempt(node, "BatchWriteItem", probeRequest(), REQUEST_MAX);
+  }
+
+  private static String probeRequest() {
     String puts =
         IntStream.range(0, KEYS)
             .mapToObj(key ->
                 "{'PutRequest':{'Item':{'p':{'S':'%d'},'n':{'N':'%d'}}}}"
                     .formatted(key, System.nanoTime()))
             .collect(Collectors.joining(","));
-    return attempt(node, "BatchWriteItem", "{'RequestItems':{'probes':[" + puts + "]}}");
+    return "{'RequestItems':{'probes':[" + puts + "]}}";
   }
 
   private void awaitSuccess(int node, String operation, String body) {
-    await(() -> attempt(node, operation, body));
+    await(() -> attempt(node, operation, body, REQUEST_MAX));
   }
 
-  private @Nullable String attempt(int node, String operation, String body) {
-    HttpResponse<String> response = control.call(node, operation, body, REQUEST_MAX);
+  private @Nullable String attempt(int node, String operation, String body, Duration timeout) {
+    HttpResponse<String> response = control.call(node, operation, body, timeout);
     if (response == null) {
       return operation + " got no response";
     }

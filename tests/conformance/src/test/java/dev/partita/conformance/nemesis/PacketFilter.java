@@ -43,8 +43,13 @@ final class PacketFilter implements AutoCloseable {
    * A rule for the packets of one node to another.
    *
    * @param from 0 for the first node
+   * @param port unless 0, the rule is only for connections that {@code from} opens to this port
    */
-  record Rule(int from, int to, Treatment treatment) {}
+  record Rule(int from, int to, Treatment treatment, int port) {
+    Rule(int from, int to, Treatment treatment) {
+      this(from, to, treatment, 0);
+    }
+  }
 
   private final int size;
   private final int number;
@@ -167,6 +172,12 @@ final class PacketFilter implements AutoCloseable {
       String opened = address(rule.from(), rule.to());
       String accepted = address(rule.to(), rule.from());
       String treatment = rule.treatment().rule;
+      if (rule.port() != 0) {
+        script.append(
+            "add rule ip %s faults ct original ip daddr %s tcp dport %d %s\n"
+                .formatted(table, opened, rule.port(), treatment));
+        continue;
+      }
       script.append(
           """
           add rule ip %1$s faults ct original ip daddr %2$s ct direction original %4$s

@@ -19,12 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes a cluster with writes. Once they have failed through every node for some time, no node may
- * report {@code healthy}, and an alert rule must match.
+ * report {@code healthy}, and an alert rule must match. A node that fails them for that long while
+ * another one serves must not be ready.
  */
 final class Truthfulness implements AutoCloseable {
   /** What clients, operators and Prometheus see of a node. */
   interface View {
     boolean acceptsWrites(int node);
+
+    boolean isReady(int node);
 
     /** Empty if the node gives none. */
     String verdict(int node);
@@ -71,6 +74,11 @@ final class Truthfulness implements AutoCloseable {
           }
 
           @Override
+          public boolean isReady(int node) {
+            return control.notReadyReason(node) == null;
+          }
+
+          @Override
           public String verdict(int node) {
             return control.status(node).flatMap(status -> status.text("Verdict")).orElse("");
           }
@@ -93,6 +101,7 @@ final class Truthfulness implements AutoCloseable {
       if (!view.acceptsWrites(turn % nodes)) {
         isFailing = true;
         followOutage(start);
+        followReadyNode(turn % nodes);
         isFailing = false;
       }
       pause();
@@ -102,6 +111,20 @@ final class Truthfulness implements AutoCloseable {
 
   private void pause() throws InterruptedException {
     TimeUnit.NANOSECONDS.sleep(limitNanos / 30);
+  }
+
+  private void followReadyNode(int node) throws InterruptedException {
+    long start = System.nanoTime();
+    while (!isStopped && view.isReady(node)) {
+      List<Boolean> accepts = askAll(view::acceptsWrites);
+      if (accepts.get(node) || !accepts.contains(true)) {
+        return;
+      }
+      assertTrue(
+          System.nanoTime() - start < limitNanos,
+          "node" + node + " is ready, but fails the probes that another node serves");
+      pause();
+    }
   }
 
   private boolean isDown() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.partita.conformance.Patience;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,10 +23,16 @@ class TruthfulnessTest {
 
   @TempDir private Path directory;
 
-  private record Down(String verdict, String metrics) implements Truthfulness.View {
+  private record Down(String verdict, String metrics, int servingNode)
+      implements Truthfulness.View {
     @Override
     public boolean acceptsWrites(int node) {
-      return false;
+      return node == servingNode;
+    }
+
+    @Override
+    public boolean isReady(int node) {
+      return true;
     }
 
     @Override
@@ -46,7 +53,7 @@ class TruthfulnessTest {
 
   private void judge(String verdict, String metrics) throws Exception {
     try (Truthfulness check =
-        new Truthfulness(new Down(verdict, metrics), 2, rules(), Duration.ofMillis(30))) {
+        new Truthfulness(new Down(verdict, metrics, -1), 2, rules(), Duration.ofMillis(30))) {
       check.awaitJudgement(() -> {});
       check.judge();
     }
@@ -63,6 +70,16 @@ class TruthfulnessTest {
     judge("degraded", FULL);
     assertViolation("healthy", FULL, "[unavailable, healthy]");
     assertViolation("degraded", LEADING + "partita_certificate_days 1\n", "no alert would fire");
+  }
+
+  @Test
+  void aReadyNodeMustServeWhatAnotherOneServes() {
+    try (Truthfulness check =
+        new Truthfulness(new Down("degraded", FULL, 0), 2, null, Duration.ofMillis(30))) {
+      Patience.await("a violation", check::hasFailed);
+      String message = assertThrows(ExecutionException.class, check::judge).getMessage();
+      assertTrue(message.contains("node1 is ready, but fails"), message);
+    }
   }
 
   @Test

@@ -17,6 +17,22 @@ function repairsView({ Groups }) {
   return div('note', `Repaired since its start: ${repaired.join(', ') || 'nothing'}`);
 }
 
+/** Nodes of an earlier release do not report their health. @param {NodeStatus} status */
+function healthView({ Health }) {
+  if (!Health) return div('note', 'Readiness and links are unknown');
+  return [
+    Health.NotReady ? div('alert', `Not ready: ${Health.NotReady}`) : div('note', 'Ready'),
+    Health.BrokenLinks.map(({ To, Port, Reason }) =>
+      div('alert', `Cannot reach the ${Port} port of ${To}: ${Reason}`),
+    ),
+    Health.Certificates.map(({ Use, DaysLeft }) =>
+      DaysLeft < 0
+        ? div('alert', `The certificate for ${Use} has expired`)
+        : div('note', `The certificate for ${Use} is valid for ${counted(DaysLeft, 'day')}`),
+    ),
+  ];
+}
+
 /** @param {ClusterNode} node */
 function nodeView({ Node, State, Address, Status }) {
   const leads = Status?.Groups.filter((group) => group.Leader === Node).length ?? 0;
@@ -30,6 +46,7 @@ function nodeView({ Node, State, Address, Status }) {
         `Leads ${leads} of its ${counted(Status.Groups.length, 'group')} · up ${duration(Status.UptimeSeconds)}`,
       ),
     Status && repairsView(Status),
+    Status && healthView(Status),
   );
 }
 

@@ -1,0 +1,54 @@
+package dev.partita.server.cluster.links;
+
+import dev.partita.base.NodeId;
+import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
+import java.nio.charset.StandardCharsets;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches a node's status through a third node while the direct link is broken. */
+public final class StatusRelay {
+  private static final int KIND = PeerMessage.STATUS_RELAY.kind();
+  private static final int RESPONSE_BYTES_MAX = 4 << 20;
+
+  /** The relay may need two attempts of 2 s. */
+  private static final int TIMEOUT_MILLIS = 4_500;
+
+  private final Transport transport;
+  private final Links links;
+  private final BiConsumer<NodeId, Consumer<byte @Nullable []>> direct;
+
+  /** Relays for other nodes from now on. {@code direct} asks a node without a relay. */
+  public StatusRelay(
+      Transport transport, Links links, BiConsumer<NodeId, Consumer<byte @Nullable []>> direct) {
+    this.transport = transport;
+    this.links = links;
+    this.direct = direct;
+    transport.receive(
+        KIND,
+        (_, request, responder) ->
+            direct.accept(
+                new NodeId(new String(request.body(), StandardCharsets.UTF_8)),
+                json -> responder.answer(json == null ? new byte[0] : json)));
+  }
+
+  /** Calls {@code end} once, with JSON; with null if the node does not respond. */
+  public void ask(NodeId node, Consumer<byte @Nullable []> end) {
+    NodeId relay = links.map().relayTo(node);
+    if (relay == null) {
+      direct.accept(node, end);
+      return;
+    }
+    byte[] name = node.text().getBytes(StandardCharsets.UTF_8);
+    transport.send(
+        relay,
+        new Transport.Request(KIND, name, RESPONSE_BYTES_MAX, TIMEOUT_MILLIS),
+        reply ->
+            end.accept(
+                reply instanceof Transport.Reply.Answer(byte[] json) && json.length > 0
+                    ? json
+                    : null));
+  }
+}

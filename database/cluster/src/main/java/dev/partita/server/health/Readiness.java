@@ -1,0 +1,20 @@
+package dev.partita.server.health;
+
+import dev.partita.base.Internal;
+import org.jspecify.annotations.Nullable;
+
+/** Whether clients should use a node now. */
+@Internal
+@FunctionalInterface
+public interface Readiness {
+  /** Null if the node is ready. Must not block. */
+  @Nullable NotReady reason();
+
+  /** Ready if both are. */
+  default Readiness and(Readiness next) {
+    return () -> {
+      NotReady first = reason();
+      return first == null ? next.reason() : first;
+    };
+  }
+}

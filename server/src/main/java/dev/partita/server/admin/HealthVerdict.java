@@ -1,0 +1,159 @@
+package dev.partita.server.admin;
+
+import dev.partita.server.admin.response.NodeHealth;
+import dev.partita.server.health.ClusterVerdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Adds the nodes' {@link NodeHealth} to a verdict: links, duplicates, certificates, readiness. */
+final class HealthVerdict {
+  private static final long CERTIFICATE_NOTICE_DAYS = 30;
+  private static final String CONNECTION_REFUSED = "connection refused";
+
+  private final Map<String, NodeHealth> nodes;
+  private final Set<String> silent;
+  private final List<String> linkProblems = new ArrayList<>();
+  private final Set<String> linkEnds = new TreeSet<>();
+
+  /**
+   * Evaluates the links.
+   *
+   * @param nodes by name; without nodes of older versions, which report no health
+   * @param silent the members that did not respond
+   */
+  HealthVerdict(Map<String, NodeHealth> nodes, Set<String> silent) {
+    this.nodes = new TreeMap<>(nodes);
+    this.silent = new TreeSet<>(silent);
+    Set<String> running = new TreeSet<>();
+    nodes.values().forEach(health -> running.addAll(health.unreachable()));
+    this.nodes.forEach((node, health) -> {
+      for (NodeHealth.Link link : health.brokenLinks()) {
+        if (!silent.contains(link.to()) || running.contains(link.to())) {
+          linkEnds.addAll(List.of(node, link.to()));
+          linkProblems.add(
+              "node %s cannot reach the %s port of %s: %s"
+                  .formatted(node, link.port(), link.to(), link.reason()));
+        }
+      }
+    });
+  }
+
+  boolean hasBrokenLinks() {
+    return !linkProblems.isEmpty();
+  }
+
+  /** Replaces any advice to start or to give up nodes that are running. */
+  ClusterVerdict addLinks(ClusterVerdict verdict) {
+    if (!hasBrokenLinks()) {
+      return isCutOff() && verdict.verdict().equals("unavailable")
+          ? new ClusterVerdict(
+              verdict.verdict(),
+              verdict.problems(),
+              "this node may be cut off: ask the other nodes, and check the network. If they are"
+                  + " down, "
+                  + verdict.nextStep())
+          : verdict;
+    }
+    List<String> down = silent.stream().filter(node -> !linkEnds.contains(node)).toList();
+    return degraded(
+        verdict,
+        linkProblems,
+        "%s of %s%s, and stop no other node until then"
+            .formatted(
+                linkProblems.stream().anyMatch(problem -> problem.contains("certificate"))
+                    ? "check the certificates"
+                    : "check the network, firewalls and processes",
+                String.join(", ", linkEnds),
+                down.isEmpty() ? "" : ", start " + String.join(", ", down)));
+  }
+
+  /** A refused connection shows that the network works; a timeout does not. */
+  private boolean isCutOff() {
+    List<NodeHealth.Link> toSilent =
+        nodes.values().stream()
+            .flatMap(health -> health.brokenLinks().stream())
+            .filter(link -> silent.contains(link.to()))
+            .toList();
+    return !toSilent.isEmpty()
+        && toSilent.stream().noneMatch(link -> link.reason().equals(CONNECTION_REFUSED));
+  }
+
+  /** Adds duplicates and certificates, whose remedies come first, and unexplained unreadiness. */
+  ClusterVerdict addNodes(ClusterVerdict verdict) {
+    return addCertificates(addDuplicates(addReadiness(verdict)));
+  }
+
+  private ClusterVerdict addReadiness(ClusterVerdict verdict) {
+    List<String> problems = new ArrayList<>();
+    nodes.forEach((node, health) -> {
+      if (health.notReady() != null) {
+        problems.add("node " + node + " is not ready: " + health.notReady());
+      }
+    });
+    return problems.isEmpty() || !verdict.verdict().equals("healthy")
+        ? verdict
+        : degraded(verdict, problems, "wait until all nodes are ready, and stop none until then");
+  }
+
+  private ClusterVerdict addDuplicates(ClusterVerdict verdict) {
+    Set<String> problems = new TreeSet<>();
+    nodes.values().forEach(health -> problems.addAll(health.duplicates()));
+    return problems.isEmpty()
+        ? verdict
+        : degraded(
+            verdict,
+            List.copyOf(problems),
+            "stop the process that is a copy of a node; if both have taken part in the cluster,"
+                + " run 'partita cluster verify'");
+  }
+
+  /** Until its last day, a certificate is only announced: rolling restarts wait for healthy. */
+  private ClusterVerdict addCertificates(ClusterVerdict verdict) {
+    List<String> problems = new ArrayList<>();
+    long daysMin = CERTIFICATE_NOTICE_DAYS;
+    for (Map.Entry<String, NodeHealth> node : nodes.entrySet()) {
+      for (NodeHealth.Certificate certificate : node.getValue().certificates()) {
+        long days = certificate.daysLeft();
+        daysMin = Math.min(daysMin, days);
+        if (days < CERTIFICATE_NOTICE_DAYS) {
+          problems.add(
+              "node %s: its certificate for %s, or the CA, %s"
+                  .formatted(node.getKey(), certificate.use(), expiry(days)));
+        }
+      }
+    }
+    if (problems.isEmpty()) {
+      return verdict;
+    }
+    if (daysMin < 1) {
+      return degraded(
+          verdict,
+          problems,
+          "check the clocks, renew the certificates now, and restart no node until then");
+    }
+    problems.addAll(0, verdict.problems());
+    return new ClusterVerdict(
+        verdict.verdict(), problems, verdict.nextStep() + ". Besides that: renew the certificates");
+  }
+
+  private static String expiry(long days) {
+    if (days < 0) {
+      return "has expired";
+    }
+    return days < 2
+        ? "expires within " + 24 * (days + 1) + " hours"
+        : "expires in " + days + " days";
+  }
+
+  private static ClusterVerdict degraded(
+      ClusterVerdict verdict, List<String> causes, String nextStep) {
+    List<String> problems = new ArrayList<>(causes);
+    problems.addAll(verdict.problems());
+    return new ClusterVerdict(
+        verdict.verdict().equals("healthy") ? "degraded" : verdict.verdict(), problems, nextStep);
+  }
+}

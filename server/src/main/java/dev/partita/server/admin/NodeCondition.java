@@ -1,0 +1,76 @@
+package dev.partita.server.admin;
+
+import dev.partita.base.Internal;
+import dev.partita.base.NodeId;
+import dev.partita.http.tls.ServerTls;
+import dev.partita.peer.PeerNetwork;
+import dev.partita.server.admin.response.NodeHealth;
+import dev.partita.server.cluster.links.Links;
+import dev.partita.server.health.NotReady;
+import dev.partita.server.health.Readiness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sources of a cluster node's {@link NodeHealth} and of the related metrics.
+ *
+ * @param tls null if clients use plain HTTP
+ * @param regionCertificateDays empty without links to other regions
+ */
+@Internal
+public record NodeCondition(
+    NodeId node,
+    Readiness readiness,
+    Links links,
+    PeerNetwork network,
+    @Nullable ServerTls tls,
+    Supplier<OptionalLong> regionCertificateDays) {
+
+  NodeHealth health(boolean isDiskFull) {
+    NotReady reason = readiness.reason();
+    return new NodeHealth(
+        reason == null ? null : reason.text(),
+        isDiskFull,
+        links.broken().stream()
+            .map(link ->
+                new NodeHealth.Link(
+                    link.to().text(), link.port().name().toLowerCase(Locale.ROOT), link.reason()))
+            .toList(),
+        links.map().unreachable().stream().map(NodeId::text).toList(),
+        certificates(),
+        network.duplicates(),
+        Map.of());
+  }
+
+  private List<NodeHealth.Certificate> certificates() {
+    List<NodeHealth.Certificate> all = new ArrayList<>();
+    network
+        .certificateDaysLeft()
+        .ifPresent(days -> all.add(new NodeHealth.Certificate("nodes", days)));
+    if (tls != null) {
+      all.add(new NodeHealth.Certificate("clients", (long) Math.floor(tls.daysLeft())));
+    }
+    regionCertificateDays
+        .get()
+        .ifPresent(days -> all.add(new NodeHealth.Certificate("regions", days)));
+    return all;
+  }
+
+  void writeMetrics(MetricsText text) {
+    NotReady present = readiness.reason();
+    String notReady = "partita_node_not_ready";
+    text.gauge(notReady, "1 for the reason why the node is not ready; all are 0 if it is ready.");
+    for (NotReady reason : NotReady.values()) {
+      text.sample(notReady, reason == present ? 1 : 0, "reason", reason.text());
+    }
+    text.gauge(
+        "partita_node_broken_links",
+        "Running nodes with which this node has a broken link, on any port or in any direction.",
+        links.map().brokenLinks(node));
+  }
+}

@@ -1,0 +1,87 @@
+package dev.partita.server.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.server.admin.response.NodeHealth;
+import dev.partita.server.admin.response.NodeHealth.Link;
+import dev.partita.server.health.ClusterVerdict;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class HealthVerdictTest {
+  private static final ClusterVerdict HEALTHY = new ClusterVerdict("healthy", List.of(), "none");
+  private static final ClusterVerdict LOST =
+      new ClusterVerdict("unavailable", List.of("no leader"), "run 'partita cluster recover'");
+
+  private static NodeHealth health(long days, List<String> running, Link... links) {
+    return new NodeHealth(
+        null,
+        false,
+        List.of(links),
+        running,
+        List.of(new NodeHealth.Certificate("nodes", days)),
+        List.of(),
+        Map.of());
+  }
+
+  private static ClusterVerdict judge(ClusterVerdict base, NodeHealth ofA, String... silent) {
+    HealthVerdict verdict = new HealthVerdict(Map.of("a", ofA), Set.of(silent));
+    return verdict.addNodes(verdict.addLinks(base));
+  }
+
+  @Test
+  void aBrokenLinkBetweenRespondingNodesIsNeverHealthy() {
+    ClusterVerdict verdict =
+        judge(HEALTHY, health(300, List.of(), new Link("b", "raft", "timed out")));
+    assertEquals("degraded", verdict.verdict());
+    assertEquals(List.of("node a cannot reach the raft port of b: timed out"), verdict.problems());
+  }
+
+  @Test
+  void recoveryIsAdvisedOnlyForNodesThatAreDown() {
+    Link refused = new Link("b", "peer", "connection refused");
+    Link silent = new Link("b", "peer", "no answer");
+    assertEquals(LOST, judge(LOST, health(300, List.of(), refused), "b"));
+    assertEquals(
+        "check the network, firewalls and processes of a, b, start c, and stop no other node until"
+            + " then",
+        judge(LOST, health(300, List.of("b"), refused), "b", "c").nextStep());
+    String step = judge(LOST, health(300, List.of(), silent), "b").nextStep();
+    assertTrue(step.startsWith("this node may be cut off"), step);
+  }
+
+  @Test
+  void anExpiryIsAnnouncedAMonthAheadAndDegradesOnTheLastDay() {
+    assertEquals(HEALTHY, judge(HEALTHY, health(30, List.of())));
+    assertEquals(
+        new ClusterVerdict(
+            "healthy",
+            List.of("node a: its certificate for nodes, or the CA, expires in 29 days"),
+            "none. Besides that: renew the certificates"),
+        judge(HEALTHY, health(29, List.of())));
+    assertEquals("degraded", judge(HEALTHY, health(0, List.of())).verdict());
+
+    ClusterVerdict expired = judge(LOST, health(-1, List.of()), "b");
+    assertEquals("unavailable", expired.verdict());
+    assertTrue(expired.problems().getFirst().endsWith("has expired"));
+    assertFalse(expired.nextStep().contains("recover"));
+  }
+
+  @Test
+  void aDuplicateOrAnUnreadyNodeIsNeverHealthy() {
+    List<String> twice = List.of("two nodes are called b");
+    NodeHealth duplicate =
+        new NodeHealth(null, false, List.of(), List.of(), List.of(), twice, Map.of());
+    assertEquals("degraded", judge(HEALTHY, duplicate).verdict());
+    assertEquals(twice, judge(HEALTHY, duplicate).problems());
+
+    NodeHealth unready =
+        new NodeHealth("stopping", false, List.of(), List.of(), List.of(), List.of(), Map.of());
+    assertEquals("degraded", judge(HEALTHY, unready).verdict());
+    assertEquals(List.of("node a is not ready: stopping"), judge(HEALTHY, unready).problems());
+  }
+}
