@@ -89,7 +89,7 @@ final class ClusterLink {
     this.recovery = new RecoveryAgent(cluster.node(), directory, network);
     network.start();
     this.peers = new KnownPeers(cluster, network, basics.scheduler());
-    this.links = new Links(cluster.node(), network, peers, basics.scheduler(), basics.clock());
+    this.links = peers.links();
     basics.clock().join(network::clocksAt);
     this.entry =
         new ClusterEntry(

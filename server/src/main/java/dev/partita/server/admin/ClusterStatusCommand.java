@@ -148,7 +148,8 @@ final class ClusterStatusCommand implements AdminCommand.Action {
               node.replicasMax(),
               reported == null ? null : reported.withLeaderActivity(null)));
     }
-    HealthVerdict health = new HealthVerdict(healths, silent);
+    List<String> names = members.stream().map(node -> node.id().text()).toList();
+    HealthVerdict health = new HealthVerdict(healths, names, silent);
     ClusterVerdict verdict =
         health.addLinks(ClusterVerdict.of(parts.catalog().membership(), replicas));
 

@@ -23,16 +23,18 @@ final class HealthVerdict {
    * Evaluates the links.
    *
    * @param nodes by name; without nodes of older versions, which report no health
+   * @param members all of them; nodes also probe configured names that have not joined
    * @param silent the members that did not respond
    */
-  HealthVerdict(Map<String, NodeHealth> nodes, Set<String> silent) {
+  HealthVerdict(Map<String, NodeHealth> nodes, List<String> members, Set<String> silent) {
     this.nodes = new TreeMap<>(nodes);
     this.silent = new TreeSet<>(silent);
     Set<String> running = new TreeSet<>();
     nodes.values().forEach(health -> running.addAll(health.unreachable()));
     this.nodes.forEach((node, health) -> {
       for (NodeHealth.Link link : health.brokenLinks()) {
-        if (!silent.contains(link.to()) || running.contains(link.to())) {
+        if (members.contains(link.to())
+            && (!silent.contains(link.to()) || running.contains(link.to()))) {
           linkEnds.addAll(List.of(node, link.to()));
           linkProblems.add(
               "node %s cannot reach the %s port of %s: %s"
@@ -111,25 +113,27 @@ final class HealthVerdict {
                 + " run 'partita cluster verify'");
   }
 
-  /** Until its last day, a certificate is only announced: rolling restarts wait for healthy. */
+  /** An expiry that is still ahead is only announced: rolling restarts wait for healthy. */
   private ClusterVerdict addCertificates(ClusterVerdict verdict) {
     List<String> problems = new ArrayList<>();
-    long daysMin = CERTIFICATE_NOTICE_DAYS;
-    for (Map.Entry<String, NodeHealth> node : nodes.entrySet()) {
-      for (NodeHealth.Certificate certificate : node.getValue().certificates()) {
+    Set<String> expired = new TreeSet<>();
+    nodes.forEach((node, health) -> {
+      for (NodeHealth.Certificate certificate : health.certificates()) {
         long days = certificate.daysLeft();
-        daysMin = Math.min(daysMin, days);
+        if (days < 0) {
+          expired.add(certificate.use());
+        }
         if (days < CERTIFICATE_NOTICE_DAYS) {
           problems.add(
               "node %s: its certificate for %s, or the CA, %s"
-                  .formatted(node.getKey(), certificate.use(), expiry(days)));
+                  .formatted(node, certificate.use(), expiry(days)));
         }
       }
-    }
+    });
     if (problems.isEmpty()) {
       return verdict;
     }
-    if (daysMin < 1) {
+    if (expired.contains("nodes") || (!expired.isEmpty() && verdict.verdict().equals("healthy"))) {
       return degraded(
           verdict,
           problems,

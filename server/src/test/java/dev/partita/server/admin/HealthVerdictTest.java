@@ -29,7 +29,8 @@ class HealthVerdictTest {
   }
 
   private static ClusterVerdict judge(ClusterVerdict base, NodeHealth ofA, String... silent) {
-    HealthVerdict verdict = new HealthVerdict(Map.of("a", ofA), Set.of(silent));
+    HealthVerdict verdict =
+        new HealthVerdict(Map.of("a", ofA), List.of("a", "b", "c"), Set.of(silent));
     return verdict.addNodes(verdict.addLinks(base));
   }
 
@@ -39,6 +40,11 @@ class HealthVerdictTest {
         judge(HEALTHY, health(300, List.of(), new Link("b", "raft", "timed out")));
     assertEquals("degraded", verdict.verdict());
     assertEquals(List.of("node a cannot reach the raft port of b: timed out"), verdict.problems());
+  }
+
+  @Test
+  void aConfiguredNodeThatHasNotJoinedIsNoProblem() {
+    assertEquals(HEALTHY, judge(HEALTHY, health(300, List.of(), new Link("e", "peer", "refused"))));
   }
 
   @Test
@@ -55,7 +61,7 @@ class HealthVerdictTest {
   }
 
   @Test
-  void anExpiryIsAnnouncedAMonthAheadAndDegradesOnTheLastDay() {
+  void anExpiryIsAnnouncedAMonthAheadAndDegradesOnceItHasPassed() {
     assertEquals(HEALTHY, judge(HEALTHY, health(30, List.of())));
     assertEquals(
         new ClusterVerdict(
@@ -63,7 +69,8 @@ class HealthVerdictTest {
             List.of("node a: its certificate for nodes, or the CA, expires in 29 days"),
             "none. Besides that: renew the certificates"),
         judge(HEALTHY, health(29, List.of())));
-    assertEquals("degraded", judge(HEALTHY, health(0, List.of())).verdict());
+    assertEquals("healthy", judge(HEALTHY, health(0, List.of())).verdict());
+    assertEquals("degraded", judge(HEALTHY, health(-1, List.of())).verdict());
 
     ClusterVerdict expired = judge(LOST, health(-1, List.of()), "b");
     assertEquals("unavailable", expired.verdict());

@@ -1,6 +1,7 @@
 package dev.partita.server.cluster;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.cluster.PeerMessage;
@@ -11,6 +12,7 @@ import dev.partita.peer.PeerNetwork;
 import dev.partita.replication.ratis.AppendChannel;
 import dev.partita.replication.ratis.Member;
 import dev.partita.replication.ratis.Peers;
+import dev.partita.server.cluster.links.Links;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +40,7 @@ public final class KnownPeers implements Peers {
   private final PeerNetwork network;
   private final Scheduler scheduler;
   private final DiskNotices disks;
+  private final Links links;
   private final Map<NodeId, InetSocketAddress> addresses = new ConcurrentHashMap<>();
   private final Map<NodeId, InetSocketAddress> configured = new HashMap<>();
   private final Map<NodeId, InetSocketAddress> announced = new HashMap<>();
@@ -53,6 +56,18 @@ public final class KnownPeers implements Peers {
     this.disks = new DiskNotices(network, Clock.SYSTEM);
     configuration.others().forEach(other -> configured.put(other.id(), other.address()));
     configured.forEach(this::know);
+    this.links = new Links(here, network, this, scheduler, Clock.SYSTEM);
+  }
+
+  /** The state of the links between all nodes. The caller starts it. */
+  @Internal
+  public Links links() {
+    return links;
+  }
+
+  @Override
+  public boolean isWorseConnected(String node) {
+    return links.map().isBetterConnected(here, new NodeId(node));
   }
 
   @Override

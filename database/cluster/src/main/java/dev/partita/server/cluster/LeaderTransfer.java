@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a group's leadership at the operator's request. The request goes to every node of the
- * group: the leader hands over, and the target pins the group, so that it does not return it to the
- * preferred leader. Pins are not stored.
+ * group: the leader hands over. The target is then told to pin the group, so that it does not
+ * return it to the preferred leader. Pins are not stored.
  */
 @Internal
 public final class LeaderTransfer {
@@ -35,6 +35,7 @@ public final class LeaderTransfer {
   // Fields of requests.
   private static final int GROUP = 1;
   private static final int TARGET = 2;
+  private static final int PINS = 3;
 
   // Fields of responses. That of a node which does not lead has none.
   private static final int DONE = 1;
@@ -96,7 +97,27 @@ public final class LeaderTransfer {
             .map(voter -> send(voter, request).thenApply(FieldReader::ofRecord))
             .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
-        .thenApply(_ -> refusal(group, responses.stream().map(CompletableFuture::join).toList()));
+        .thenCompose(_ -> {
+          String refusal = refusal(group, responses.stream().map(CompletableFuture::join).toList());
+          return refusal == null
+              ? pin(group, new NodeId(node))
+              : CompletableFuture.completedFuture(refusal);
+        });
+  }
+
+  private CompletableFuture<@Nullable String> pin(int group, NodeId node) {
+    byte[] request =
+        new FieldWriter()
+            .integer(GROUP, group)
+            .text(TARGET, node.text())
+            .integer(PINS, 1)
+            .toRecord();
+    return send(node, request)
+        .<@Nullable String>thenApply(response ->
+            FieldReader.ofRecord(response).has(DONE)
+                ? null
+                : node
+                    + " leads, but may not keep the group: it is unreachable or an older version");
   }
 
   private static @Nullable String refusal(int group, List<FieldReader> responses) {
@@ -139,15 +160,15 @@ public final class LeaderTransfer {
     if (placement == null || self == null || target == null || members == null) {
       return CompletableFuture.completedFuture(new FieldWriter().toRecord());
     }
-    boolean isTarget = target.id().equals(here);
-    if (isTarget) {
+    if (fields.has(PINS)) {
       pins.put(
           group, new Pin(placement.nodes().getFirst(), clock.monotonicNanos() + PIN.toNanos()));
+      return CompletableFuture.completedFuture(response(null));
     }
     if (!members.isLeading()) {
       return CompletableFuture.completedFuture(new FieldWriter().toRecord());
     }
-    if (isTarget) {
+    if (target.id().equals(here)) {
       return CompletableFuture.completedFuture(response(null));
     }
     if (members.hasFullDisk(target)) {

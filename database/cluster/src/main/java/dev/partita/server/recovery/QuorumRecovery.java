@@ -43,7 +43,7 @@ public final class QuorumRecovery {
     this(catalog, agent, isReachable, _ -> false, clock);
   }
 
-  /** As above; refuses to give up a voter that {@code isRunning} although it is not reachable. */
+  /** As above; refuses while a member {@code isRunning} although it is not reachable. */
   public QuorumRecovery(
       TableCatalog catalog,
       RecoveryAgent agent,
@@ -143,12 +143,13 @@ public final class QuorumRecovery {
             .map(group -> LostGroup.find(group, reports))
             .filter(Objects::nonNull)
             .toList();
-    for (Voter voter : unreachable(lost)) {
-      if (isRunning.test(voter.node())) {
+    // Any member counts, so that a refusal comes before the first change.
+    for (ClusterNode node : catalog.membership().members()) {
+      if (!lost.isEmpty() && !isReachable.test(node.id()) && isRunning.test(node.id())) {
         throw new IOException(
             ("node %s is running, but this node cannot reach it. Repair the link, as 'partita"
-                    + " cluster status' describes, or stop that node for good")
-                .formatted(voter.node()));
+                    + " cluster status' describes, or stop or block whatever listens at its ports")
+                .formatted(node.id()));
       }
     }
     return lost;

@@ -58,6 +58,11 @@ final class HandOver {
     return toAny(voter -> !isFull(voter), reason);
   }
 
+  /** The same, and never to one that would hand it back because of its broken links. */
+  boolean toFitVoter(String reason) {
+    return toAny(voter -> !isFull(voter) && !node.peers().isWorseConnected(voter.id()), reason);
+  }
+
   /**
    * Refuses further leaderships, and hands over the one that this replica has or is about to get.
    */

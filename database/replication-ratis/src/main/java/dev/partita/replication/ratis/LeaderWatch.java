@@ -53,7 +53,7 @@ final class LeaderWatch {
     if (slow.isSlow(node.self().raftId())) {
       slow.reset();
       Thread.startVirtualThread(
-          () -> log.newHandOver().run("its disk is much slower than its followers'"));
+          () -> log.newHandOver().toFitVoter("its disk is much slower than its followers'"));
     }
   }
 }

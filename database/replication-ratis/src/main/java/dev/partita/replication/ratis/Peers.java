@@ -25,6 +25,11 @@ public interface Peers {
   /** Called several times a second with the state of this node's disk. Must not block. */
   default void announceDisk(boolean isFull) {}
 
+  /** Whether a node is known to have more broken links than this one. */
+  default boolean isWorseConnected(String node) {
+    return false;
+  }
+
   /** Asked once at the start; null if all messages use gRPC. */
   default @Nullable AppendChannel appendChannel() {
     return null;

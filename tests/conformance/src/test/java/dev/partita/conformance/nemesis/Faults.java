@@ -37,6 +37,7 @@ final class Faults {
           "kill during snapshot",
           "zone loss",
           "broken link",
+          "certificate renewal",
           "CA replacement",
           "all clocks ahead",
           "all clocks behind");
@@ -276,7 +277,8 @@ final class Faults {
         "broken link",
         (node, random) -> {
           int size = cluster.nodes().size();
-          LinkFaults fault = LinkFaults.values()[random.nextInt(LinkFaults.values().length)];
+          List<LinkFaults> faults = List.of(LinkFaults.values());
+          LinkFaults fault = faults.get(random.nextInt(faults.size()));
           int other = (node + 1 + random.nextInt(size - 1)) % size;
           System.out.println(fault + " of node" + node + ", with node" + other);
           Fault.Cure cure = apply(network, fault.rules(cluster, node, other));

@@ -27,6 +27,7 @@ class ProceduresTest {
       cluster.command("b", 0, "finalize");
 
       cluster.stop("c");
+      cluster.awaitText("a", "cluster", "\"start c");
       assertTrue(cluster.command("a", 3, "status --check").contains("next step: start c"));
       cluster.move("c");
       cluster.configure("c", "abc");

@@ -38,6 +38,7 @@ public final class LinkMap {
     recent.forEach(report -> reports.put(report.node(), report));
     this.running = new HashSet<>(listening);
     running.addAll(reports.keySet());
+    running.addAll(unsupported);
     for (LinkReport report : recent) {
       Stream.concat(report.brokenPeerPorts().stream(), report.brokenRaftPorts().stream())
           .filter(running::contains)
@@ -53,9 +54,11 @@ public final class LinkMap {
     return broken.getOrDefault(node, Set.of()).size();
   }
 
-  /** Whether {@code node} is known to have fewer broken links than {@code other}. */
+  /** Whether {@code node} is known to run, with fewer broken links than {@code other}. */
   public boolean isBetterConnected(NodeId node, NodeId other) {
-    return !unsupported.contains(node) && brokenLinks(node) < brokenLinks(other);
+    return running.contains(node)
+        && !unsupported.contains(node)
+        && brokenLinks(node) < brokenLinks(other);
   }
 
   /** The nodes that run, but whose peer port this node fails to reach. */

@@ -39,6 +39,7 @@ public final class Links {
   private static final int INTERVAL_MILLIS = 1_000;
   private static final int TIMEOUT_MILLIS = 2_000;
   private static final int CONNECT_TIMEOUT_MILLIS = 1_500;
+  private static final int STAY_OPEN_MILLIS = 200;
   private static final int RESPONSE_BYTES_MAX = 256 << 10;
   private static final int RELAYED_REPORTS_MAX = 8;
 
@@ -137,13 +138,23 @@ public final class Links {
   private static @Nullable String connect(Member node) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_TIMEOUT_MILLIS);
-      return null;
+      return staysOpen(socket) ? null : "connection closed at once";
     } catch (SocketTimeoutException _) {
       return Reason.TIMEOUT.text();
     } catch (UnknownHostException _) {
       return "unknown host " + node.host();
     } catch (IOException failed) {
       return String.valueOf(failed.getMessage()).toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** A proxy accepts connections for a node that is down, and then closes them. */
+  private static boolean staysOpen(Socket socket) throws IOException {
+    socket.setSoTimeout(STAY_OPEN_MILLIS);
+    try {
+      return socket.getInputStream().read() >= 0;
+    } catch (SocketTimeoutException _) {
+      return true;
     }
   }
 

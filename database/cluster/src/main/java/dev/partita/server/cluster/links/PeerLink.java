@@ -25,7 +25,7 @@ final class PeerLink {
 
   private int raftFailures = FAILURES_MAX;
   private String raftReason = NOT_PROBED;
-  private long raftProbedAtNanos;
+  private long raftReachedAtNanos;
   private boolean isRaftProbeRunning;
 
   private @Nullable LinkReport report;
@@ -52,7 +52,7 @@ final class PeerLink {
   /** Returns whether a probe of the Raft port is due; {@link #endRaftProbe} must then follow. */
   boolean beginRaftProbe(long nowNanos) {
     if (isRaftProbeRunning
-        || (raftFailures == 0 && nowNanos - raftProbedAtNanos < RAFT_PROBE_INTERVAL_NANOS)) {
+        || (raftFailures == 0 && nowNanos - raftReachedAtNanos < RAFT_PROBE_INTERVAL_NANOS)) {
       return false;
     }
     isRaftProbeRunning = true;
@@ -62,8 +62,8 @@ final class PeerLink {
   /** {@code failure} is null if the probe that began at {@code startNanos} succeeded. */
   void endRaftProbe(long startNanos, @Nullable String failure) {
     isRaftProbeRunning = false;
-    raftProbedAtNanos = startNanos;
     if (failure == null) {
+      raftReachedAtNanos = startNanos;
       raftFailures = 0;
     } else {
       raftReason = failure;
@@ -93,11 +93,13 @@ final class PeerLink {
 
   /** Whether the Raft port has accepted a connection since the peer port failed. */
   boolean isOnlyListening() {
-    return isPeerBroken() && raftFailures == 0 && raftProbedAtNanos - peerBrokenAtNanos > 0;
+    return isPeerBroken()
+        && raftFailures < FAILURES_MAX
+        && raftReachedAtNanos - peerBrokenAtNanos > 0;
   }
 
   boolean isUnsupported() {
-    return isUnsupported;
+    return isUnsupported && !isPeerBroken();
   }
 
   private boolean isPeerBroken() {

@@ -65,6 +65,18 @@ class LinkMapTest {
   }
 
   @Test
+  void aLinkToAnOlderNodeCountsForNodesThatReachIt() {
+    List<LinkReport> reports = List.of(report(A, true, "", ""), report(B, false, "c", ""));
+    assertTrue(new LinkMap(A, reports, Set.of(), nodes("c")).isBetterConnected(A, B));
+  }
+
+  @Test
+  void aNodeThatIsDownIsNeverPreferred() {
+    assertFalse(
+        ofA(report(A, true, "c", "bc"), report(B, false, "c", "c")).isBetterConnected(C, A));
+  }
+
+  @Test
   void aNodeMissesALeaderOnlyIfAnotherReachesThemAll() {
     LinkReport own = report(A, true, "c", "");
     LinkReport leader = report(C, true, "a", "");

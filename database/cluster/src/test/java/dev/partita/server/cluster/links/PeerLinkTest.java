@@ -47,6 +47,8 @@ class PeerLinkTest {
     assertTrue(link.isOnlyListening());
 
     link.endRaftProbe(6 * SECOND, "connection refused");
+    assertTrue(link.isOnlyListening());
+    link.endRaftProbe(7 * SECOND, "connection refused");
     assertFalse(link.isOnlyListening());
     assertNull(link.recentReport(10 * SECOND));
   }
