@@ -20,6 +20,7 @@ import dev.partita.storage.rocksdb.RocksDbStore;
 import dev.partita.storage.rocksdb.SharedMemory;
 import dev.partita.testing.Directories;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
@@ -152,10 +153,15 @@ class DivergenceTest {
     }
   }
 
+  /** Not just the last key: from the first full minute on, the system table has items too. */
   private static void deleteAnItem(StoreReader store, WriteSet change) {
-    try (Cursor last =
+    try (Cursor items =
         store.cursor(ColumnFamily.ITEMS, new byte[0], new byte[0], Direction.BACKWARD)) {
-      change.delete(ColumnFamily.ITEMS, last.key());
+      while (!new String(items.key(), StandardCharsets.ISO_8859_1).contains("key19")) {
+        items.next();
+        assertTrue(items.isValid(), "the store lacks the item");
+      }
+      change.delete(ColumnFamily.ITEMS, items.key());
     }
   }
 
