@@ -99,18 +99,7 @@ public final class AdminCommands implements AutoCloseable {
                         new NodeId(place.node()), parts.catalog(), scrubber, network)),
             "TableName",
             "IndexName"));
-    byName.put(
-        "heat",
-        new AdminCommand(
-            "GET",
-            List.of("TableName", "HistorySeconds"),
-            (parameters, reply) ->
-                parts
-                    .heat()
-                    .measure(
-                        Tables.serving(parts.catalog(), parameters.text("TableName")),
-                        parameters.number("HistorySeconds", 0, HeatWindow.SECONDS_MAX, 0),
-                        reply::done)));
+    byName.put("heat", heat(parts));
     StatusCommand status = new StatusCommand(parts, replicas, this::activity, condition);
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
@@ -141,6 +130,19 @@ public final class AdminCommands implements AutoCloseable {
     if (parts.controls() != null) {
       new TestControlCommands(parts, parts.controls()).addTo(byName);
     }
+  }
+
+  private static AdminCommand heat(NodeParts parts) {
+    return new AdminCommand(
+        "GET",
+        List.of("TableName", "HistorySeconds"),
+        (parameters, reply) ->
+            parts
+                .heat()
+                .measure(
+                    Tables.serving(parts.catalog(), parameters.text("TableName")),
+                    parameters.number("HistorySeconds", 0, HeatWindow.SECONDS_MAX, 0),
+                    reply::done));
   }
 
   /** Adds the list of regions. Like the other additions, before the first request. */
