@@ -211,6 +211,12 @@ final class HeatReport {
 
   static String keys(Map<String, Object> partition) {
     double all = number(partition, "ReadUnits") + number(partition, "WriteUnits");
+    if (all == 0 && throttled(partition) > 0) {
+      // An earlier period has used up the units, so the keys have no share in this one.
+      return String.join(
+          "  ",
+          objects(partition, "HottestKeys").stream().map(key -> shown(key.get("Key"))).toList());
+    }
     return String.join(
         "  ",
         objects(partition, "HottestKeys").stream()

@@ -1,5 +1,6 @@
 package dev.partita.cli.heat;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,6 +35,15 @@ class HeatReportTest {
             "HottestKeys", List.of(Map.of("Key", key, "Units", 10)));
     return Map.of(
         "Time", time, "Seconds", 5, "Partitions", List.of(partition), "Advice", List.of(key));
+  }
+
+  @Test
+  void aPeriodWithOnlyThrottlesNamesTheKeyThatUsedUpTheUnits() {
+    Map<String, Object> partition =
+        Map.of(
+            "Throttled", Map.of("TableWriteKeyRangeThroughputExceeded", 7),
+            "HottestKeys", List.of(Map.of("Key", "id=hot", "Units", 0)));
+    assertEquals("id=hot", HeatReport.keys(partition));
   }
 
   @Test
