@@ -2,6 +2,7 @@ package dev.partita.triggers;
 
 import com.fasterxml.jackson.core.JsonEncoding;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.partita.base.lock.LockedFile;
 import java.io.FileOutputStream;
@@ -11,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The file is one JSON object: {@code version} (1), {@code streamArn}, and {@code shards}, an
  * object with a position for each shard: {@code {"after":"4711"}}, {@code {"finished":true}},
- * {@code {"trimHorizon":true}} or {@code {"latestSince":"2026-01-01T00:00:00Z"}}.
+ * {@code {"trimHorizon":true}} or {@code {"latestSince":"2026-01-01T00:00:00Z"}}. The optional
+ * object {@code times} has the {@link ShardTimes} of shards, as {@code existedAt} and {@code
+ * currentAt}; earlier releases skip it.
  */
 final class Checkpoints implements AutoCloseable {
   private static final int VERSION = 1;
@@ -38,22 +42,20 @@ final class Checkpoints implements AutoCloseable {
   private final LockedFile lockFile;
   private final Object state = new Object();
   private final Map<String, Position> positions;
+  private final Map<String, ShardTimes> times;
   private final boolean isNew;
   private final ReentrantLock writing = new ReentrantLock();
   private long changes;
   private long written;
 
   private Checkpoints(
-      Path file,
-      String streamArn,
-      LockedFile lockFile,
-      Map<String, Position> positions,
-      boolean isNew) {
+      Path file, String streamArn, LockedFile lockFile, Contents contents, boolean isNew) {
     this.isNew = isNew;
     this.file = file;
     this.streamArn = streamArn;
     this.lockFile = lockFile;
-    this.positions = positions;
+    this.positions = contents.positions;
+    this.times = contents.times;
   }
 
   /**
@@ -67,8 +69,8 @@ final class Checkpoints implements AutoCloseable {
     LockedFile lockFile = lock(absolute);
     try {
       boolean isNew = !Files.exists(absolute);
-      Map<String, Position> positions = isNew ? new HashMap<>() : read(absolute, streamArn);
-      return new Checkpoints(absolute, streamArn, lockFile, positions, isNew);
+      Contents contents = isNew ? new Contents() : read(absolute, streamArn);
+      return new Checkpoints(absolute, streamArn, lockFile, contents, isNew);
     } catch (IOException | TriggerException e) {
       lockFile.close();
       throw e;
@@ -91,8 +93,7 @@ final class Checkpoints implements AutoCloseable {
     return locked;
   }
 
-  private static Map<String, Position> read(Path file, String streamArn)
-      throws IOException, TriggerException {
+  private static Contents read(Path file, String streamArn) throws IOException, TriggerException {
     Contents contents = new Contents();
     try (JsonParser parser = JsonFields.FACTORY.createParser(Files.readAllBytes(file))) {
       parser.nextToken();
@@ -110,7 +111,7 @@ final class Checkpoints implements AutoCloseable {
                   .formatted(file, contents.streamArn, streamArn)
               + " ARN, or start again with another checkpoint");
     }
-    return contents.positions;
+    return contents;
   }
 
   /** The content of the file. */
@@ -118,6 +119,7 @@ final class Checkpoints implements AutoCloseable {
     private int version;
     private @Nullable String streamArn;
     private final Map<String, Position> positions = new HashMap<>();
+    private final Map<String, ShardTimes> times = new HashMap<>();
 
     void field(JsonParser parser, String name) throws IOException {
       switch (name) {
@@ -125,7 +127,27 @@ final class Checkpoints implements AutoCloseable {
         case "streamArn" -> streamArn = JsonFields.string(parser);
         case "shards" ->
             JsonFields.object(parser, shardId -> positions.put(shardId, position(parser)));
+        case "times" -> JsonFields.object(parser, shardId -> times.put(shardId, times(parser)));
         default -> parser.skipChildren();
+      }
+    }
+
+    private static ShardTimes times(JsonParser parser) throws IOException {
+      Map<String, Instant> members = new HashMap<>();
+      JsonFields.object(parser, name -> members.put(name, instant(parser)));
+      Instant existedAt = members.get("existedAt");
+      Instant currentAt = members.get("currentAt");
+      if (existedAt == null || currentAt == null) {
+        throw new JsonParseException(parser, "a shard without its times");
+      }
+      return new ShardTimes(existedAt, currentAt);
+    }
+
+    private static Instant instant(JsonParser parser) throws IOException {
+      try {
+        return Instant.parse(JsonFields.string(parser));
+      } catch (DateTimeParseException invalid) {
+        throw new JsonParseException(parser, "an invalid time", invalid);
       }
     }
 
@@ -139,8 +161,7 @@ final class Checkpoints implements AutoCloseable {
                     case "after" -> new Position.After(JsonFields.string(parser));
                     case "finished" -> new Position.Finished();
                     case "trimHorizon" -> new Position.TrimHorizon();
-                    case "latestSince" ->
-                        new Position.Latest(Instant.parse(JsonFields.string(parser)));
+                    case "latestSince" -> new Position.Latest(instant(parser));
                     default -> throw new IOException("unknown position " + name);
                   });
       if (position[0] == null) {
@@ -168,6 +189,19 @@ final class Checkpoints implements AutoCloseable {
     }
   }
 
+  Optional<ShardTimes> times(String shardId) {
+    synchronized (state) {
+      return Optional.ofNullable(times.get(shardId));
+    }
+  }
+
+  /** Adds to what is known about the times of a shard. The file changes with the next save. */
+  void note(String shardId, ShardTimes known) {
+    synchronized (state) {
+      times.merge(shardId, known, ShardTimes::and);
+    }
+  }
+
   /** Saves the position of a shard. */
   void save(String shardId, Position position) throws IOException {
     saveAll(Map.of(shardId, position));
@@ -187,6 +221,7 @@ final class Checkpoints implements AutoCloseable {
   void retain(Collection<String> shardIds) {
     synchronized (state) {
       positions.keySet().retainAll(shardIds);
+      times.keySet().retainAll(shardIds);
     }
   }
 
@@ -197,19 +232,22 @@ final class Checkpoints implements AutoCloseable {
         return;
       }
       Map<String, Position> snapshot;
+      Map<String, ShardTimes> timesSnapshot;
       long included;
       synchronized (state) {
         snapshot = new TreeMap<>(positions);
+        timesSnapshot = new TreeMap<>(times);
         included = changes;
       }
-      replaceFile(snapshot);
+      replaceFile(snapshot, timesSnapshot);
       written = included;
     } finally {
       writing.unlock();
     }
   }
 
-  private void replaceFile(Map<String, Position> snapshot) throws IOException {
+  private void replaceFile(Map<String, Position> snapshot, Map<String, ShardTimes> known)
+      throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".new");
     // Not a FileChannel: the interrupt that ends a shard's thread would close it.
     try (FileOutputStream out = new FileOutputStream(next.toFile());
@@ -221,6 +259,14 @@ final class Checkpoints implements AutoCloseable {
       for (Map.Entry<String, Position> shard : snapshot.entrySet()) {
         json.writeObjectFieldStart(shard.getKey());
         write(json, shard.getValue());
+        json.writeEndObject();
+      }
+      json.writeEndObject();
+      json.writeObjectFieldStart("times");
+      for (Map.Entry<String, ShardTimes> shard : known.entrySet()) {
+        json.writeObjectFieldStart(shard.getKey());
+        json.writeStringField("existedAt", shard.getValue().existedAt().toString());
+        json.writeStringField("currentAt", shard.getValue().currentAt().toString());
         json.writeEndObject();
       }
       json.writeEndObject();

@@ -31,6 +31,16 @@ public final class Progress {
     return watermark.nanos();
   }
 
+  /**
+   * Makes the estimate stricter: it passes the present moment only when each shard has returned a
+   * newer record, or this many empty pages in a row, which are requested without a pause.
+   *
+   * @param nowNanos the present moment, as of {@link System#nanoTime}
+   */
+  public void readAhead(int emptyPages, long nowNanos) {
+    watermark.demand(emptyPages, nowNanos);
+  }
+
   /** Why requests to the stream are being retried; empty if the last one succeeded. */
   public Optional<String> streamFailure() {
     return failure;

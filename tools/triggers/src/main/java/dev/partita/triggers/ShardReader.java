@@ -33,7 +33,7 @@ final class ShardReader {
   private final String streamArn;
   private final String shardId;
   private final Optional<String> firstSequenceNumber;
-  private final ShardFreshness freshness = new ShardFreshness();
+  private final ShardFreshness freshness;
   private final Parts parts;
   private final TriggerSettings.Batching batching;
   private final BatchDelivery delivery;
@@ -47,6 +47,9 @@ final class ShardReader {
 
   /** Whether reading began at the oldest record, so that old ones must be told by their time. */
   private boolean filtersByTime;
+
+  /** Whether the server has refused the position, so that the oldest record is next. */
+  private boolean isTrimmed;
 
   private boolean atEnd;
   private boolean gone;
@@ -120,6 +123,11 @@ final class ShardReader {
     this.streamArn = streamArn;
     this.shardId = shard.id();
     this.firstSequenceNumber = shard.firstSequenceNumber();
+    this.freshness =
+        new ShardFreshness(
+            parts.watermark(),
+            shard,
+            parts.checkpoints().times(shardId).map(ShardTimes::currentAt));
     this.start = start;
     this.iterator = iterator;
     this.parts = parts;
@@ -198,7 +206,7 @@ final class ShardReader {
       moreAtOnce =
           page.size() == limit
               || page.stream().mapToLong(record -> record.json().size()).sum() >= LARGE_PAGE_BYTES;
-      if (!moreAtOnce && !atEnd) {
+      if (!moreAtOnce && !atEnd && !freshness.isCrossing()) {
         Duration left = buffer.isEmpty() ? Duration.ofDays(1) : windowLeft(since);
         Duration poll = parts.settings().pace().pollInterval();
         parts.pause().pause(left.compareTo(poll) < 0 ? left : poll);
@@ -224,11 +232,11 @@ final class ShardReader {
       buffer.addAll(wanted);
       if (!page.records().isEmpty()) {
         readUpTo = Optional.of(page.records().getLast().sequenceNumber());
+        isTrimmed = false;
       }
       saveUnwanted();
-      if (!atEnd) {
-        Instant now = Instant.ofEpochMilli(parts.clock().wallMillis());
-        freshness.read(page, sentNanos, parts.client().serverTime().orElse(now));
+      if (!atEnd || !page.records().isEmpty()) {
+        freshness.read(page, new ShardFreshness.Moment(sentNanos, serverTime()));
         advanceWatermark();
       }
       return page.records();
@@ -237,9 +245,15 @@ final class ShardReader {
     }
   }
 
+  private Instant serverTime() {
+    return parts.client().serverTime().orElse(Instant.ofEpochMilli(parts.clock().wallMillis()));
+  }
+
   private void advanceWatermark() {
-    if (buffer.isEmpty()) {
-      freshness.throughNanos().ifPresent(nanos -> parts.watermark().advance(shardId, nanos));
+    if (buffer.isEmpty() && freshness.through().isPresent()) {
+      ShardFreshness.Moment through = freshness.through().get();
+      parts.checkpoints().note(shardId, ShardTimes.at(through.time()));
+      parts.watermark().advance(shardId, through.nanos());
     }
   }
 
@@ -280,13 +294,8 @@ final class ShardReader {
         switch (e.reaction()) {
           case NEW_ITERATOR -> LOGGER.info("{}: {}", shardId, e.getMessage());
           case TRIMMED -> {
-            if (parts.isGapless()) {
-              throw new StreamGapException("records expired before they were read");
-            }
-            LOGGER.warn(
-                "{}: records were trimmed before they were read: {}", shardId, e.getMessage());
-            start = new Position.TrimHorizon();
-            readUpTo = Optional.empty();
+            checkTrim();
+            isTrimmed = true;
           }
           case NOT_FOUND -> {
             gone = true;
@@ -299,7 +308,30 @@ final class ShardReader {
     }
   }
 
+  /** Reports a gap, unless the times of the shard show that only delivered records are gone. */
+  private void checkTrim() throws StreamGapException {
+    Instant now = serverTime();
+    if (parts.checkpoints().times(shardId).filter(t -> t.excludeGap(shardId, now)).isPresent()) {
+      return;
+    }
+    if (parts.isGapless()) {
+      throw new StreamGapException("records expired before they were read");
+    }
+    LOGGER.warn("{}: records were trimmed before they were read", shardId);
+    start = new Position.TrimHorizon();
+  }
+
   private Optional<String> newIterator() throws IOException, InterruptedException {
+    freshness.repositioned();
+    if (isTrimmed) {
+      Optional<String> oldest =
+          parts.client().iterator(streamArn, shardId, new IteratorStart.TrimHorizon());
+      if (parts.isGapless()) {
+        // The request may have been retried for hours, and TRIM_HORIZON skips silently.
+        checkTrim();
+      }
+      return oldest;
+    }
     IteratorStart from = iteratorStart();
     if (parts.isGapless()
         && from instanceof IteratorStart.TrimHorizon

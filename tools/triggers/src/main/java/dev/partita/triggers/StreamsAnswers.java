@@ -134,12 +134,18 @@ final class StreamsAnswers {
         body,
         (parser, name) -> {
           switch (name) {
-            case "Records" ->
-                JsonFields.array(parser, () -> records.add(RecordReader.read(parser, streamArn)));
+            case "Records" -> {
+              iterator.other = name;
+              JsonFields.array(parser, () -> records.add(RecordReader.read(parser, streamArn)));
+            }
             case "NextShardIterator" -> iterator.value = text(parser);
             default -> parser.skipChildren();
           }
         });
+    if (iterator.value == null && iterator.other == null) {
+      // It would pass for the end of the shard, whose remaining records would then be skipped.
+      throw new IOException("GetRecords was answered without Records");
+    }
     return new RecordsPage(records, Optional.ofNullable(iterator.value));
   }
 

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -101,31 +100,30 @@ final class StreamsClient implements AutoCloseable {
         StreamsAnswers::latestStreamArn);
   }
 
-  /** The stream with all its shards. */
-  StreamDescription describe(String streamArn) throws IOException, InterruptedException {
-    List<StreamDescription.Shard> shards = new ArrayList<>();
-    Optional<String> after = Optional.empty();
-    while (true) {
-      Optional<String> start = after;
-      StreamsAnswers.DescriptionPage page =
-          call(
-              STREAMS + "DescribeStream",
-              json -> {
-                json.writeStringField("StreamArn", streamArn);
-                if (start.isPresent()) {
-                  json.writeStringField("ExclusiveStartShardId", start.get());
-                }
-              },
-              StreamsAnswers::description);
-      shards.addAll(page.shards());
-      after = page.lastShardId();
-      if (after.isEmpty()) {
-        return new StreamDescription(page.status(), List.copyOf(shards));
-      }
-      if (after.equals(start)) {
-        throw new IOException("DescribeStream pagination does not terminate at " + after.get());
-      }
-    }
+  /**
+   * One page of a stream's shards.
+   *
+   * @param after the last shard of the previous page
+   * @param parent restricts the page to the children of this shard
+   */
+  StreamsAnswers.DescriptionPage describe(
+      String streamArn, Optional<String> after, Optional<String> parent)
+      throws IOException, InterruptedException {
+    return call(
+        STREAMS + "DescribeStream",
+        json -> {
+          json.writeStringField("StreamArn", streamArn);
+          if (after.isPresent()) {
+            json.writeStringField("ExclusiveStartShardId", after.get());
+          }
+          if (parent.isPresent()) {
+            json.writeObjectFieldStart("ShardFilter");
+            json.writeStringField("Type", "CHILD_SHARDS");
+            json.writeStringField("ShardId", parent.get());
+            json.writeEndObject();
+          }
+        },
+        StreamsAnswers::description);
   }
 
   /** A new iterator; empty if there is nothing left to read. */

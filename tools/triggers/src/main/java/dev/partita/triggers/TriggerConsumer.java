@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class TriggerConsumer {
   private static final Logger LOGGER = LoggerFactory.getLogger(TriggerConsumer.class);
   private static final Duration CHILD_MISSING_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TIMES_SAVE_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ABANDON_MAX = Duration.ofSeconds(15);
   private static final long MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 4;
   private static final Semaphore GAPLESS_MEMORY = PageRoom.limit(MEMORY_BYTES);
@@ -59,6 +61,7 @@ public final class TriggerConsumer {
   private @Nullable Thread runner;
   private boolean stopping;
   private boolean isGapless;
+  private boolean isShardGone;
 
   /** How a consumer has ended. */
   public enum End {
@@ -176,7 +179,20 @@ public final class TriggerConsumer {
         return readShards(streamArn, parts);
       } finally {
         stopReaders();
+        saveTimes(checkpoints);
       }
+    }
+  }
+
+  /** Without the latest times, the next run only reports a gap up to a minute earlier. */
+  private static void saveTimes(Checkpoints checkpoints) {
+    if (checkpoints.shardIds().isEmpty()) {
+      return;
+    }
+    try {
+      checkpoints.saveAll(Map.of());
+    } catch (IOException e) {
+      LOGGER.warn("cannot save the checkpoint: {}", e.getMessage());
     }
   }
 
@@ -203,7 +219,10 @@ public final class TriggerConsumer {
 
   private End readShards(String streamArn, ShardReader.Parts parts)
       throws IOException, TriggerException, InterruptedException {
-    Optional<StreamDescription> first = describe(streamArn, parts.client());
+    ShardListing listing =
+        new ShardListing(
+            parts.client(), streamArn, settings.pace().discoveryInterval(), clock, pause);
+    Optional<StreamDescription> first = describe(listing, Optional.empty());
     if (first.isEmpty()) {
       throw new TriggerException("there is no stream " + streamArn);
     }
@@ -212,6 +231,7 @@ public final class TriggerConsumer {
       beginStream(streamArn, stream, parts);
     }
     LOGGER.info("reading {}", streamArn);
+    long savedNanos = clock.monotonicNanos();
     while (true) {
       ShardLineage shards = new ShardLineage(stream, parts.checkpoints());
       if (isGapless) {
@@ -225,7 +245,13 @@ public final class TriggerConsumer {
         return End.STREAM_ENDED;
       }
       awaitEnds(discoveryInterval(shards));
-      Optional<StreamDescription> next = describe(streamArn, parts.client());
+      if (clock.monotonicNanos() - savedNanos >= TIMES_SAVE_INTERVAL.toNanos()) {
+        parts.checkpoints().saveAll(Map.of());
+        savedNanos = clock.monotonicNanos();
+      }
+      Optional<StreamDescription> next =
+          describe(listing, isShardGone ? Optional.empty() : Optional.of(shards.childless()));
+      isShardGone = false;
       if (next.isEmpty()) {
         return streamGone(streamArn, shards);
       }
@@ -233,10 +259,12 @@ public final class TriggerConsumer {
     }
   }
 
-  private static Optional<StreamDescription> describe(String streamArn, StreamsClient client)
+  /** Lists the children of {@code parents}, or else all shards. Empty if the stream is gone. */
+  private static Optional<StreamDescription> describe(
+      ShardListing listing, Optional<List<String>> parents)
       throws IOException, InterruptedException {
     try {
-      return Optional.of(client.describe(streamArn));
+      return Optional.of(parents.isPresent() ? listing.update(parents.get()) : listing.all());
     } catch (StreamsException e) {
       if (e.reaction() == StreamsException.Reaction.NOT_FOUND) {
         return Optional.empty();
@@ -269,6 +297,7 @@ public final class TriggerConsumer {
               .iterator(streamArn, shard.id(), new IteratorStart.Latest())
               .ifPresent(iterator -> firstIterators.put(shard.id(), iterator));
           positions.put(shard.id(), new Position.Latest(since));
+          parts.checkpoints().note(shard.id(), ShardTimes.at(since));
         }
       }
     }
@@ -288,6 +317,11 @@ public final class TriggerConsumer {
       if (running.containsKey(id) || shards.isFinished(id) || !parentDone) {
         continue;
       }
+      // A child has no record that is older than the unread ones of its parent.
+      shard
+          .parentId()
+          .flatMap(checkpoints::times)
+          .ifPresent(times -> checkpoints.note(id, ShardTimes.at(times.currentAt())));
       Position start = checkpoints.position(id).orElseGet(Position.TrimHorizon::new);
       LOGGER.info("shard {} from {}", id, start.text());
       ShardReader reader =
@@ -325,6 +359,7 @@ public final class TriggerConsumer {
         case ShardReader.End.Finished _ -> LOGGER.info("shard {} is finished", next.shardId());
         case ShardReader.End.Gone _ -> {
           LOGGER.warn("shard {} is gone", next.shardId());
+          isShardGone = true;
           pause.pause(settings.pace().pollInterval());
         }
         case ShardReader.End.Stopped _ -> throw new InterruptedException("a reader was stopped");

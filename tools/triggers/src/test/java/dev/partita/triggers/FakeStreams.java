@@ -46,6 +46,9 @@ final class FakeStreams implements AutoCloseable {
   private boolean tableHasStream = true;
   private long lastSequenceNumber = 0;
   private int iteratorGeneration = 0;
+  private int shardsPerPage = SHARDS_PER_PAGE;
+  private boolean filtersShards;
+  private final Deque<String> garbage = new ArrayDeque<>();
 
   /** A record as the API returns it. */
   private record Change(long sequenceNumber, String json) {}
@@ -55,6 +58,8 @@ final class FakeStreams implements AutoCloseable {
     private final List<Change> changes = new ArrayList<>();
     private boolean closed;
     private long trimmedUpTo;
+    private long refusedUpTo = -1;
+    private int emptyPages;
 
     private Shard(@Nullable String parent) {
       this.parent = parent;
@@ -134,6 +139,28 @@ final class FakeStreams implements AutoCloseable {
     trimmed.changes.clear();
   }
 
+  /** Trims all present records, and also refuses the position after the last, as AWS does. */
+  synchronized void trimWithPosition(String shard) {
+    trim(shard);
+    known(shard).refusedUpTo = lastSequenceNumber;
+  }
+
+  /** Makes the next {@code count} pages of a shard empty. */
+  synchronized void emptyPages(String shard, int count) {
+    known(shard).emptyPages = count;
+  }
+
+  /** Lists 100 shards per page and honours ShardFilter. */
+  synchronized void listAsAws() {
+    shardsPerPage = 100;
+    filtersShards = true;
+  }
+
+  /** Answers the next GetRecords requests with these bodies and status 200. */
+  synchronized void garble(String... bodies) {
+    garbage.addAll(List.of(bodies));
+  }
+
   synchronized void removeShard(String id) {
     shards.remove(id);
   }
@@ -194,6 +221,10 @@ final class FakeStreams implements AutoCloseable {
     if (failure != null) {
       return error(body, failure.status, failure.type);
     }
+    if (operation.equals("GetRecords") && !garbage.isEmpty()) {
+      body.writeBytes(garbage.remove().getBytes(StandardCharsets.UTF_8));
+      return 200;
+    }
     try (JsonGenerator json = JsonFields.FACTORY.createGenerator(body)) {
       json.writeStartObject();
       String type =
@@ -241,9 +272,12 @@ final class FakeStreams implements AutoCloseable {
       return "ResourceNotFoundException";
     }
     List<String> ids = new ArrayList<>(shards.keySet());
+    if (filtersShards && request.containsKey("ShardFilter")) {
+      ids.removeIf(id -> !Objects.equals(known(id).parent, request.get("ShardId")));
+    }
     String after = request.get("ExclusiveStartShardId");
     int from = after == null ? 0 : ids.indexOf(after) + 1;
-    int to = Math.min(from + SHARDS_PER_PAGE, ids.size());
+    int to = Math.min(from + shardsPerPage, ids.size());
     json.writeObjectFieldStart("StreamDescription");
     json.writeStringField("StreamArn", ARN);
     json.writeStringField("StreamStatus", status);
@@ -285,7 +319,7 @@ final class FakeStreams implements AutoCloseable {
         // AT is only used with the starting number, which no record has.
         String number = request.getOrDefault("SequenceNumber", "");
         after = Long.parseLong(number.substring(0, 18)) - 100_000_000_000_000_000L;
-        if (after < shard.trimmedUpTo) {
+        if (after < shard.trimmedUpTo || after <= shard.refusedUpTo) {
           return "TrimmedDataAccessException";
         }
       }
@@ -318,6 +352,10 @@ final class FakeStreams implements AutoCloseable {
     if (limit > 1000) {
       return "ValidationException";
     }
+    if (shard.emptyPages > 0) {
+      shard.emptyPages--;
+      limit = 0;
+    }
     long last = after;
     json.writeArrayFieldStart("Records");
     for (Change change : shard.changes) {
@@ -339,7 +377,14 @@ final class FakeStreams implements AutoCloseable {
     Map<String, String> fields = new HashMap<>();
     try (JsonParser parser = JsonFields.FACTORY.createParser(body)) {
       parser.nextToken();
-      JsonFields.object(parser, name -> fields.put(name, parser.getText()));
+      JsonFields.object(
+          parser,
+          name -> {
+            fields.put(name, parser.getText());
+            if (name.equals("ShardFilter")) {
+              JsonFields.object(parser, member -> fields.put(member, parser.getText()));
+            }
+          });
     }
     return fields;
   }

@@ -78,6 +78,84 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
     assertGap();
   }
 
+  /** Reads a record that is about to expire, and then loses it and its position. */
+  private String readAndTrim() throws InterruptedException {
+    streams.insert("a", "k", 0);
+    String old = streams.change("a", EventName.MODIFY, "k", 1, Instant.now().minusSeconds(86_400));
+    catchUp();
+    streams.trimWithPosition("a");
+    return old;
+  }
+
+  @Test
+  void aTrimmedPositionWithoutUnreadRecordsIsNoGap() throws Exception {
+    String old = readAndTrim();
+    catchUp();
+    String next = streams.insert("a", "k", 2);
+    catchUp();
+    assertEquals(List.of(old, next), delivered.subList(1, delivered.size()));
+  }
+
+  @Test
+  void aTrimmedPositionThatWasCurrentADayAgoIsAGap() throws Exception {
+    readAndTrim();
+    String dayAgo = "\"currentAt\":\"" + Instant.now().minusSeconds(86_400) + "\"";
+    Files.writeString(checkpoint(), text().replaceAll("\"currentAt\":\"[^\"]+\"", dayAgo));
+    assertGap();
+  }
+
+  @Test
+  void aTrimmedPositionOfAnEarlierReleaseIsAGap() throws Exception {
+    readAndTrim();
+    Files.writeString(checkpoint(), text().replaceAll(",\"times\":.*", "}"));
+    assertGap();
+  }
+
+  @Test
+  void anOldShardWithoutNewRecordsMayLoseItsBeginning() throws Exception {
+    String old = "shardId-%020d-0a1b2c3d".formatted(System.currentTimeMillis() - 86_400_000);
+    streams.shard(old, null);
+    Files.delete(checkpoint());
+    catchUp();
+    streams.trimWithPosition(old);
+    List<String> written = fill(old, 2);
+    catchUp();
+    assertEquals(written, delivered);
+  }
+
+  @Test
+  void aBacklogBehindEmptyPagesIsNotCaughtUp() throws Exception {
+    List<String> written = fill("a", 2);
+    Thread.sleep(600);
+    streams.emptyPages("a", 90);
+    long now = System.nanoTime() - 550_000_000L;
+    try (RunningConsumer consumer = start()) {
+      await(() -> isPast(consumer, now));
+      assertEquals(written, delivered);
+    }
+  }
+
+  @Test
+  void readingAheadCrossesMoreEmptyPages() throws Exception {
+    try (RunningConsumer consumer = start()) {
+      await(() -> consumer.progress().deliveredThroughNanos().isPresent());
+      streams.emptyPages("a", 600);
+      List<String> written = fill("a", 2);
+      long now = System.nanoTime();
+      consumer.progress().readAhead(1_000, now);
+      await(() -> isPast(consumer, now));
+      assertEquals(written, delivered);
+    }
+  }
+
+  @Test
+  void malformedPagesAreRetriedAndEndNoShard() throws Exception {
+    List<String> written = fill("a", 2);
+    streams.garble("{}", "{\"Records\":[{", "<html>", "");
+    catchUp();
+    assertEquals(written, delivered);
+  }
+
   @Test
   void anUnfinishedShardThatExpiresIsAGap() {
     streams.split("a", "b");
