@@ -183,8 +183,8 @@ final class RemoteGroup implements Group {
           Outcome outcome = MessageReader.read(body, OutcomeFormat::read);
           if (outcome instanceof Outcome.NotLeader(var hint)) {
             hear(node, hint);
-          } else if (outcome.equals(Outcome.Unavailable.DISK_FULL)) {
-            askedInVain(node); // A full replica that knows no leader says the same.
+          } else if (outcome.equals(Outcome.Unavailable.DISK_FULL_WITHOUT_LEADER)) {
+            askedInVain(node);
           }
           yield outcome;
         } catch (MalformedMessageException wrong) {

@@ -177,7 +177,7 @@ final class GroupWriter {
         // If another node leads, this node's disk is no reason to fail a write.
         Outcome.NotLeader redirect = notLeader;
         boolean isStuck = isShortOfSpace && redirect.hint() == null;
-        refuse(_ -> true, isStuck ? Outcome.Unavailable.DISK_FULL : redirect);
+        refuse(_ -> true, isStuck ? Outcome.Unavailable.DISK_FULL_WITHOUT_LEADER : redirect);
       } else if (isShortOfSpace) {
         refuse(command -> !command.isUrgent(), Outcome.Unavailable.DISK_FULL);
       }

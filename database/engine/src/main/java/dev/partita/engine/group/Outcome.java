@@ -75,6 +75,11 @@ public sealed interface Outcome {
    */
   record Unavailable(String reason) implements Outcome {
     public static final Outcome DISK_FULL = new Unavailable(AppendOutcome.Reason.DISK_FULL.text());
+
+    /** Unlike {@link #DISK_FULL}, it says nothing about the other replicas. */
+    public static final Outcome DISK_FULL_WITHOUT_LEADER =
+        new Unavailable(
+            AppendOutcome.Reason.DISK_FULL.text() + " on a replica that knows no leader");
   }
 
   /**

@@ -385,7 +385,9 @@ class ClusterGroupsTest {
     c.logs.getFirst().follow(null);
     c.logs.getFirst().setShortOfSpace(true);
     ClusterGroups groups = seenFromA();
-    assertEquals(new Outcome.Unavailable("the disk is full"), write(groups, table));
+    assertEquals(
+        new Outcome.Unavailable("the disk is full on a replica that knows no leader"),
+        write(groups, table));
     assertInstanceOf(Outcome.Applied.class, write(groups, table));
   }
 }

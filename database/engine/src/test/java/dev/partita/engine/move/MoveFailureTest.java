@@ -143,6 +143,21 @@ class MoveFailureTest {
   }
 
   @Test
+  void waitsForTheLeaderOfAFullReplica() {
+    MoveProgress move = node.startUntil(MovePhase.COPYING);
+    node.log(move.target()).follow(null);
+    node.log(move.target()).setShortOfSpace(true);
+    node.moves.holdAt(_ -> false);
+    int[] steps = {0};
+    node.runUntil(() -> steps[0]++ == 40);
+
+    node.log(move.target()).setShortOfSpace(false);
+    node.log(move.target()).lead();
+    assertEquals(MoveEnding.Result.COMPLETED, node.finish().result());
+    node.verify();
+  }
+
+  @Test
   void leavesAFullSourceAndActivatesAFullTarget() {
     node.log(node.first().group()).setShortOfSpace(true);
     MoveProgress move = node.startUntil(MovePhase.ACTIVATING);
