@@ -62,6 +62,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private @Nullable Admission admission;
   private boolean closed;
+  private final long certificateVersion;
   private volatile boolean awaitsMemory;
   private volatile State state = State.RECEIVING;
 
@@ -69,6 +70,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private volatile long since;
 
   Connection(Listener listener, Channel channel, MemoryPool.Account memory) {
+    this.certificateVersion = listener.certificateVersion();
     this.listener = listener;
     this.channel = channel;
     this.memory = memory;
@@ -92,6 +94,24 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   void close() {
     channel.close();
+  }
+
+  /** May be called by any thread. A request in progress is answered first. */
+  void closeIfCertificateIsReplaced() {
+    if (isCertificateReplaced()) {
+      channel.eventLoop().execute(this::closeIfIdleAndReplaced);
+    }
+  }
+
+  private boolean isCertificateReplaced() {
+    return certificateVersion != listener.certificateVersion();
+  }
+
+  private void closeIfIdleAndReplaced() {
+    if (state == State.IDLE && isCertificateReplaced()) {
+      closed = true;
+      close();
+    }
   }
 
   private void enter(State next) {
@@ -270,6 +290,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private void sent() {
     memory.reset(trimmedBuffer());
     enter(State.IDLE);
+    closeIfIdleAndReplaced();
   }
 
   private ChannelFuture write(byte[] reply) {

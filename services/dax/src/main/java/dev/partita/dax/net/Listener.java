@@ -130,10 +130,11 @@ public final class Listener implements AutoCloseable {
       channel.close();
       return;
     }
+    // First, so that the connection never notes a newer certificate than the one that it uses.
+    Connection connection = new Connection(this, channel, memory.new Account());
     if (tls != null) {
       channel.pipeline().addLast(tls.newHandler(channel.alloc()));
     }
-    Connection connection = new Connection(this, channel, memory.new Account());
     connections.add(connection);
     channel.pipeline().addLast(connection);
   }
@@ -168,7 +169,12 @@ public final class Listener implements AutoCloseable {
       if (now - connection.since() > ticksMax) {
         connection.close();
       }
+      connection.closeIfCertificateIsReplaced();
     }
+  }
+
+  long certificateVersion() {
+    return tls == null ? 0 : tls.version();
   }
 
   /** The number of open connections. */

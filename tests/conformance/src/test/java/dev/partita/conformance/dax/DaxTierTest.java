@@ -40,6 +40,7 @@ import dev.partita.testing.LoopbackServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,49 @@ class DaxTierTest {
           assertEquals(0, second.terminate());
         }
       }
+    }
+  }
+
+  @Test
+  void aReplacedCertificateEndsItsConnections() throws Exception {
+    DaxProcesses.createTable(http, "replaced", false);
+    TrustedCertificate other =
+        new TrustedCertificate(Files.createDirectory(directory.resolve("o")));
+    other.close();
+    try (TrustedCertificate tls = new TrustedCertificate(directory);
+        ServerProcess secure =
+            DaxProcesses.tier(
+                server,
+                FreePorts.first(1),
+                "--data=" + directory.resolve("lists"),
+                "--certificate=" + tls.certificate,
+                "--key=" + tls.key);
+        DynamoDbClient dax = DaxProcesses.client(secure.address(), 2)) {
+      DaxProcesses.put(dax, "replaced", "before");
+
+      // A renewal, as far as the server can tell.
+      Files.writeString(tls.certificate, "\n", StandardOpenOption.APPEND);
+      int[] putsAfterReload = {0};
+      Patience.await(
+          "puts across the renewal",
+          () -> {
+            DaxProcesses.put(dax, "replaced", "renewed");
+            long loads = secure.output().stream().filter(l -> l.contains("Loaded the TLS")).count();
+            return loads > 1 && ++putsAfterReload[0] > 10;
+          });
+
+      Files.write(tls.key, Files.readAllBytes(other.key));
+      Files.write(tls.certificate, Files.readAllBytes(other.certificate));
+      Patience.await(
+          "no connection of the trusted certificate is left",
+          () -> {
+            try {
+              DaxProcesses.put(dax, "replaced", "after");
+              return false;
+            } catch (RuntimeException untrusted) {
+              return true;
+            }
+          });
     }
   }
 
