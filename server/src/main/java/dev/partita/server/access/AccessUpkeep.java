@@ -9,6 +9,8 @@ import dev.partita.access.identity.KeyRing;
 import dev.partita.access.identity.PrivateFile;
 import dev.partita.access.identity.Setup;
 import dev.partita.access.identity.User;
+import dev.partita.base.NodeId;
+import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.AccessRecords;
 import dev.partita.server.access.AccessFiles.Marker;
 import java.io.IOException;
@@ -47,6 +49,10 @@ final class AccessUpkeep {
   private volatile long settledGeneration;
   private volatile Marker marker;
   private String reported = "";
+
+  /** The key that was issued before this node's disk was replaced; null until that is known. */
+  private @Nullable String earlierKeyId;
+
   private boolean closed;
 
   AccessUpkeep(AccessHost host, AccessState state, KeyRing ring, IdentityCommands commands)
@@ -186,6 +192,10 @@ final class AccessUpkeep {
   }
 
   private void settle() throws IOException {
+    if (earlierKeyId == null) {
+      Setup setup = state.identities().setup();
+      earlierKeyId = setup != null && hasReplacedDisk() ? setup.administratorKeyId() : "";
+    }
     fetchKeys();
     AuthMode wanted = mode();
     if (wanted != state.identities().mode()) {
@@ -210,6 +220,12 @@ final class AccessUpkeep {
     }
   }
 
+  private boolean hasReplacedDisk() {
+    NodeId self = host.self();
+    ClusterNode node = self == null ? null : host.catalog().membership().find(self);
+    return node != null && node.incarnation() > 1;
+  }
+
   private void fetchKeys() throws IOException {
     if (isInCluster && !state.identities().isReadableWith(ring)) {
       commands.fetchKeys();
@@ -220,6 +236,9 @@ final class AccessUpkeep {
   private void writeFiles(Identities identities) throws IOException {
     Setup setup = identities.setup();
     String written = marker.administratorKeyId();
+    if (written.isEmpty() && earlierKeyId != null) {
+      written = earlierKeyId; // The operator has that key, and has removed it from the servers.
+    }
     if (setup != null && !written.equals(setup.administratorKeyId())) {
       String id = setup.administratorKeyId();
       User owner = identities.owner(id);

@@ -1,6 +1,7 @@
 package dev.partita.conformance.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.partita.access.audit.AuditSettings;
@@ -12,6 +13,7 @@ import dev.partita.server.access.AccessSettings;
 import dev.partita.server.access.AdministratorReset;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
+import dev.partita.testing.Directories;
 import dev.partita.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -140,6 +142,14 @@ class ClosedClusterTest {
     Files.writeString(directory.resolve("n2/access.key"), "truncat");
     nodes.add(start(2, null));
     awaitEverywhere(key, 200);
+
+    // A replaced disk does not bring back the file that the operator has moved away.
+    nodes.removeLast().close();
+    Directories.empty(directory.resolve("n2"));
+    nodes.add(start(2, null));
+    awaitEverywhere(key, 200);
+    Patience.await("the stored mode", () -> Files.exists(directory.resolve("n2/ACCESS")));
+    assertFalse(Files.exists(directory.resolve("n2/administrator.credentials")));
 
     nodes.removeLast().close();
     nodes.removeLast().close();
