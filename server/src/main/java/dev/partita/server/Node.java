@@ -27,6 +27,7 @@ import dev.partita.server.dax.DaxNode;
 import dev.partita.server.health.NotReady;
 import dev.partita.server.health.Readiness;
 import dev.partita.server.migration.Format1Migration;
+import dev.partita.server.origin.AdminAccess;
 import dev.partita.server.region.NodeLinks;
 import dev.partita.server.region.RegionDirectories;
 import dev.partita.server.region.RegionSelector;
@@ -81,7 +82,9 @@ public final class Node implements AutoCloseable {
     this.configuration = configuration;
     this.isInitialized = isInitialized;
     this.clock = NodeBasics.confirming(configuration, clock);
-    this.conversions = new ConversionEndpoint(converter, clock);
+    String host = configuration.host();
+    AdminAccess origins = new AdminAccess(host, new InetSocketAddress(host, 0));
+    this.conversions = new ConversionEndpoint(converter, origins, clock);
   }
 
   private void run() throws IOException, InterruptedException, MetadataUnavailableException {

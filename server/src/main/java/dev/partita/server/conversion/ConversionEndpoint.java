@@ -6,6 +6,7 @@ import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.Responder;
 import dev.partita.server.admin.AdminJson;
+import dev.partita.server.origin.AdminAccess;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -31,6 +32,7 @@ public final class ConversionEndpoint implements RequestHandler {
   private static final int WAITING_MAX = 8;
 
   private final Converter converter;
+  private final AdminAccess access;
   private final Clock clock;
   private final ThreadPoolExecutor thread =
       new ThreadPoolExecutor(
@@ -42,7 +44,8 @@ public final class ConversionEndpoint implements RequestHandler {
           Thread.ofPlatform().name("conversion").daemon().factory());
 
   /** Creates the endpoint of a node. */
-  public ConversionEndpoint(Converter converter, Clock clock) {
+  public ConversionEndpoint(Converter converter, AdminAccess access, Clock clock) {
+    this.access = access;
     this.converter = converter;
     this.clock = clock;
   }
@@ -69,7 +72,11 @@ public final class ConversionEndpoint implements RequestHandler {
    * Unlike the admin commands, this route is for the server's own pages. Other pages may send the
    * required content type only after a preflight, which the HTTP server refuses for this path.
    */
-  private static @Nullable HttpResponse refusal(HttpRequest request) {
+  private @Nullable HttpResponse refusal(HttpRequest request) {
+    String foreign = access.originRefusal(request);
+    if (foreign != null) {
+      return error(403, foreign);
+    }
     if (!request.method().equals("POST")) {
       return error(405, "only POST is served under this path").withHeader("Allow", "POST");
     }

@@ -1,10 +1,12 @@
 package dev.partita.server.origin;
 
+import dev.partita.base.Internal;
 import dev.partita.http.HostName;
 import dev.partita.http.HttpRequest;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Every request from a page of another origin is refused. A POST also needs a content type or
  *       a header that a page may only send after a preflight, and preflights are refused.
- *   <li>Pages of the server itself, which are the console, may set test controls and clear the
- *       inspector. Their other POSTs are refused too.
+ *   <li>Pages of the server itself, which are the console, may set test controls, clear the
+ *       inspector and convert uploads. Their other POSTs are refused too.
  *   <li>The Host header must name this machine or the address that the server listens on. Otherwise
  *       a page could make its own name point to this machine (DNS rebinding).
  * </ul>
@@ -29,7 +31,8 @@ public final class AdminAccess {
 
   private static final String JSON = "application/json";
   private static final String TEST_CONTROLS = "/_partita/test-controls/";
-  private static final String CLEAR_REQUESTS = "/_partita/requests/clear";
+  private static final Set<String> CONSOLE_PATHS =
+      Set.of("/_partita/requests/clear", "/_partita/convert");
 
   private final String listenHost;
   private final boolean everyAddress;
@@ -46,6 +49,20 @@ public final class AdminAccess {
 
   /** Why the request is refused; null if it is allowed. */
   public @Nullable String refusal(HttpRequest request) {
+    String refusal = originRefusal(request);
+    if (refusal == null
+        && request.verification() == null
+        && request.method().equals("POST")
+        && !isMeant(request)) {
+      return "a POST here needs the header Content-Type: %s or %s: true"
+          .formatted(JSON, MEANT_HEADER);
+    }
+    return refusal;
+  }
+
+  /** The checks of Origin and Host alone, for a route with a content type of its own. */
+  @Internal
+  public @Nullable String originRefusal(HttpRequest request) {
     if (request.verification() != null) {
       return null; // A foreign page has no credentials.
     }
@@ -56,13 +73,6 @@ public final class AdminAccess {
     if (hosts.size() != 1 || !(request.isSecure() || isOwn(HostName.of(hosts.getFirst())))) {
       return "the Host header names neither this machine nor the server's address";
     }
-    if (request.method().equals("POST") && !isMeant(request)) {
-      return "a POST here needs the header Content-Type: "
-          + JSON
-          + " or "
-          + MEANT_HEADER
-          + ": true";
-    }
     return null;
   }
 
@@ -72,7 +82,7 @@ public final class AdminAccess {
   private static boolean isAllowedToConsole(HttpRequest request) {
     String own = (request.isSecure() ? "https://" : "http://") + request.header("Host");
     String site = request.header("Sec-Fetch-Site");
-    return (request.path().startsWith(TEST_CONTROLS) || request.path().equals(CLEAR_REQUESTS))
+    return (request.path().startsWith(TEST_CONTROLS) || CONSOLE_PATHS.contains(request.path()))
         && request.headerValues("Origin").equals(List.of(own))
         && (site == null || site.equals("same-origin"));
   }

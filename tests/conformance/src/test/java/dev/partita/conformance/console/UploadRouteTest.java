@@ -10,9 +10,11 @@ import dev.partita.conformance.ServerProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -122,5 +124,22 @@ class UploadRouteTest {
     assertEquals(415, post(ITEMS, "", "Content-Type", "text/plain").statusCode());
     assertEquals(
         403, post(ITEMS, "", "Content-Type", TYPE, "Origin", "https://example.com").statusCode());
+    String own = "http://" + server.address().getAuthority();
+    assertEquals(200, post(ITEMS, "id\n1\n", "Content-Type", TYPE, "Origin", own).statusCode());
+  }
+
+  @Test
+  void refusesAPageThatRebindsItsName(@TempDir Path data) throws Exception {
+    try (ServerProcess open = ServerProcess.start(data, "--in-memory", "--cors=*");
+        Socket socket = new Socket(open.address().getHost(), open.address().getPort())) {
+      String request =
+          "POST /_partita/convert HTTP/1.1\r\nHost: rebound.example\r\nConnection: close\r\n"
+              + "Origin: http://rebound.example\r\nContent-Length: 0\r\nContent-Type: "
+              + TYPE
+              + "\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertTrue(response.startsWith("HTTP/1.1 403") && response.contains("Host header"), response);
+    }
   }
 }
