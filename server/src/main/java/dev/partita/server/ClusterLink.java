@@ -117,7 +117,7 @@ final class ClusterLink {
             self.port(),
             basics.configuration().formats(),
             cluster.certificates(),
-            PeerConfiguration.Limits.DEFAULT),
+            basics.configuration().memory().peerLimits(basics.regionCount())),
         basics.clock(),
         BrokenInvariants.withoutHalts(basics.scheduler()),
         basics.random());

@@ -2,6 +2,7 @@ package dev.partita.server;
 
 import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.transaction.TransactionLimits;
+import dev.partita.peer.PeerConfiguration;
 
 /**
  * How a node divides its memory. The JVM got its heap before the program started. What the JVM
@@ -29,6 +30,11 @@ record NodeMemory(long totalBytes, long heapBytes) {
 
   private static final long LARGE_WRITE_BUFFER_BYTES_MAX = 2L << 30;
   private static final long QUEUE_BYTES_MIN = 24L << 20;
+
+  /** Room for the largest request and the largest response between nodes. */
+  private static final long PEER_BYTES_MIN = 48L << 20;
+
+  private static final long PEER_BYTES_MAX = 512L << 20;
 
   /** Of the total for each replica: its log, store, threads and buffers fit in the other parts. */
   static final long BYTES_PER_REPLICA = 28L << 20;
@@ -81,6 +87,19 @@ record NodeMemory(long totalBytes, long heapBytes) {
    */
   long daxShareBytes() {
     return heapBytes / 8;
+  }
+
+  /** The limits between nodes, for each of {@code regions} in this process. */
+  PeerConfiguration.Limits peerLimits(int regions) {
+    PeerConfiguration.Limits limits = PeerConfiguration.Limits.DEFAULT;
+    return new PeerConfiguration.Limits(
+        limits.eventLoops(),
+        Math.clamp(heapBytes / 3 / regions, PEER_BYTES_MIN, PEER_BYTES_MAX),
+        limits.askedBytesMax(),
+        limits.pingInterval(),
+        limits.silenceMax(),
+        limits.reconnectPauseMax(),
+        limits.closeTimeout());
   }
 
   GroupLimits groupLimits(int groups) {

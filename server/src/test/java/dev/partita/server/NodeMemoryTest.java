@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.transaction.TransactionLimits;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeMemoryTest {
@@ -27,6 +28,13 @@ class NodeMemoryTest {
     long divided = memory.heapBytes() + memory.blockCacheBytes() + memory.writeBufferBytes();
     assertTrue(memory.totalBytes() - divided >= 176L << 20, () -> memory + " " + divided);
     assertTrue(memory.writeBufferBytes() >= 8L << 20, memory::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"256, 1, 48", "1024, 1, 123", "2048, 2, 123", "65536, 1, 512"})
+  void peerBuffersFollowTheMemory(long mebibytes, int regions, long expectedMebibytes) {
+    assertEquals(
+        expectedMebibytes, ofMebibytes(mebibytes).peerLimits(regions).heldBytesMax() >> 20);
   }
 
   @ParameterizedTest
