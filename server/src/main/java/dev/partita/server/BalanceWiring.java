@@ -7,12 +7,20 @@ import dev.partita.engine.balance.LoadExchange;
 import dev.partita.engine.balance.LoadMeter;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.server.cluster.ClusterConfiguration;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the balancer to a region. */
 final class BalanceWiring {
+  private static final Pattern EVENT_LOOP = Pattern.compile("partita-(http|peer)-\\d+-\\d+");
+
   private BalanceWiring() {}
 
   /** Starts to report loads, and to balance whenever this node leads the metadata group. */
@@ -43,11 +51,27 @@ final class BalanceWiring {
     return balancer;
   }
 
-  /** Of the average processor, and of the machine that a test's write cap imitates. */
-  private static List<Long> busyNanos(@Nullable TestControls controls) {
+  /**
+   * Of the average processor, of the machine that a test's write cap imitates, and of each event
+   * loop.
+   */
+  static List<Long> busyNanos(@Nullable TestControls controls) {
     Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
-    return List.of(
-        cpu.toNanos() / Runtime.getRuntime().availableProcessors(),
-        controls == null ? 0 : controls.writeCap().busyNanos());
+    List<Long> busyNanos = new ArrayList<>();
+    busyNanos.add(cpu.toNanos() / Runtime.getRuntime().availableProcessors());
+    busyNanos.add(controls == null ? 0 : controls.writeCap().busyNanos());
+    busyNanos.addAll(eventLoopNanos());
+    return busyNanos;
+  }
+
+  /** In the order of creation: Netty starts a loop's thread at its first use. */
+  private static List<Long> eventLoopNanos() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    return Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
+        .filter(thread -> thread != null && EVENT_LOOP.matcher(thread.getThreadName()).matches())
+        .map(ThreadInfo::getThreadId)
+        .sorted()
+        .map(id -> Math.max(0, threads.getThreadCpuTime(id)))
+        .toList();
   }
 }

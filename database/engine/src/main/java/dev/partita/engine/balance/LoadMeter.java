@@ -68,7 +68,7 @@ public final class LoadMeter {
   /**
    * @param replicas null on a single server
    * @param nodeBusyNanos the total time for which each resource that all groups share, such as the
-   *     average processor, has been busy
+   *     average processor, has been busy; a new resource is added at the end
    */
   public LoadMeter(
       TableCatalog catalog,
@@ -101,7 +101,7 @@ public final class LoadMeter {
         next.put(id, watch);
         List<PartitionDescriptor> live = group.partitions().stream().filter(this::isLive).toList();
         List<Long> busyNanos = new ArrayList<>(shared);
-        busyNanos.add(group.counts().busyNanos());
+        busyNanos.addFirst(group.counts().busyNanos());
         sample(watch, live, busyNanos, periodMillis);
         hasHeadroom &= watch.headroom.isLeft();
         reported.add(replica(group, watch, live));
