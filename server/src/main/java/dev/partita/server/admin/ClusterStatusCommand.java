@@ -150,10 +150,10 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     }
     List<String> names = members.stream().map(node -> node.id().text()).toList();
     HealthVerdict health = new HealthVerdict(healths, names, silent);
-    ClusterVerdict verdict =
-        health.addLinks(ClusterVerdict.of(parts.catalog().membership(), replicas));
-
+    ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), replicas);
     verdict = DiskVerdict.add(verdict, parts.catalog().membership(), replicas.keySet(), full);
+    full.removeAll(silent);
+    verdict = health.addLinks(verdict, full);
     verdict = DivergenceVerdict.add(verdict, new TreeMap<>(statuses).values());
     verdict = health.addNodes(verdict);
     ClusterVerdict withClocks = ClockVerdict.add(verdict, new TreeMap<>(statuses).values());

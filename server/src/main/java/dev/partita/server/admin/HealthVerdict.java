@@ -48,8 +48,12 @@ final class HealthVerdict {
     return !linkProblems.isEmpty();
   }
 
-  /** Replaces any advice to start or to give up nodes that are running. */
-  ClusterVerdict addLinks(ClusterVerdict verdict) {
+  /**
+   * Replaces any advice to start or to give up nodes that are running.
+   *
+   * @param fullDisks the nodes with a full disk, whose remedy is kept
+   */
+  ClusterVerdict addLinks(ClusterVerdict verdict, Set<String> fullDisks) {
     if (!hasBrokenLinks()) {
       return isCutOff() && verdict.verdict().equals("unavailable")
           ? new ClusterVerdict(
@@ -64,8 +68,11 @@ final class HealthVerdict {
     return degraded(
         verdict,
         linkProblems,
-        "%s of %s%s, and stop no other node until then"
+        "%s%s of %s%s, and stop no other node until then"
             .formatted(
+                fullDisks.isEmpty()
+                    ? ""
+                    : "free disk space on " + String.join(", ", new TreeSet<>(fullDisks)) + ", ",
                 linkProblems.stream().anyMatch(problem -> problem.contains("certificate"))
                     ? "check the certificates"
                     : "check the network, firewalls and processes",

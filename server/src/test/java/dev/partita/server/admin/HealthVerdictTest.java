@@ -31,7 +31,7 @@ class HealthVerdictTest {
   private static ClusterVerdict judge(ClusterVerdict base, NodeHealth ofA, String... silent) {
     HealthVerdict verdict =
         new HealthVerdict(Map.of("a", ofA), List.of("a", "b", "c"), Set.of(silent));
-    return verdict.addNodes(verdict.addLinks(base));
+    return verdict.addNodes(verdict.addLinks(base, Set.of()));
   }
 
   @Test
@@ -58,6 +58,16 @@ class HealthVerdictTest {
         judge(LOST, health(300, List.of("b"), refused), "b", "c").nextStep());
     String step = judge(LOST, health(300, List.of(), silent), "b").nextStep();
     assertTrue(step.startsWith("this node may be cut off"), step);
+  }
+
+  @Test
+  void aFullDiskAndABrokenLinkAreBothInTheNextStep() {
+    NodeHealth ofA = health(300, List.of("b"), new Link("b", "peer", "no answer"));
+    HealthVerdict verdict = new HealthVerdict(Map.of("a", ofA), List.of("a", "b"), Set.of("b"));
+    assertEquals(
+        "free disk space on a, check the network, firewalls and processes of a, b, and stop no other"
+            + " node until then",
+        verdict.addLinks(LOST, Set.of("a")).nextStep());
   }
 
   @Test
