@@ -127,13 +127,15 @@ public final class CertCommand {
 
   void report(Path file, X509Certificate certificate) {
     CertificateName name = CertificateName.of(certificate);
+    boolean isExpired = certificate.getNotAfter().toInstant().toEpochMilli() < clock.wallMillis();
     command()
         .getOut()
         .println(
-            "%s  %s, valid until %s"
+            "%s  %s, %s %s"
                 .formatted(
                     file,
                     name == null ? hosts(certificate) : name,
+                    isExpired ? "expired on" : "valid until",
                     certificate.getNotAfter().toInstant().atZone(ZoneOffset.UTC).toLocalDate()));
   }
 

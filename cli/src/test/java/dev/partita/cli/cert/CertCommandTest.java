@@ -126,6 +126,9 @@ class CertCommandTest {
     String authority = files().resolve("authority.pem").toString();
     assertEquals(0, run("show", authority));
     assertTrue(out.toString().contains("the authority of cluster shop, valid until "));
+    clock.shift(Duration.ofDays(36_600));
+    assertEquals(0, run("show", authority));
+    assertTrue(out.toString().contains("the authority of cluster shop, expired on "));
     assertEquals(1, run("show", files().resolve("authority.key").toString()));
     assertTrue(err.toString().contains("authority.key has no certificate in PEM"), err.toString());
     assertEquals(1, run("show", files().resolve("none.pem").toString()));
