@@ -39,6 +39,9 @@ public final class ServiceHandler implements RequestHandler {
 
   private static final String FORM = "application/x-www-form-urlencoded";
 
+  /** The parameter Version of the forms for CloudFormation. */
+  private static final String CLOUDFORMATION_VERSION = "2010-05-15";
+
   /** Requests that run at the same time. */
   private static final int REQUESTS_MAX = 16;
 
@@ -160,6 +163,12 @@ public final class ServiceHandler implements RequestHandler {
       Map<String, Object> members = protocol.read(request.body());
       if (tokens != null && StsForm.matches(members.get("Version"), members.get("Action"))) {
         return tokens.apply(request);
+      }
+      if (CLOUDFORMATION_VERSION.equals(members.get("Version"))) {
+        throw new ServiceException(
+            Kind.UNKNOWN_OPERATION,
+            "Partita does not implement CloudFormation. To create the tables of a template or of"
+                + " cdk.out, start it with --init and that directory");
       }
       String operation = operation(request, request.header(TARGET), members);
       return protocol.answer(
