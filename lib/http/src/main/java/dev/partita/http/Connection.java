@@ -288,7 +288,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
       }
     }
     boolean close =
-        !exchange.isKeptAlive() || ((isOutdated || loop.isClosing()) && exchange.next == null);
+        !exchange.isKeptAlive()
+            || prepared.response().endsConnection()
+            || ((isOutdated || loop.isClosing()) && exchange.next == null);
     loop.encoder().encode(channel.alloc(), exchange, prepared, close, output);
     remove(exchange);
     if (close) {

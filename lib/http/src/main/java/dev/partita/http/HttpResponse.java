@@ -19,6 +19,7 @@ public final class HttpResponse {
   private final int offset;
   private final int length;
   private final @Nullable Header headers;
+  private final boolean endsConnection;
 
   /** An additional header; the newest is first in the list. */
   record Header(String name, String value, @Nullable Header next) {}
@@ -30,12 +31,12 @@ public final class HttpResponse {
    * @param contentType printable ASCII; empty for no Content-Type header
    */
   public HttpResponse(int status, String contentType, byte[] body) {
-    this(status, contentType, body, 0, body.length, null);
+    this(status, contentType, body, 0, body.length, null, /* endsConnection= */ false);
   }
 
   /** A response whose body is {@code length} bytes of {@code body}, starting at {@code offset}. */
   public HttpResponse(int status, String contentType, byte[] body, int offset, int length) {
-    this(status, contentType, body, offset, length, null);
+    this(status, contentType, body, offset, length, null, /* endsConnection= */ false);
   }
 
   private HttpResponse(
@@ -44,7 +45,8 @@ public final class HttpResponse {
       byte[] body,
       int offset,
       int length,
-      @Nullable Header headers) {
+      @Nullable Header headers,
+      boolean endsConnection) {
     if (status < 200 || status > 599) {
       throw new IllegalArgumentException("Not the status of a final response: " + status);
     }
@@ -55,6 +57,7 @@ public final class HttpResponse {
     this.offset = offset;
     this.length = length;
     this.headers = headers;
+    this.endsConnection = endsConnection;
   }
 
   /** A response without a body. */
@@ -81,7 +84,23 @@ public final class HttpResponse {
       throw new IllegalArgumentException("Not a header value: " + value);
     }
     return new HttpResponse(
-        status, contentType, body, offset, length, new Header(name, value, headers));
+        status,
+        contentType,
+        body,
+        offset,
+        length,
+        new Header(name, value, headers),
+        endsConnection);
+  }
+
+  /** The same response, after which the server closes the connection. */
+  public HttpResponse endingConnection() {
+    return new HttpResponse(
+        status, contentType, body, offset, length, headers, /* endsConnection= */ true);
+  }
+
+  boolean endsConnection() {
+    return endsConnection;
   }
 
   public int status() {
