@@ -11,6 +11,7 @@ import dev.partita.engine.capacity.Capacities;
 import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.peer.certificate.CertificateFiles;
 import dev.partita.server.BackupSettings;
+import dev.partita.server.DynamoDbLocal;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.ObjectStoreWiring;
 import dev.partita.server.access.AccessSettings;
@@ -80,17 +81,21 @@ final class ConfigurationReader {
       if (!setting.isCombined()) {
         copy(setting, builder);
       } else if (setting.equals(Settings.DATA)) {
-        data = data(hasAccounts()); // Here, so that its errors follow those of host and port.
+        data =
+            data(
+                isSet(
+                    Settings.ACCOUNTS)); // Here, so that its errors follow those of host and port.
       }
     }
     combine(builder, data);
+    imitateDynamoDbLocal(builder, data);
     if (!errors.isEmpty()) {
       throw new ConfigurationException(errors);
     }
     RegionOptions.apply(values, builder);
     NodeConfiguration configuration = builder.build();
     if ((configuration.replicationGroups() > NodeConfiguration.REPLICATION_GROUPS_MAX
-            || hasAccounts())
+            || configuration.get(Settings.ACCOUNTS))
         && !configuration.errors().isEmpty()) {
       throw new ConfigurationException(configuration.errors());
     }
@@ -136,6 +141,23 @@ final class ConfigurationReader {
     } else if (cluster != null) {
       // One group fills its log entries best. The balancer adds more when they are needed.
       builder.replicationGroups(1);
+    }
+  }
+
+  private void imitateDynamoDbLocal(NodeConfiguration.Builder builder, @Nullable Path data) {
+    if (!isSet(Settings.DYNAMODB_LOCAL)) {
+      return;
+    }
+    if (value(Settings.REGION).source() == Source.DEFAULT) {
+      builder.region(DynamoDbLocal.REGION);
+    }
+    if (!isSet(Settings.SHARED_DB)) {
+      builder.set(Settings.ACCOUNTS, true);
+      if (data != null) {
+        errors.add(
+            "--dynamodb-local keeps a database for each key and region only in memory: use"
+                + " -inMemory, or -sharedDb for one database on disk");
+      }
     }
   }
 
@@ -192,9 +214,9 @@ final class ConfigurationReader {
   }
 
   /** An invalid value is reported when the setting is copied. */
-  private boolean hasAccounts() {
+  private boolean isSet(Setting<Boolean> flag) {
     try {
-      return Settings.ACCOUNTS.parser().parse(value(Settings.ACCOUNTS).text());
+      return flag.parser().parse(value(flag).text());
     } catch (IllegalArgumentException _) {
       return false;
     }

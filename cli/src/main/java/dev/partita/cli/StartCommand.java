@@ -4,6 +4,7 @@ import dev.partita.access.identity.AuthMode;
 import dev.partita.cli.text.Printable;
 import dev.partita.cli.transfer.InitDirectory;
 import dev.partita.http.tls.TlsException;
+import dev.partita.server.DynamoDbLocal;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.cluster.ClusterConfiguration;
@@ -75,6 +76,9 @@ final class StartCommand {
       report(reader.warnings());
       warnOfVariables();
       report(arguments.remarks());
+      if (configuration.get(Settings.SHARED_DB) && !configuration.get(Settings.DYNAMODB_LOCAL)) {
+        report("-sharedDb ignored: one database serves all credentials and regions");
+      }
     } catch (ConfigurationException e) {
       report(e.errors());
       return 2;
@@ -249,7 +253,9 @@ final class StartCommand {
               ? "test  controls are on: users whose policies allow them can make requests fail"
               : "test  controls are on: everyone who can reach the port can make requests fail");
     }
-    if (configuration.get(Settings.ACCOUNTS)) {
+    if (DynamoDbLocal.separatesKeys(configuration)) {
+      out.println("keys  and regions select separate databases; -sharedDb serves one to all");
+    } else if (configuration.get(Settings.ACCOUNTS)) {
       out.println("keys  of twelve digits select isolated accounts; see docs/use/accounts.md");
     }
     RegionOptions.greet(out, configuration);

@@ -48,7 +48,6 @@ final class StartOption {
     }
     all.add(CONFIG);
     all.add(HELP);
-    all.add(ignored("-sharedDb", "one database serves all credentials and regions"));
     all.add(DELAY_TRANSIENT_STATUSES);
     all.add(ignored("-optimizeDbBeforeStartup", "storage is compacted as it is used"));
     all.add(ignored("-disableTelemetry", "there is no telemetry"));

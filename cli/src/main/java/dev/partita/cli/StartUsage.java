@@ -24,7 +24,8 @@ final class StartUsage {
           "--log-requests",
           "--inspect",
           "--test-controls",
-          "--accounts");
+          "--accounts",
+          "--dynamodb-local");
 
   private StartUsage() {}
 

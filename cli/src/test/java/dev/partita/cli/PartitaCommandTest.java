@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.access.identity.AuthMode;
 import dev.partita.server.NodeConfiguration;
+import dev.partita.server.setting.Settings;
 import dev.partita.storage.DataDirectoryException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -112,6 +113,29 @@ class PartitaCommandTest {
 
     assertEquals(0, run("start", "-dbPath", "somewhere"));
     assertEquals(Path.of("somewhere"), started().dataDirectory());
+  }
+
+  @Test
+  void imitatesDynamoDbLocalOnlyOnRequest() {
+    assertEquals(0, run("-inMemory"));
+    assertEquals("us-east-1", started().region());
+    assertFalse(started().get(Settings.ACCOUNTS));
+
+    assertEquals(0, run("start", "--dynamodb-local", "-inMemory"));
+    assertEquals("ddblocal", started().region());
+    assertTrue(started().get(Settings.ACCOUNTS));
+
+    assertEquals(0, run("start", "--dynamodb-local", "-sharedDb", "--region", "eu-west-1"));
+    assertEquals("eu-west-1", started().region());
+    assertFalse(started().get(Settings.ACCOUNTS));
+    assertEquals("", err.toString());
+
+    assertEquals(2, run("start", "--dynamodb-local", "-dbPath", "somewhere"));
+    assertTrue(err.toString().contains("use -inMemory, or -sharedDb"), err.toString());
+    assertEquals(2, run("start", "--dynamodb-local", "-inMemory", "--dax"));
+    assertTrue(err.toString().contains("without shared-db excludes dax"), err.toString());
+    assertEquals(2, run("start", "--dynamodb-local", "-sharedDb", "--regions=a-1,b-1"));
+    assertTrue(err.toString().contains("dynamodb-local excludes regions"), err.toString());
   }
 
   @Test

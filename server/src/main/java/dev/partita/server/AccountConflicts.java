@@ -15,7 +15,9 @@ final class AccountConflicts {
   static List<String> of(NodeConfiguration node) {
     List<String> errors = new ArrayList<>();
     if (!node.get(Settings.ACCOUNTS)) {
-      return errors;
+      return DynamoDbLocal.separatesKeys(node)
+          ? List.of("dynamodb-local needs accounts or shared-db")
+          : errors;
     }
     AuthMode mode = node.access().mode();
     String inOneProcess = "accounts exist only in the memory of one process";
@@ -26,12 +28,15 @@ final class AccountConflicts {
     refuse(errors, node.audit() != null, "audit-log", NO_SIGNATURES);
     refuse(errors, node.regions() != null, "regions and links", "an account has one region");
     refuse(errors, node.dax() != null, "dax", "its cache would be shared by all accounts");
+    String cause =
+        DynamoDbLocal.separatesKeys(node) ? "dynamodb-local without shared-db" : "accounts";
+    errors.replaceAll(conflict -> cause + " excludes " + conflict);
     return errors;
   }
 
   private static void refuse(List<String> errors, boolean isSet, String setting, String reason) {
     if (isSet) {
-      errors.add("accounts excludes " + setting + ": " + reason);
+      errors.add(setting + ": " + reason);
     }
   }
 }

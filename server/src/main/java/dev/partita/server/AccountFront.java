@@ -28,6 +28,7 @@ final class AccountFront implements AutoCloseable {
   final Accounts accounts;
 
   private final String host;
+  private final boolean separatesKeys;
   private final Supplier<InetSocketAddress> address;
   private final ThreadPoolExecutor creator =
       new ThreadPoolExecutor(
@@ -49,6 +50,7 @@ final class AccountFront implements AutoCloseable {
       Supplier<InetSocketAddress> address)
       throws IOException {
     this.host = configuration.host();
+    this.separatesKeys = DynamoDbLocal.separatesKeys(configuration);
     this.address = address;
     ApiError aborted =
         new ApiError(
@@ -72,6 +74,7 @@ final class AccountFront implements AutoCloseable {
   RequestHandler handler() {
     return new AccountSelector(
         accounts,
+        separatesKeys,
         creator,
         this::administer,
         new AccountSelector.Errors(ApiErrorPages::page, AccountRoutes::error));

@@ -106,8 +106,10 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     parts.open(removal);
     AccountStorage storage =
         new AccountStorage(volume, budget.space(), limits, reads, pools, archive, inspectors);
+    String inArns =
+        DynamoDbLocal.separatesKeys(configuration) ? configuration.accountId() : accountId;
     NodeBasics basics =
-        NodeBasics.ofAccount(configuration, accountId, storage, clock, RandomSource.SYSTEM);
+        NodeBasics.ofAccount(configuration, inArns, storage, clock, RandomSource.SYSTEM);
     Region region = Region.open(parts, basics, directory, /* home= */ null, address);
     Inheritance inheritance = extractInheritance(region);
     RegionServices services = new RegionServices(parts, region, sharing.share(parts, region));

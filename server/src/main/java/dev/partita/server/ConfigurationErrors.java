@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.server.setting.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,10 @@ final class ConfigurationErrors {
               .errors(
                   node.region(), node.cluster() != null, node.dax() != null, node.memoryBytes()));
     }
+    require(
+        errors,
+        node.regions() == null || !node.get(Settings.DYNAMODB_LOCAL),
+        "dynamodb-local excludes regions and links: its ARNs have one region");
     errors.addAll(AccountConflicts.of(node));
     return errors;
   }

@@ -25,12 +25,14 @@ final class NodeRoutes {
    * Builds the table.
    *
    * @param isInitialized whether the initial data is loaded
+   * @param isDynamoDbLocal whether {@code GET /} gets the response of DynamoDB Local
    * @param services the routes of AWS services other than DynamoDB
    */
   static RouteTable of(
       RequestHandler api,
       RequestHandler health,
       BooleanSupplier isInitialized,
+      boolean isDynamoDbLocal,
       RequestHandler conversions,
       RequestHandler admin,
       RequestHandler pages,
@@ -48,7 +50,8 @@ final class NodeRoutes {
     routes.add(
         new Route(
             request -> isRoot(request) && isGet(request),
-            (request, responder) -> healthy(request, responder, isInitialized.getAsBoolean())));
+            (request, responder) ->
+                healthy(request, responder, isInitialized.getAsBoolean(), isDynamoDbLocal)));
     routes.addAll(services);
     // DynamoDB has errors of its own for unknown targets.
     routes.add(new Route(NodeRoutes::isRoot, api));
@@ -75,11 +78,14 @@ final class NodeRoutes {
   }
 
   /** DynamoDB's own health check. */
-  private static void healthy(HttpRequest request, Responder responder, boolean isInitialized) {
+  private static void healthy(
+      HttpRequest request, Responder responder, boolean isInitialized, boolean isDynamoDbLocal) {
     String host = Objects.requireNonNullElse(request.header("host"), "");
-    responder.respond(() ->
-        isInitialized
-            ? HttpResponse.text(200, "text/plain", "healthy: " + host + " ")
-            : HttpResponse.text(503, "text/plain", "initializing"));
+    HttpResponse ready =
+        isDynamoDbLocal
+            ? DynamoDbLocal.root()
+            : HttpResponse.text(200, "text/plain", "healthy: " + host + " ");
+    responder.respond(
+        () -> isInitialized ? ready : HttpResponse.text(503, "text/plain", "initializing"));
   }
 }

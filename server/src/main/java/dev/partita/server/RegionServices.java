@@ -100,6 +100,7 @@ final class RegionServices {
             new ApiHandler(clients),
             new Health(shared.readiness()),
             shared.isInitialized(),
+            basics.configuration().get(Settings.DYNAMODB_LOCAL),
             shared.conversions(),
             admin,
             pages(region),

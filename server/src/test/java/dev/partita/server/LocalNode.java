@@ -20,26 +20,36 @@ final class LocalNode implements AutoCloseable {
 
   /** Returns the body of the response, which must have this status. */
   String call(int status, String operation, String json) {
+    return call("key", "us-east-1", status, operation, json);
+  }
+
+  /** The same for a client with this access key and region. */
+  String call(String key, String region, int status, String operation, String json) {
+    String service =
+        operation.matches("DescribeStream|GetShardIterator|GetRecords|ListStreams")
+            ? "DynamoDBStreams"
+            : "DynamoDB";
     HttpResponse<String> response =
         send(
             request("/")
-                .header("X-Amz-Target", "DynamoDB_20120810." + operation)
+                .header("X-Amz-Target", service + "_20120810." + operation)
                 .header("Content-Type", "application/x-amz-json-1.0")
                 .header(
                     "Authorization",
-                    "AWS4-HMAC-SHA256 Credential=key/20260101/us-east-1/dynamodb/aws4_request,"
+                    "AWS4-HMAC-SHA256 Credential=%s/20260101/%s/dynamodb/aws4_request,"
+                            .formatted(key, region)
                         + " SignedHeaders=host, Signature=0")
                 .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))));
     assertEquals(status, response.statusCode(), response.body());
     return response.body();
   }
 
-  private HttpRequest.Builder request(String path) {
+  HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(
         URI.create("http://127.0.0.1:" + node.address().getPort() + path));
   }
 
-  private HttpResponse<String> send(HttpRequest.Builder request) {
+  HttpResponse<String> send(HttpRequest.Builder request) {
     return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
   }
 

@@ -1,5 +1,7 @@
 package dev.partita.server.account;
 
+import dev.partita.access.authorization.ForeignCaller;
+import dev.partita.access.authorization.Requester;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.RequestHandler;
@@ -9,24 +11,29 @@ import dev.partita.model.api.ErrorType;
 import dev.partita.protocol.Credentials;
 import dev.partita.server.account.AccountException.Kind;
 import io.netty.util.AsciiString;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Passes each request to an account. An access key of twelve digits selects it, and creates it if
  * necessary; the default account gets all other keys. The query parameter {@code account=ID} names
- * an existing account instead.
+ * an existing account instead. A request for another account's table or stream goes to that
+ * account.
  *
+ * @param separatesKeys whether each access key and region has an account, as in DynamoDB Local
  * @param creator runs the creation of accounts, which blocks; may reject it
  * @param admin serves {@link #PATH}
  */
 public record AccountSelector(
-    Accounts accounts, Executor creator, RequestHandler admin, Errors errors)
+    Accounts accounts, boolean separatesKeys, Executor creator, RequestHandler admin, Errors errors)
     implements RequestHandler {
   private static final Logger LOGGER = LoggerFactory.getLogger(AccountSelector.class);
   private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
@@ -79,17 +86,47 @@ public record AccountSelector(
 
   private void handleByKey(HttpRequest request, Responder responder) throws AccountException {
     Credentials credentials = Credentials.parse(request.header(AUTHORIZATION));
-    String id =
-        credentials != null && Accounts.isId(credentials.accessKey())
-            ? credentials.accessKey()
-            : accounts.defaultId();
-    if (!tryHandle(id, request, responder)) {
+    String id = credentials == null ? accounts.defaultId() : select(credentials);
+    String region = credentials == null ? null : credentials.region();
+    if (!tryHandleAs(id, region, request, responder)) {
       try {
-        creator.execute(() -> createAndHandle(id, request, responder));
+        creator.execute(() -> createAndHandle(id, region, request, responder));
       } catch (RejectedExecutionException full) {
         throw new AccountException(Kind.UNAVAILABLE, "too many requests wait for new accounts");
       }
     }
+  }
+
+  private String select(Credentials credentials) {
+    String key = credentials.accessKey();
+    if (!separatesKeys) {
+      return Accounts.isId(key) ? key : accounts.defaultId();
+    }
+    if (accounts.find(key) != null && !key.equals(accounts.defaultId())) {
+      return key; // A fork.
+    }
+    byte[] name = (key + "/" + credentials.region()).getBytes(StandardCharsets.UTF_8);
+    return Accounts.idOf(UUID.nameUUIDFromBytes(name).getLeastSignificantBits());
+  }
+
+  /** Returns false if the account {@code caller} does not exist. */
+  private boolean tryHandleAs(
+      String caller, @Nullable String region, HttpRequest request, Responder responder) {
+    if (accounts.find(caller) == null) {
+      return false;
+    }
+    String owner = separatesKeys ? null : ResourceOwner.of(request, caller);
+    if (owner != null && accounts.find(owner) != null) {
+      Requester root =
+          ForeignCaller.root(
+              caller, request.remoteAddress(), request.isSecure(), request.header("user-agent"));
+      request.verified(new ForeignCaller(root, region, request.requestId()));
+      if (tryHandle(owner, request, responder)) {
+        return true;
+      }
+    }
+    // The caller's own database refuses the ARNs of other accounts.
+    return tryHandle(caller, request, responder);
   }
 
   /** Returns false if the account does not exist. */
@@ -103,10 +140,15 @@ public record AccountSelector(
     return false;
   }
 
-  private void createAndHandle(String id, HttpRequest request, Responder responder) {
+  private void createAndHandle(
+      String id, @Nullable String region, HttpRequest request, Responder responder) {
     try {
-      while (!tryHandle(id, request, responder)) {
-        accounts.ensure(id);
+      while (!tryHandleAs(id, region, request, responder)) {
+        if (separatesKeys) {
+          accounts.ensureInitialized(id);
+        } else {
+          accounts.ensure(id);
+        }
       }
     } catch (AccountException refused) {
       refuse(request, responder, refused);

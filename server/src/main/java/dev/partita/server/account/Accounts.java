@@ -7,9 +7,11 @@ import dev.partita.server.account.AccountException.Kind;
 import dev.partita.storage.heap.HeapBudget;
 import dev.partita.storage.heap.HeapVolume;
 import dev.partita.storage.heap.Image;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Accounts implements AutoCloseable {
   private static final int ID_DIGITS = 12;
+  private static final int DROPPED_IDS_MAX = 10_000;
   private static final long ID_LEAST = 100_000_000_000L;
 
   /**
@@ -41,6 +44,9 @@ public final class Accounts implements AutoCloseable {
   private final Host host;
   private final Map<String, Account> byId = new ConcurrentHashMap<>();
   private final ReentrantLock changing = new ReentrantLock();
+
+  /** The ids of the latest dropped accounts, the oldest first. Guarded by {@link #changing}. */
+  private final SequencedSet<String> droppedIds = new LinkedHashSet<>();
 
   /** A database without tables. */
   private final Image empty;
@@ -111,12 +117,31 @@ public final class Accounts implements AutoCloseable {
     }
   }
 
-  /** Creates an empty account unless it exists. */
+  /** Creates an empty account unless it exists. Refuses the id of a dropped one. */
   void ensure(String id) throws AccountException {
     changing.lock();
     try {
+      if (droppedIds.contains(id)) {
+        throw new AccountException(
+            Kind.NOT_FOUND,
+            "there is no account %s: it was dropped. Does a client still have the access key of an"
+                    .formatted(id)
+                + " earlier test? See docs/use/accounts.md");
+      }
       if (!byId.containsKey(id)) {
         add(id, empty);
+      }
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  /** Creates an account with the initial data of the default account, unless it exists. */
+  void ensureInitialized(String id) throws AccountException {
+    changing.lock();
+    try {
+      if (!byId.containsKey(id)) {
+        add(id, existing(host.defaultId).origin());
       }
     } finally {
       changing.unlock();
@@ -144,9 +169,14 @@ public final class Accounts implements AutoCloseable {
     }
   }
 
+  /** Maps any number to an id. It never begins with 0, so the test packages can use those. */
+  static String idOf(long number) {
+    return Long.toString(ID_LEAST + Math.floorMod(number, 9 * ID_LEAST));
+  }
+
   private String unusedId() {
     while (true) {
-      String id = Long.toString(ID_LEAST + Math.floorMod(host.random.nextLong(), 9 * ID_LEAST));
+      String id = idOf(host.random.nextLong());
       if (!byId.containsKey(id)) {
         return id;
       }
@@ -162,6 +192,7 @@ public final class Accounts implements AutoCloseable {
       throw new AccountException(Kind.LIMIT, host.limits.tooMuchData());
     }
     byId.put(id, open(host, id, origin));
+    droppedIds.remove(id);
   }
 
   /** Restores the state at an account's creation. If that fails, the account is unchanged. */
@@ -188,6 +219,9 @@ public final class Accounts implements AutoCloseable {
             Kind.CONFLICT, "the default account cannot be dropped; reset it instead");
       }
       byId.remove(id);
+      if (droppedIds.add(id) && droppedIds.size() > DROPPED_IDS_MAX) {
+        droppedIds.removeFirst();
+      }
     } finally {
       changing.unlock();
     }

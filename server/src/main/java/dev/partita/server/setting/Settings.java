@@ -318,6 +318,18 @@ public final class Settings {
           .reference(
               "serve isolated [accounts](../use/accounts.md) for tests; implies `in-memory`");
 
+  public static final Setting<Boolean> DYNAMODB_LOCAL =
+      define("dynamodb-local", Parser.BOOLEAN, "false")
+          .flag("Respond as tools expect of DynamoDB Local; see docs/use/dynamodb-local.md.")
+          .reference(
+              "imitate [DynamoDB Local](../use/dynamodb-local.md): 400 for `GET /`, the default"
+                  + " region `ddblocal`, and a database for each access key and region");
+
+  public static final Setting<Boolean> SHARED_DB =
+      define("shared-db", Parser.BOOLEAN, "false")
+          .flag("With --dynamodb-local: one database for all access keys and regions.", "-sharedDb")
+          .reference("with `dynamodb-local`, one database for all access keys and regions");
+
   public static final Setting<String> OBJECT_STORE =
       define("object-store", Parser.PATH_TEXT, "")
           .combined()

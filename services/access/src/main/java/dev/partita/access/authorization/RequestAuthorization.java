@@ -42,6 +42,7 @@ import dev.partita.protocol.SentMembers;
 import dev.partita.protocol.SentRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +58,27 @@ final class RequestAuthorization {
   private final Streams streams;
   private final ItemChecks items;
   private final StatementChecks statements;
+  private final boolean callersAreForeign;
 
   RequestAuthorization(
       Enforcement enforcement, Authorizer authorizer, Resources resources, Streams streams) {
+    this(enforcement, authorizer, resources, streams, /* callersAreForeign= */ false);
+  }
+
+  /** For requests whose context is a {@link ForeignCaller}. */
+  static RequestAuthorization ofForeignCallers(
+      Authorizer authorizer, Resources resources, Streams streams) {
+    return new RequestAuthorization(
+        ForeignCaller.ENFORCEMENT, authorizer, resources, streams, /* callersAreForeign= */ true);
+  }
+
+  private RequestAuthorization(
+      Enforcement enforcement,
+      Authorizer authorizer,
+      Resources resources,
+      Streams streams,
+      boolean callersAreForeign) {
+    this.callersAreForeign = callersAreForeign;
     this.enforcement = enforcement;
     this.authorizer = authorizer;
     this.resources = resources;
@@ -85,9 +104,12 @@ final class RequestAuthorization {
       Decision unmapped = Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.IDENTITY);
       return deny(call, "dynamodb:" + call.operation, "*", "*", unmapped);
     }
+    boolean hasPlainName = sent != null && sent.hasPlainName();
     for (String arn : checks.sentArns()) {
-      if (!ResourceArn.accountOf(arn).equals(resources.identity().accountId())) {
-        return denyForeign(call, checks, arn, sent != null && sent.hasPlainName());
+      // A plain name means a table of the caller's own account.
+      if (!ResourceArn.accountOf(arn).equals(resources.identity().accountId())
+          || (callersAreForeign && hasPlainName)) {
+        return denyForeign(call, checks, arn, hasPlainName);
       }
     }
     String daxCluster = requester.daxCluster();
@@ -197,6 +219,9 @@ final class RequestAuthorization {
 
   private Decision decide(
       Requester requester, String action, Resource resource, ConditionKeys keys) {
+    if (callersAreForeign) {
+      return decideForeign(requester, action, resource, keys);
+    }
     // The root user can always remove a policy that locks everybody out.
     boolean unlocks =
         requester.principal().type() == Principal.Type.ROOT
@@ -205,6 +230,19 @@ final class RequestAuthorization {
         requester,
         new AccessRequest(action, resource.arn(), keys.or(resource.keys())),
         unlocks ? null : resource.policy());
+  }
+
+  /** Another account needs an Allow in the resource's policy, even for its root user. */
+  private Decision decideForeign(
+      Requester requester, String action, Resource resource, ConditionKeys keys) {
+    ConditionKeys owner =
+        ConditionKeys.of(Map.of("aws:resourceaccount", List.of(resources.identity().accountId())));
+    AccessRequest request =
+        new AccessRequest(action, resource.arn(), keys.or(resource.keys()).or(owner));
+    Decision decision = authorizer.decide(requester, request, resource.policy());
+    return decision.allowed() && decision.kind() != PolicyKind.RESOURCE
+        ? Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.RESOURCE)
+        : decision;
   }
 
   private @Nullable ApiError deny(

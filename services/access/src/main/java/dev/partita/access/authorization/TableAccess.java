@@ -44,6 +44,8 @@ public final class TableAccess {
   /** Created for the first request to which policies apply, so that an open server never pays. */
   private volatile @Nullable RequestAuthorization authorization;
 
+  private volatile @Nullable RequestAuthorization foreignAuthorization;
+
   /** Access control over the parts of a region. */
   public TableAccess(
       Enforcement enforcement,
@@ -94,6 +96,9 @@ public final class TableAccess {
   /** Authorizes a request without executing it. Returns the error, or null if it may continue. */
   public @Nullable ApiError check(RequestContext context, ApiRequest request) {
     try {
+      if (SentRequest.unwrap(context) instanceof ForeignCaller foreign) {
+        return foreignAuthorization().check(context, foreign.requester(), request);
+      }
       Requester requester = enforcement.requester(SentRequest.unwrap(context));
       return requester == null ? null : authorization().check(context, requester, request);
     } catch (ApiException refused) {
@@ -153,6 +158,17 @@ public final class TableAccess {
           new RequestAuthorization(
               enforcement, authorizer, new Resources(catalog, identity), streams);
       authorization = known;
+    }
+    return known;
+  }
+
+  private RequestAuthorization foreignAuthorization() {
+    RequestAuthorization known = foreignAuthorization;
+    if (known == null) {
+      known =
+          RequestAuthorization.ofForeignCallers(
+              authorizer, new Resources(catalog, identity), streams);
+      foreignAuthorization = known;
     }
     return known;
   }

@@ -32,6 +32,7 @@ class AccountIsolationTest {
 
   private final Random random = new Random(Seeds.next("AccountIsolationTest"));
   private final TreeMap<String, Model> accounts = new TreeMap<>();
+  private final Set<String> dropped = new TreeSet<>();
   private AccountServer server;
   private int step;
 
@@ -86,10 +87,13 @@ class AccountIsolationTest {
       if (kind < 3) {
         server.drop(id);
         accounts.remove(id);
+        dropped.add(id);
       } else {
         server.reset(account);
         accounts.put(account, new Model(accounts.get(account).origin));
       }
+    } else if (kind == 0 && dropped.contains(id)) {
+      refused(id, "ListTables", "");
     } else if (kind == 0) {
       accounts.put(id, new Model(Map.of())); // Its first request creates it.
       compare(id);

@@ -95,6 +95,18 @@ class AccountsTest {
   }
 
   @Test
+  void theKeyOfADroppedAccountIsRefusedUntilAForkTakesIt() {
+    String fork = server.fork(DEFAULT);
+    server.drop(fork);
+    String message = "there is no account " + fork + ": it was dropped";
+    assertRefused(400, message, server.send(fork, "Scan", "'TableName': 'Orders'"));
+    assertRefused(404, message, server.get(fork, "status"));
+    assertEquals(List.of(DEFAULT), accounts());
+    server.post("any", "accounts/fork?Account=" + fork).ok();
+    assertEquals(SEED, server.ids(fork, ORDERS));
+  }
+
+  @Test
   void aResetRestoresTheStateAtTheForkAndEndsTheControls() {
     server.put("any", ORDERS, "before", "x").ok();
     String fork = server.fork(DEFAULT);
@@ -270,10 +282,10 @@ class AccountsTest {
     List<String> forks = Stream.generate(() -> server.fork(DEFAULT)).limit(63).toList();
     String limit = "limit of 64 accounts";
     assertRefused(409, limit, server.post("any", "accounts/fork"));
-    assertRefused(400, limit, server.send("123456789012", "ListTables", ""));
+    assertRefused(400, limit, server.send("210987654321", "ListTables", ""));
     server.reset(forks.getFirst());
     server.drop(forks.getLast());
-    server.call("123456789012", "ListTables", "");
+    server.call("210987654321", "ListTables", "");
   }
 
   @Test
