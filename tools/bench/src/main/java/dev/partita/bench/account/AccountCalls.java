@@ -21,6 +21,10 @@ record AccountCalls(URI server) {
     return JsonTree.parse(post("/_partita/accounts/fork", JSON, "{}")).get("Account").text();
   }
 
+  void reset(String account) throws IOException {
+    post("/_partita/accounts/reset?Account=" + account, JSON, "{}");
+  }
+
   void drop(String account) throws IOException {
     post("/_partita/accounts/drop?Account=" + account, JSON, "{}");
   }

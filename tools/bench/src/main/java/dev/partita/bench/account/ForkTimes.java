@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * of the test integrations, which restarts its server for each line of input.
  */
 public record ForkTimes(String launcher, Path directory, Clock clock) {
-  private record Round(double forkMillis, double dropMillis, double otherMillis) {}
+  private record Round(
+      double forkMillis, double resetMillis, double dropMillis, double otherMillis) {}
 
   private interface Step {
     void run() throws IOException;
@@ -48,6 +49,8 @@ public record ForkTimes(String launcher, Path directory, Clock clock) {
         String account = calls.fork();
         double fork = (clock.monotonicNanos() - began) / 1e6;
         calls.use(account);
+        double reset = millis(() -> calls.reset(account));
+        calls.use(account);
         double drop = millis(() -> calls.drop(account));
         double other = millis(() -> restarting.serve(init));
         if (loadOnly) {
@@ -55,7 +58,7 @@ public record ForkTimes(String launcher, Path directory, Clock clock) {
           other -= millis(restarting::serve);
         }
         if (round >= 0) {
-          measured.add(new Round(fork, drop, other));
+          measured.add(new Round(fork, reset, drop, other));
         }
       }
     }
@@ -74,6 +77,7 @@ public record ForkTimes(String launcher, Path directory, Clock clock) {
     row.put("against", against);
     row.put("millis", median(sorted(rounds, Round::otherMillis)));
     row.put("forkMillis", median(sorted(rounds, Round::forkMillis)));
+    row.put("resetMillis", median(sorted(rounds, Round::resetMillis)));
     row.put("dropMillis", median(sorted(rounds, Round::dropMillis)));
     row.put("ratio", median(ratios));
     row.put("lowest", ReportTables.number(ratios[0], 1));
