@@ -2,10 +2,7 @@
 
 const { fork } = require("./account.js");
 const { Partita } = require("./index.js");
-const { SHARED_ENDPOINT, withAccounts } = require("./shared.js");
-
-/** Longer than the server's own limits, whose errors say more. */
-const HOOK_MILLIS_MAX = 1_500_000;
+const { HOOK_MILLIS_MAX, SHARED_ENDPOINT, withAccounts } = require("./shared.js");
 
 /** @typedef {(action: () => Promise<void>, timeout: number) => void} Hook */
 /** @typedef {(setUp: (test: unknown) => Promise<() => Promise<void>>, timeout: number) => void} TestHook `setUp` resolves to the teardown. */

@@ -7,6 +7,7 @@ const { TestControls } = require("./controls.js");
 const { Requests } = require("./requests.js");
 const { findLauncher } = require("./launcher.js");
 const { SHARED_ENDPOINT, withAccounts } = require("./shared.js");
+const { workerAccount, WorkerAccount } = require("./worker.js");
 
 /**
  * @typedef {object} Settings
@@ -115,4 +116,4 @@ async function shareServer(settings) {
   return () => partita.stop();
 }
 
-module.exports = { start, shareServer, Account, Partita, Requests, TestControls };
+module.exports = { start, shareServer, workerAccount, Account, Partita, Requests, TestControls, WorkerAccount };

@@ -3,10 +3,19 @@
 /** The variable in which workers inherit the endpoint of `shareServer()`. */
 const SHARED_ENDPOINT = "SHARED_PARTITA_ENDPOINT";
 
+/** The variable in which Jest's workers inherit the server of the preset. */
+const JEST_RUN = "SHARED_PARTITA_JEST_RUN";
+
+/** The global in which the preset's set-up leaves the function that stops that server. */
+const JEST_STOP = Symbol.for("partita.stop");
+
+/** Longer than the server's own limits, whose errors say more. */
+const HOOK_MILLIS_MAX = 1_500_000;
+
 /** @param {{ init?: string, options?: string[] }} [settings] */
 function withAccounts({ options = [], ...others } = {}) {
   // The constructor of Partita rejects anything but an array.
   return { ...others, options: Array.isArray(options) ? [...options, "--accounts"] : options };
 }
 
-module.exports = { SHARED_ENDPOINT, withAccounts };
+module.exports = { HOOK_MILLIS_MAX, JEST_RUN, JEST_STOP, SHARED_ENDPOINT, withAccounts };

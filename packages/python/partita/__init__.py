@@ -5,5 +5,18 @@ from ._child import StartError
 from ._controls import Controls
 from ._requests import Request, Requests
 from ._server import Partita, start
+from ._triggers import TriggerError
+from ._worker import WorkerAccount
 
-__all__ = ["Account", "ClientOptions", "Controls", "Partita", "Request", "Requests", "StartError", "start"]
+__all__ = [
+    "Account",
+    "ClientOptions",
+    "Controls",
+    "Partita",
+    "Request",
+    "Requests",
+    "StartError",
+    "TriggerError",
+    "WorkerAccount",
+    "start",
+]

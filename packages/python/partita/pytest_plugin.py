@@ -1,4 +1,5 @@
-"""The fixtures `partita_account`, in a server that all workers share, and `partita`, in one per worker."""
+"""The fixtures `partita_worker` and `partita_account`, in a server that all workers share, and
+`partita`, in one per worker."""
 
 # The type checker may run without pytest.
 # mypy: allow-untyped-decorators
@@ -6,21 +7,61 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import ExitStack
 from typing import Any
 
 import pytest
 
 from ._account import Account
+from ._child import StartError
 from ._server import Partita
 from ._shared import Broker, BrokerClient, Servers
+from ._worker import Settings, WorkerAccount, worker_account
 
 # Not in the stash, which pytest 6 lacks; the plugin loads in every run.
 _BROKERS: dict[pytest.Config, Broker] = {}
+_WORKERS: dict[pytest.Config, WorkerAccount] = {}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("partita_init", "directory with the schemas and items for each test")
     parser.addini("partita_options", "more options of partita start", type="args")
+    parser.addini("partita_worker", "point default AWS clients at an account of each worker", "bool", False)
+    parser.addini("partita_template", "template or cdk.out with the worker's tables and variables")
+    parser.addini("partita_triggers", "run the stream handlers of partita_template", "bool", False)
+    parser.addini("partita_trigger_options", "more options of partita triggers", type="args")
+
+
+def _worker_settings(config: pytest.Config) -> Settings | None:
+    for name, needed in (
+        ("partita_template", "partita_worker"),
+        ("partita_triggers", "partita_template"),
+        ("partita_trigger_options", "partita_triggers"),
+    ):
+        if config.getini(name) and not config.getini(needed):
+            raise pytest.UsageError(f"{name} needs {needed}")
+    if not config.getini("partita_worker"):
+        return None
+    template, init = config.getini("partita_template"), config.getini("partita_init")
+    return Settings(
+        template=str(config.rootpath / template) if template else None,
+        init=str(config.rootpath / init) if init else None,
+        options=list(config.getini("partita_options")),
+        triggers=list(config.getini("partita_trigger_options")) if config.getini("partita_triggers") else None,
+    )
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
+    """Sets the variables before conftest.py can import the application."""
+    settings = _worker_settings(early_config)
+    if settings is not None:
+        cleanup = ExitStack()
+        early_config.add_cleanup(cleanup.close)
+        try:
+            _WORKERS[early_config] = cleanup.enter_context(worker_account(settings))
+        except StartError as error:
+            raise pytest.UsageError(str(error)) from None
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -72,6 +113,23 @@ def _settings(request: pytest.FixtureRequest) -> dict[str, Any]:
         "init": None if settings["init"] is None else str(request.config.rootpath / settings["init"]),
         "options": [str(option) for option in settings["options"]],
     }
+
+
+@pytest.fixture(autouse=True)
+def _partita_reset(request: pytest.FixtureRequest) -> None:
+    worker = _WORKERS.get(request.config)
+    if worker is not None:
+        if request.node.get_closest_marker("partita") and not {"partita", "partita_account"} & {*request.fixturenames}:
+            raise pytest.UsageError("the marker partita does not apply to the worker's account; use the ini file")
+        worker.reset()
+
+
+@pytest.fixture
+def partita_worker(pytestconfig: pytest.Config) -> WorkerAccount:
+    """The account that default clients use, reset for this test."""
+    if pytestconfig not in _WORKERS:
+        raise pytest.UsageError("the fixture partita_worker needs partita_worker = true in the ini file")
+    return _WORKERS[pytestconfig]
 
 
 @pytest.fixture

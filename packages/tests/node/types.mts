@@ -1,6 +1,7 @@
-import { shareServer, start, type Account, type Partita } from "partita";
+import { shareServer, start, workerAccount, type Account, type Partita } from "partita";
 import { usePartita as withJest } from "partita/jest";
 import { useAccount, usePartita as withVitest } from "partita/vitest";
+import { partita } from "partita/vitest-plugin";
 
 export const servers: Partita[] = [await start({ init: "tables" }), withJest(), withVitest({ options: [] })];
 export const expired: number = await servers[0].controls.expireNow("Orders");
@@ -11,3 +12,8 @@ await servers[0].controls.shiftClock("soon");
 
 export const accounts: Account[] = [await servers[0].fork(), useAccount()(), await useAccount({})({ task: {} }).fork()];
 export const stop: () => Promise<void> = await shareServer({ init: "tables" });
+
+export const plugin: { name: string } = partita({ template: "cdk.out", triggers: true });
+export const delivered: number = await workerAccount().waitForTriggers();
+// @ts-expect-error: not a setting
+partita({ port: 8000 });

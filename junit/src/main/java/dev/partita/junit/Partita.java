@@ -15,8 +15,9 @@ public final class Partita {
   }
 
   /**
-   * The access key for clients. With {@link PartitaAccount} it is the id of the test's account, and
-   * no other key reaches that account. With {@link PartitaTest} any key works.
+   * The access key for clients. With {@link PartitaAccount} and {@link PartitaWorker} it is the id
+   * of the test's account, and no other key reaches that account. With {@link PartitaTest} any key
+   * works.
    */
   public String accessKeyId() {
     return account == null ? "partita" : account;

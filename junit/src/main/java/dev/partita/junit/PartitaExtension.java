@@ -17,16 +17,25 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Implements {@link PartitaTest} and {@link PartitaAccount}. It uses only API that JUnit 5 and 6
- * share.
+ * Implements {@link PartitaTest}, {@link PartitaAccount} and {@link PartitaWorker}. It uses only
+ * API that JUnit 5 and 6 share.
  */
 final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(PartitaExtension.class);
   private static final ChildServer SERVER = new ChildServer(ServerCommand::create);
   private static final AccountServers ACCOUNTS = new AccountServers(ServerCommand::create);
+  private static final WorkerServer WORKER = new WorkerServer(ServerCommand::create);
 
   /** What a running test holds; {@code resources} are closed from the last to the first. */
   private record Session(Partita partita, List<AutoCloseable> resources) {}
+
+  /** Has no effect for a nested class without its own annotation. */
+  static void resetWorker(ExtensionContext context) throws IOException, InterruptedException {
+    PartitaWorker worker = find(context, PartitaWorker.class);
+    if (worker != null) {
+      WORKER.reset(options(worker.init(), worker.options()));
+    }
+  }
 
   @Override
   public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
@@ -37,8 +46,14 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
   private static Session start(ExtensionContext context) throws IOException, InterruptedException {
     PartitaTest test = find(context, PartitaTest.class);
     PartitaAccount account = find(context, PartitaAccount.class);
+    PartitaWorker worker = find(context, PartitaWorker.class);
     List<AutoCloseable> resources = new ArrayList<>();
-    if (test != null && account != null) {
+    if (worker != null && (test != null || account != null)) {
+      throw new ExtensionConfigurationException(
+          "@PartitaWorker excludes Partita's other annotations on " + context.getDisplayName());
+    } else if (worker != null) {
+      return new Session(WORKER.reset(options(worker.init(), worker.options())), resources);
+    } else if (test != null && account != null) {
       throw new ExtensionConfigurationException(
           "@PartitaTest and @PartitaAccount exclude each other on " + context.getDisplayName());
     } else if (test != null) {

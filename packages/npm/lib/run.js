@@ -1,0 +1,85 @@
+"use strict";
+
+const { execFile } = require("node:child_process");
+const path = require("node:path");
+const { promisify } = require("node:util");
+const { start } = require("./index.js");
+const { findLauncher } = require("./launcher.js");
+
+/**
+ * @typedef {object} WorkerSettings
+ * @property {string} [template] A CloudFormation, SAM or Serverless file, or `cdk.out`. Its tables
+ *   are created, and the variables of its functions are set.
+ * @property {boolean | string[]} [triggers] Runs the template's stream handlers. An array has more
+ *   options of `partita triggers`.
+ * @property {string} [init] A directory with schemas and items, as for `--init`.
+ * @property {string[]} [options] More options of `partita start`.
+ */
+
+/**
+ * The values of an option, in order.
+ * @param {string[]} options
+ * @param {string} name
+ */
+function valuesOf(options, name) {
+  return options.flatMap((word, at) => {
+    if (word.startsWith(`${name}=`)) return [word.slice(name.length + 1)];
+    return word === name ? options.slice(at + 1, at + 2) : [];
+  });
+}
+
+/**
+ * The variables of all functions of a template, except those on which they disagree.
+ * @param {string[]} words the arguments of `partita variables`
+ */
+async function variablesOf(words) {
+  const command = ["variables", "--format", "json", ...words];
+  const { stdout, stderr } = await promisify(execFile)(findLauncher(), command, { maxBuffer: 64 << 20 });
+  process.stderr.write(stderr);
+  /** @type {Map<string, Set<string>>} */
+  const values = new Map();
+  for (const [name, value] of Object.values(JSON.parse(stdout)).flatMap(Object.entries)) {
+    values.set(name, (values.get(name) ?? new Set()).add(value));
+  }
+  /** @type {Record<string, string>} */
+  const agreed = {};
+  for (const [name, [value, other]] of values) {
+    if (other === undefined) agreed[name] = value;
+    else console.warn(`partita: the template's functions have different values of ${name}; set it in the test`);
+  }
+  return agreed;
+}
+
+/**
+ * Starts the server of a test run.
+ * @param {WorkerSettings} settings
+ * @param {string} root the base of relative paths
+ * @returns {Promise<{ run: import("./worker.js").Run, stop: () => Promise<void> }>}
+ */
+async function startRun({ template, triggers = false, init, options = [], ...unknown }, root) {
+  for (const name of Object.keys(unknown)) {
+    throw new TypeError(`unknown setting ${name}; the settings are template, triggers, init and options`);
+  }
+  if (!Array.isArray(options)) throw new TypeError("options must be an array of strings");
+  if (typeof triggers !== "boolean" && !Array.isArray(triggers)) {
+    throw new TypeError("triggers must be a boolean or an array of strings");
+  }
+  if (triggers && template === undefined) throw new TypeError("triggers needs a template");
+  const sources = [template, init].flatMap((each) => (each === undefined ? [] : [path.resolve(root, each)]));
+  const [region = "us-east-1"] = valuesOf(options, "--region");
+  const [account = "000000000000"] = valuesOf(options, "--account-id");
+  const naming = ["--table-name", "--parameter"].flatMap((name) =>
+    valuesOf(options, name).map((value) => `${name}=${value}`),
+  );
+  const variables =
+    template === undefined ? {} : await variablesOf([sources[0], "--region", region, "--account", account, ...naming]);
+  const flags = ["--accounts", "--inspect"].filter((flag) => !options.some((word) => word.split("=")[0] === flag));
+  const partita = await start({ options: [...sources.map((each) => `--init=${each}`), ...options, ...flags] });
+  const { endpoint } = partita;
+  const triggerWords = triggers
+    ? ["--template", sources[0], "--endpoint", endpoint, ...naming, ...(triggers === true ? [] : triggers)]
+    : undefined;
+  return { run: { endpoint, region, account, variables, triggerWords }, stop: () => partita.stop() };
+}
+
+module.exports = { startRun };

@@ -1,0 +1,26 @@
+import { fileURLToPath } from "node:url";
+
+/** @typedef {{ globalSetup?: string | string[], setupFiles?: string | string[], sequence?: object, provide?: object }} TestConfig */
+
+/** @param {string} name */
+const sibling = (name) => fileURLToPath(new URL(name, import.meta.url));
+
+/**
+ * Points default AWS SDK clients at an account of the worker before any test file loads, and resets
+ * that account before each test.
+ * @param {import("./run.js").WorkerSettings} [settings] Paths are relative to the project's root.
+ */
+export function partita(settings = {}) {
+  return {
+    name: "partita",
+    /** @param {object} config */
+    config(config) {
+      // Changed in place, because Vite would merge a result after the project's own set-up files.
+      const test = (/** @type {{ test?: TestConfig }} */ (config).test ??= {});
+      test.globalSetup = [sibling("vitest-global.mjs"), test.globalSetup ?? []].flat();
+      test.setupFiles = [sibling("vitest-worker.mjs"), test.setupFiles ?? []].flat();
+      test.sequence = { ...test.sequence, setupFiles: "list" };
+      test.provide = { ...test.provide, partitaSettings: settings };
+    },
+  };
+}

@@ -1,0 +1,123 @@
+"use strict";
+
+const { threadId } = require("node:worker_threads");
+const { Account } = require("./account.js");
+const { request } = require("./admin.js");
+const { redirectClients } = require("./environment.js");
+const { Triggers } = require("./triggers.js");
+
+/**
+ * @typedef {object} Run What the global set-up passes to the workers.
+ * @property {string} endpoint
+ * @property {string} region
+ * @property {string} account the default account, which the template's ARNs name
+ * @property {Record<string, string>} variables of the template's functions
+ * @property {string[]} [triggerWords] the options of `partita triggers`, if it runs
+ */
+
+/** Not a variable of this module, which the test frameworks may load more than once. */
+const CURRENT = Symbol.for("partita.worker");
+const globals = /** @type {{ [CURRENT]?: WorkerAccount }} */ (globalThis);
+
+/** 0, the process and the thread. The server's random ids never begin with 0. */
+const WORKER_ID = /^0(\d{7})\d{4}$/;
+
+/** The account that the AWS variables of this worker select. It is reset before each test. */
+class WorkerAccount extends Account {
+  /** @type {Triggers | undefined} */
+  #triggers;
+  #run;
+  #env;
+
+  /** @param {Run} run @param {string} id */
+  constructor(run, id) {
+    super(run.endpoint, id);
+    this.#run = run;
+    this.#env = { ...process.env };
+  }
+
+  /** Restores the initial tables and items, and ends the test controls. */
+  async reset() {
+    const { triggerWords } = this.#run;
+    if (triggerWords) this.#triggers ??= new Triggers(triggerWords, this.#env);
+    await this.#triggers?.send("stop");
+    await super.reset();
+    await this.#triggers?.send("start");
+  }
+
+  /**
+   * Waits until the stream handlers have processed all changes so far, including their own. Resolves
+   * to the number of records that they received, and rejects if one of them has failed.
+   * @param {number} [seconds]
+   */
+  async waitForTriggers(seconds = 30) {
+    if (!this.#triggers) throw new Error("no triggers run; set template and triggers, and call this in a test");
+    return Number((await this.#triggers.send(`wait ${Math.ceil(seconds)}`)).delivered);
+  }
+
+  /** Ends the stream handlers until the next reset. */
+  async stopTriggers() {
+    await this.#triggers?.close();
+    this.#triggers = undefined;
+  }
+}
+
+/** @param {number} pid */
+function hasExited(pid) {
+  try {
+    process.kill(pid, 0); // Sends no signal.
+    return false;
+  } catch (error) {
+    return /** @type {NodeJS.ErrnoException} */ (error).code === "ESRCH";
+  }
+}
+
+/**
+ * Vitest runs no hook for a file whose tests are all skipped, so its account outlives its process.
+ * @param {string} endpoint
+ */
+async function dropAbandoned(endpoint) {
+  const { Accounts, DefaultAccount } = await request(endpoint, "accounts", undefined, "to list the accounts");
+  for (const id of /** @type {string[]} */ (Accounts)) {
+    const pid = Number(WORKER_ID.exec(id)?.[1]);
+    // Another worker may drop it first.
+    if (pid && id !== DefaultAccount && hasExited(pid)) await new Account(endpoint, id).drop().catch(() => {});
+  }
+}
+
+/** @param {string} endpoint @param {string} id */
+async function forkOrReset(endpoint, id) {
+  const fork = () => request(endpoint, "accounts/fork", { Account: id }, "to fork an account");
+  try {
+    await fork();
+  } catch (error) {
+    if (String(error).includes(`account ${id} exists`)) return new Account(endpoint, id).reset();
+    if (!String(error).includes("limit of")) throw error;
+    await dropAbandoned(endpoint);
+    await fork();
+  }
+}
+
+/**
+ * Prepares this worker for a test file. Its id stays the same, because a client that outlives a file
+ * keeps its first key.
+ * @param {Run} run
+ */
+async function enter(run) {
+  const id = `0${String(process.pid).padStart(7, "0")}${String(threadId % 10_000).padStart(4, "0")}`;
+  for (const [name, value] of Object.entries(run.variables)) {
+    process.env[name] = value.replaceAll(`:${run.account}:table/`, `:${id}:table/`);
+  }
+  redirectClients({ endpoint: run.endpoint, id }, run.region);
+  await forkOrReset(run.endpoint, id);
+  return (globals[CURRENT] = new WorkerAccount(run, id));
+}
+
+/** The account of this worker. Needs the Vitest plugin or the Jest preset. */
+function workerAccount() {
+  const account = globals[CURRENT];
+  if (!account) throw new Error('workerAccount() needs the plugin of "partita/vitest-plugin" or the Jest preset "partita"');
+  return account;
+}
+
+module.exports = { enter, workerAccount, WorkerAccount };

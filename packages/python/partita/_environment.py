@@ -1,0 +1,55 @@
+from __future__ import annotations
+
+import os
+from urllib.parse import urlsplit
+
+from ._account import Account
+
+# They select other credentials, or make an SDK ignore or refuse the endpoint.
+_REMOVED = (
+    "AWS_PROFILE",
+    "AWS_DEFAULT_PROFILE",
+    "AWS_SESSION_TOKEN",
+    "AWS_SECURITY_TOKEN",
+    "AWS_CREDENTIAL_EXPIRATION",
+    "AWS_ACCOUNT_ID",
+    "AWS_DEFAULTS_MODE",
+    "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS",
+    "AWS_ENABLE_ENDPOINT_DISCOVERY",
+    "AWS_ENDPOINT_DISCOVERY_ENABLED",
+    "AWS_USE_FIPS_ENDPOINT",
+    "AWS_USE_DUALSTACK_ENDPOINT",
+)
+
+
+def client_variables(account: Account, region: str) -> dict[str, str | None]:
+    """The changes that point every AWS SDK client with default settings at `account`."""
+    no_proxy = os.environ.get("no_proxy") or os.environ.get("NO_PROXY") or ""
+    if no_proxy != "*":
+        hosts = [*no_proxy.split(","), urlsplit(account.endpoint).hostname]
+        no_proxy = ",".join(dict.fromkeys(host for host in hosts if host))
+    return {
+        **dict.fromkeys(_REMOVED),
+        "AWS_ENDPOINT_URL_DYNAMODB": account.endpoint,
+        "AWS_ENDPOINT_URL_DYNAMODB_STREAMS": account.endpoint,
+        "AWS_REGION": region,
+        "AWS_DEFAULT_REGION": region,
+        "AWS_ACCESS_KEY_ID": account.id,
+        "AWS_SECRET_ACCESS_KEY": "partita",
+        "AWS_CONFIG_FILE": os.devnull,
+        "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
+        "AWS_EC2_METADATA_DISABLED": "true",
+        "NO_PROXY": no_proxy,
+        "no_proxy": no_proxy,
+    }
+
+
+def change(variables: dict[str, str | None]) -> dict[str, str | None]:
+    """Sets the variables, removes those that are None, and returns their earlier values."""
+    before = {name: os.environ.get(name) for name in variables}
+    for name, value in variables.items():
+        if value is None:
+            os.environ.pop(name, None)
+        else:
+            os.environ[name] = value
+    return before

@@ -1,0 +1,139 @@
+"""One account for each process of a test run, selected by the AWS variables."""
+
+from __future__ import annotations
+
+import json
+import math
+import os
+import subprocess
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from dataclasses import asdict, dataclass
+
+from ._account import Account, fork
+from ._child import LAUNCHER, StartError
+from ._environment import change, client_variables
+from ._server import start
+from ._triggers import TriggerError, Triggers
+
+# Workers inherit the server in this variable: pytest-xdist's own channel opens after conftest.py
+# has loaded.
+_SHARED_RUN = "SHARED_PARTITA_RUN"
+
+
+@dataclass(frozen=True)
+class Settings:
+    """`triggers` has more options of `partita triggers`, or is None if no handlers run."""
+
+    template: str | None
+    init: str | None
+    options: list[str]
+    triggers: list[str] | None
+
+    def values(self, name: str) -> list[str]:
+        """The values of an option, in order."""
+        found = []
+        for at, word in enumerate(self.options):
+            if word == name:
+                found += self.options[at + 1 : at + 2]
+            elif word.startswith(name + "="):
+                found.append(word.removeprefix(name + "="))
+        return found
+
+    @property
+    def region(self) -> str:
+        return [*self.values("--region"), "us-east-1"][0]
+
+    @property
+    def default_account(self) -> str:
+        return [*self.values("--account-id"), "000000000000"][0]
+
+    @property
+    def naming(self) -> list[str]:
+        """The options that every command on the template needs."""
+        return [f"{name}={value}" for name in ("--table-name", "--parameter") for value in self.values(name)]
+
+
+class WorkerAccount(Account):
+    """The account that the AWS variables of this process select. It is reset before each test."""
+
+    def __init__(self, account: Account, trigger_words: Sequence[str] | None) -> None:
+        super().__init__(account.endpoint, account.id)
+        self._trigger_words = trigger_words
+        self._environment = dict(os.environ)
+        self._triggers: Triggers | None = None
+
+    def reset(self) -> None:
+        """Restores the initial tables and items, and ends the test controls."""
+        if self._trigger_words is None:
+            super().reset()
+            return
+        self._triggers = self._triggers or Triggers(self._trigger_words, self._environment)
+        self._triggers.send("stop")
+        super().reset()
+        self._triggers.send("start")
+
+    def wait_for_triggers(self, seconds: float = 30) -> int:
+        """Waits until the stream handlers have processed all changes so far, including their own.
+        Returns the number of records that they received; raises TriggerError if one has failed."""
+        if self._triggers is None:
+            raise TriggerError("no triggers run; set partita_template and partita_triggers")
+        return int(self._triggers.send(f"wait {math.ceil(seconds)}")["delivered"])
+
+    def stop_triggers(self) -> None:
+        """Ends the stream handlers until the next reset."""
+        if self._triggers:
+            self._triggers.close()
+        self._triggers = None
+
+
+def _template_variables(settings: Settings) -> dict[str, str]:
+    """The variables of all functions of the template, except those on which they disagree."""
+    if settings.template is None:
+        return {}
+    words = [settings.template, "--region", settings.region, "--account", settings.default_account]
+    command = [str(LAUNCHER), "variables", "--format", "json", *words, *settings.naming]
+    result = subprocess.run(command, capture_output=True, encoding="utf-8")
+    if result.returncode:
+        raise StartError(result.stderr)
+    sys.stderr.write(result.stderr)
+    values: dict[str, set[str]] = {}
+    for variables in json.loads(result.stdout).values():
+        for name, value in variables.items():
+            values.setdefault(name, set()).add(value)
+    for name in [name for name in values if len(values[name]) > 1]:
+        print(f"partita: the template's functions have different values of {name}; set it in the test", file=sys.stderr)
+        del values[name]
+    return {name: value for name, (value,) in values.items()}
+
+
+def _run(settings: Settings, cleanup: ExitStack) -> tuple[str, dict[str, str]]:
+    """The endpoint and the template's variables. Starts a server unless a parent process has."""
+    shared = json.loads(os.environ.get(_SHARED_RUN, "{}"))
+    if shared.get("settings") != asdict(settings):
+        variables = _template_variables(settings)
+        sources = [f"--init={source}" for source in (settings.template, settings.init) if source]
+        given = {word.split("=")[0] for word in settings.options}
+        flags = [flag for flag in ("--accounts", "--inspect") if flag not in given]
+        server = cleanup.enter_context(start(options=[*sources, *settings.options, *flags]))
+        shared = {"settings": asdict(settings), "endpoint": server.endpoint, "variables": variables}
+        cleanup.callback(change, change({_SHARED_RUN: json.dumps(shared)}))
+    return shared["endpoint"], shared["variables"]
+
+
+@contextmanager
+def worker_account(settings: Settings) -> Iterator[WorkerAccount]:
+    """Forks an account, and points the environment of this process at it."""
+    with ExitStack() as cleanup:
+        endpoint, variables = _run(settings, cleanup)
+        account = cleanup.enter_context(fork(endpoint, {}))
+        arns = f":{settings.default_account}:table/", f":{account.id}:table/"
+        own = {name: value.replace(*arns) for name, value in variables.items()}
+        cleanup.callback(change, change({**own, **client_variables(account, settings.region)}))
+        words = None
+        if settings.template is not None and settings.triggers is not None:
+            words = ["--template", settings.template, "--endpoint", endpoint, *settings.naming, *settings.triggers]
+        worker = WorkerAccount(account, words)
+        cleanup.callback(worker.stop_triggers)
+        yield worker

@@ -1,0 +1,78 @@
+// The Vitest plugin and the Jest preset, in a shell that points at a decoy which stands for AWS.
+const assert = require("node:assert/strict");
+const { once } = require("node:events");
+const fs = require("node:fs");
+const http = require("node:http");
+const os = require("node:os");
+const path = require("node:path");
+const { after, before, test } = require("node:test");
+const { start } = require("partita");
+const { init } = require("./orders.js");
+const { commandOf, directoryOf, node } = require("./tools.js");
+
+const home = fs.mkdtempSync(path.join(os.homedir(), "worker-"));
+let calls = 0;
+const decoy = http.createServer((_, response) => {
+  calls++;
+  response.end('{"Items": []}');
+});
+let profile, shell;
+
+before(async () => {
+  await once(decoy.listen(0, "127.0.0.1"), "listening");
+  const url = `http://127.0.0.1:${decoy.address().port}`;
+  const keys = "aws_access_key_id = shell\naws_secret_access_key = shell\n";
+  fs.mkdirSync(path.join(home, ".aws"));
+  fs.writeFileSync(path.join(home, ".aws/config"), `[profile work]\nregion = eu-west-1\nendpoint_url = ${url}\n${keys}`);
+  fs.appendFileSync(path.join(home, ".aws/config"), "[default]\nignore_configured_endpoint_urls = true\n");
+  profile = { HOME: home, AWS_PROFILE: "work", AWS_EC2_METADATA_SERVICE_ENDPOINT: url };
+  shell = {
+    ...profile,
+    AWS_ENDPOINT_URL: url,
+    AWS_ENDPOINT_URL_DYNAMODB: url,
+    AWS_ACCESS_KEY_ID: "123456789012",
+    AWS_SECRET_ACCESS_KEY: "shell",
+    AWS_SESSION_TOKEN: "shell",
+    AWS_DEFAULTS_MODE: "auto",
+    AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: "true",
+    AWS_USE_FIPS_ENDPOINT: "true",
+    AWS_USE_DUALSTACK_ENDPOINT: "true",
+  };
+});
+
+after(() => {
+  decoy.close();
+  fs.rmSync(home, { recursive: true });
+});
+
+test("without the fixtures, the application calls the decoy", async () => {
+  await node(["-e", "require('./app.js').keys()"], "worker", profile);
+  assert.equal(calls, 1);
+});
+
+const vitest = [commandOf("vitest"), "run"];
+for (const [name, words] of [
+  ["Vitest", [...vitest, "--minWorkers=2", "--maxWorkers=2"]],
+  ["Vitest in a thread that keeps its modules", [...vitest, "--pool=threads", "--no-isolate", "--no-file-parallelism"]],
+  ["Jest", [commandOf("jest"), "--maxWorkers=2", `--cacheDirectory=${home}/jest`]],
+]) {
+  test(`${name} gives it the worker's account`, async () => {
+    calls = 0;
+    assert.match(await node(words, "worker", { ...shell, NO_COLOR: "1" }), /6 passed/);
+    assert.equal(calls, 0);
+  });
+}
+
+test("the accounts of exited workers make room for new ones", async (t) => {
+  const partita = await start({ init, options: ["--accounts", "--memory=256M"] });
+  t.after(() => partita.stop());
+  const run = { endpoint: partita.endpoint, region: "us-east-1", account: "000000000000", variables: {} };
+  const worker = JSON.stringify(path.join(directoryOf("partita"), "lib/worker.js"));
+  const enter = () => node(["-e", `require(${worker}).enter(${JSON.stringify(run)})`], "worker");
+  await enter();
+  await assert.rejects(async () => {
+    for (;;) await partita.fork();
+  }, /limit of 64 accounts/);
+  await enter();
+  await assert.rejects(partita.fork(), /limit of 64 accounts/);
+});

@@ -1,0 +1,4 @@
+import { afterAll, test } from "vitest";
+import suite from "./suite.js";
+
+suite({ test, afterAll });

@@ -1,0 +1,107 @@
+"""Runs pytest with partita_worker, in a shell that points at a decoy which stands for AWS."""
+
+import os
+import subprocess
+import sys
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import pytest
+
+TABLES = Path(__file__).resolve().parent.parent / "tables"
+
+APPLICATION = """
+import boto3
+
+def only_loopback(request, **_):  # Keeps a broken fixture from calling AWS.
+    assert request.url.startswith("http://127.0.0.1:"), request.url
+
+client, streams = boto3.client("dynamodb"), boto3.client("dynamodbstreams")
+for each in client, streams:
+    each.meta.events.register("before-send", only_loopback)
+
+def keys():
+    return sorted(item["id"]["S"] for item in client.scan(TableName="Orders")["Items"])
+
+AT_IMPORT = keys()
+"""
+
+TESTS = """
+import pytest
+from app import AT_IMPORT, client, keys, streams
+
+@pytest.mark.parametrize("key", "abcd")
+def test_begins_with_the_fixtures(key, partita_worker):
+    assert (AT_IMPORT, partita_worker.requests.all()) == (["seed"], [])
+    client.put_item(TableName="Orders", Item={"id": {"S": key}})
+    assert keys() == [key, "seed"]
+    assert len(partita_worker.requests.scans()) == len(streams.list_streams()["Streams"]) == 1
+    partita_worker.controls.fail("Orders", "conflict", count=100)
+    with pytest.raises(client.exceptions.TransactionConflictException):
+        client.put_item(TableName="Orders", Item={"id": {"S": key}})
+    with open("endpoints", "a") as seen:
+        print(partita_worker.endpoint, file=seen)
+
+def test_needs_no_fixture():
+    assert keys() == ["seed"]
+"""
+
+
+class Decoy(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.server.calls.append(self.path)
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(b'{"Items": []}')
+
+    do_CONNECT = do_GET = do_PUT = do_POST
+
+
+@pytest.fixture
+def decoy():
+    with HTTPServer(("127.0.0.1", 0), Decoy) as server:
+        server.calls = []
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+def python(directory, variables, *words):
+    environment = {**os.environ, "HOME": str(directory), **variables}
+    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    return subprocess.run([sys.executable, *words], cwd=directory, env=environment, text=True, **pipes)
+
+
+def test_default_clients_ignore_the_shell(tmp_path, decoy):
+    url = f"http://127.0.0.1:{decoy.server_port}"
+    (tmp_path / ".aws").mkdir()
+    (tmp_path / ".aws/config").write_text(
+        f"[profile work]\nregion = eu-west-1\nendpoint_url = {url}\n"
+        "aws_access_key_id = shell\naws_secret_access_key = shell\n"
+        "[default]\nignore_configured_endpoint_urls = true\n"
+    )
+    (tmp_path / "app.py").write_text(APPLICATION)
+    (tmp_path / "conftest.py").write_text("import app\n")
+    (tmp_path / "test_app.py").write_text(TESTS)
+    (tmp_path / "pytest.ini").write_text(f"[pytest]\npartita_worker = true\npartita_init = {TABLES}\n")
+    shell = {"AWS_PROFILE": "work", "AWS_EC2_METADATA_SERVICE_ENDPOINT": url}
+    assert python(tmp_path, shell, "app.py").returncode == 0
+    assert decoy.calls.pop() == "/"
+
+    shell |= dict.fromkeys(["AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_DYNAMODB", "http_proxy", "https_proxy"], url)
+    shell |= dict.fromkeys(["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"], "123456789012")
+    flags = "IGNORE_CONFIGURED_ENDPOINT_URLS", "ENDPOINT_DISCOVERY_ENABLED", "USE_FIPS_ENDPOINT", "USE_DUALSTACK_ENDPOINT"
+    shell |= {f"AWS_{flag}": "true" for flag in flags} | {"AWS_DEFAULTS_MODE": "auto", "no_proxy": "", "NO_PROXY": ""}
+    result = python(tmp_path, shell, "-m", "pytest", "-n", "2")
+    assert "5 passed" in result.stdout, result.stdout
+    assert decoy.calls == []
+    assert len(set((tmp_path / "endpoints").read_text().split())) == 1
+
+
+def test_a_setting_without_effect_is_refused(tmp_path):
+    (tmp_path / "pytest.ini").write_text("[pytest]\npartita_template = template.yaml\n")
+    result = python(tmp_path, {}, "-m", "pytest")
+    assert result.returncode == pytest.ExitCode.USAGE_ERROR
+    assert "partita_template needs partita_worker" in result.stdout
