@@ -152,8 +152,9 @@ class CrossAccountTest {
       String batch = "'RequestItems':{'%s':%s,'%s':%s}".formatted(own, keys, ARN, keys);
       node.call(GUEST, "us-east-1", 400, "BatchGetItem", "{" + batch + "}");
     }
-    String both = "'TransactItems':[{'Get':{'TableName':'mine','Key':%s}},{'Get':{%s}}]";
-    assertRefused("a single account", GUEST, "TransactGetItems", both.formatted(KEY, GET));
+    String both =
+        "'TransactItems':[{'Get':{'TableName':'mine','Key':%s}},{'Get':{%s}}]".formatted(KEY, GET);
+    assertRefused("a single account", GUEST, "TransactGetItems", both);
     // An ARN among the data selects nothing.
     call(GUEST, "PutItem", "'TableName':'orders','Item':{'pk':{'S':'%s'}}".formatted(ARN));
     assertTrue(call(GUEST, "Scan", "'TableName':'orders'").contains(ARN));
