@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Delivers one batch according to the rules of AWS Lambda: retries, splits the batch, handles
  * partial failures, gives up. Records are delivered in order. After each completed part, {@link
- * Checkpoint} receives the position. One instance per shard; not thread-safe.
+ * Checkpoint} receives the position. One instance per batch in progress; not thread-safe.
  */
 final class BatchDelivery {
   private static final Logger LOGGER = LoggerFactory.getLogger(BatchDelivery.class);
@@ -153,6 +153,7 @@ final class BatchDelivery {
       return;
     }
     LOGGER.warn("delivering {} failed in attempt {}: {}", part.batch(), part.attempts(), cause);
+    progress.drain().failed(cause, part.retries());
     progress.retried();
     parts.push(part);
     pause.pause(backoff.next());
@@ -195,6 +196,7 @@ final class BatchDelivery {
       deadLetters.get().write(batch, condition, cause, attempts);
     }
     checkpoint.doneUpTo(batch.lastSequenceNumber());
+    progress.drain().gaveUp(cause);
     progress.givenUp(batch.records().size());
     backoff.reset();
   }

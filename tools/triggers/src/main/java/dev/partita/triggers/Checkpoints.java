@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class Checkpoints implements AutoCloseable {
   private static final int VERSION = 1;
 
-  private final Path file;
+  private final @Nullable Path file;
   private final String streamArn;
-  private final LockedFile lockFile;
+  private final @Nullable LockedFile lockFile;
   private final Object state = new Object();
   private final Map<String, Position> positions;
   private final Map<String, ShardTimes> times;
@@ -49,13 +49,22 @@ final class Checkpoints implements AutoCloseable {
   private long written;
 
   private Checkpoints(
-      Path file, String streamArn, LockedFile lockFile, Contents contents, boolean isNew) {
+      @Nullable Path file,
+      String streamArn,
+      @Nullable LockedFile lockFile,
+      Contents contents,
+      boolean isNew) {
     this.isNew = isNew;
     this.file = file;
     this.streamArn = streamArn;
     this.lockFile = lockFile;
     this.positions = contents.positions;
     this.times = contents.times;
+  }
+
+  /** Positions that are lost when the consumer ends. */
+  static Checkpoints inMemory(String streamArn) {
+    return new Checkpoints(null, streamArn, null, new Contents(), /* isNew= */ true);
   }
 
   /**
@@ -228,7 +237,7 @@ final class Checkpoints implements AutoCloseable {
   private void write(long upTo) throws IOException {
     writing.lock();
     try {
-      if (written >= upTo) {
+      if (file == null || written >= upTo) {
         return;
       }
       Map<String, Position> snapshot;
@@ -239,14 +248,14 @@ final class Checkpoints implements AutoCloseable {
         timesSnapshot = new TreeMap<>(times);
         included = changes;
       }
-      replaceFile(snapshot, timesSnapshot);
+      replaceFile(file, snapshot, timesSnapshot);
       written = included;
     } finally {
       writing.unlock();
     }
   }
 
-  private void replaceFile(Map<String, Position> snapshot, Map<String, ShardTimes> known)
+  private void replaceFile(Path file, Map<String, Position> snapshot, Map<String, ShardTimes> known)
       throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".new");
     // Not a FileChannel: the interrupt that ends a shard's thread would close it.
@@ -289,6 +298,8 @@ final class Checkpoints implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    lockFile.close();
+    if (lockFile != null) {
+      lockFile.close();
+    }
   }
 }

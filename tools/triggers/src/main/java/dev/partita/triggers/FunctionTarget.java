@@ -13,8 +13,10 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a Lambda handler, written in Python or JavaScript, for each batch. As on Lambda, a process
@@ -28,6 +30,10 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
   private static final Duration LOAD_MIN = Duration.ofMinutes(1);
 
   private final Settings settings;
+
+  /** The variables of a template's function; null for a handler that inherits its environment. */
+  private final @Nullable Map<String, String> ownVariables;
+
   private final Path directory;
   private final FunctionCode code;
   private final OutputStream out;
@@ -55,7 +61,13 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
       Duration timeout,
       boolean reportsItemFailures) {}
 
-  private FunctionTarget(Settings settings, OutputStream out, OutputStream err) throws IOException {
+  private FunctionTarget(
+      Settings settings,
+      @Nullable Map<String, String> ownVariables,
+      OutputStream out,
+      OutputStream err)
+      throws IOException {
+    this.ownVariables = ownVariables;
     this.settings = settings;
     this.directory = settings.directory().toRealPath();
     this.code = FunctionCode.find(settings.handler(), directory);
@@ -73,18 +85,37 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
    */
   public static FunctionTarget start(Settings settings, OutputStream out, OutputStream err)
       throws IOException, InterruptedException {
-    FunctionTarget target = new FunctionTarget(settings, out, err);
+    FunctionTarget target = new FunctionTarget(settings, null, out, err);
+    target.release(target.startProcess());
+    return target;
+  }
+
+  static FunctionTarget start(
+      ReloadingFunction.Definition function, OutputStream out, OutputStream err)
+      throws IOException, InterruptedException {
+    FunctionTarget target = new FunctionTarget(function.settings(), function.variables(), out, err);
     target.release(target.startProcess());
     return target;
   }
 
   private String name() {
-    return settings.handler().replaceAll("[^\\w-]", "-");
+    String given = ownVariables == null ? null : ownVariables.get("AWS_LAMBDA_FUNCTION_NAME");
+    return given != null ? given : settings.handler().replaceAll("[^\\w-]", "-");
   }
 
   private FunctionProcess startProcess() throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder().directory(directory.toFile());
     Map<String, String> variables = builder.environment();
+    if (ownVariables != null) {
+      variables
+          .keySet()
+          .removeAll(
+              Set.of(
+                  "AWS_PROFILE", "AWS_DEFAULT_PROFILE", "AWS_SESSION_TOKEN", "AWS_SECURITY_TOKEN"));
+      variables.putAll(ownVariables);
+      // Python would reuse its bytecode after an edit of equal length within one second.
+      variables.put("PYTHONDONTWRITEBYTECODE", "1");
+    }
     variables.put("AWS_REGION", settings.region());
     variables.put("AWS_DEFAULT_REGION", settings.region());
     Map.of(
@@ -114,7 +145,9 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
       FunctionProcess process = take();
       try {
         Duration remaining =
-            settings.timeout().minusNanos(Clock.SYSTEM.monotonicNanos() - startNanos);
+            ownVariables != null
+                ? settings.timeout()
+                : settings.timeout().minusNanos(Clock.SYSTEM.monotonicNanos() - startNanos);
         reply = process.invoke(request(batch, remaining), remaining);
       } catch (IOException | InterruptedException | RuntimeException failed) {
         process.close();

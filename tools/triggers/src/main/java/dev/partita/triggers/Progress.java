@@ -11,12 +11,17 @@ public final class Progress {
   private final LongAdder retries = new LongAdder();
   private final LongAdder givenUp = new LongAdder();
   private final Watermark watermark = new Watermark();
+  private final Drain drain = new Drain();
   private volatile Optional<String> failure = Optional.empty();
 
   Progress() {}
 
   Watermark watermark() {
     return watermark;
+  }
+
+  Drain drain() {
+    return drain;
   }
 
   void failing(Optional<String> cause) {

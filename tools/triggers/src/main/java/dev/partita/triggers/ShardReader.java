@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ final class ShardReader {
   private final ShardFreshness freshness;
   private final Parts parts;
   private final TriggerSettings.Batching batching;
-  private final BatchDelivery delivery;
+  private final DeliveryFactory deliveries;
   private final RecordBuffer buffer;
   private final Thread thread;
   private final @Nullable PageRoom room;
@@ -56,7 +57,7 @@ final class ShardReader {
   private long lastSaveNanos;
 
   private final Object delivering = new Object();
-  private boolean isDelivering;
+  private int batchesInProgress;
   private boolean stopping;
 
   /**
@@ -70,6 +71,8 @@ final class ShardReader {
    * @param clock for batching windows
    * @param pause between polls
    * @param watermark of the stream
+   * @param drain lets a caller wait for the readers
+   * @param filter accepts the records to deliver
    * @param isGapless whether records that expire unread are an error
    */
   record Parts(
@@ -81,6 +84,8 @@ final class ShardReader {
       Clock clock,
       Pause pause,
       Watermark watermark,
+      Drain drain,
+      Predicate<StreamRecord> filter,
       boolean isGapless) {}
 
   /** Creates the delivery of a shard, which must use the given pause. */
@@ -132,8 +137,8 @@ final class ShardReader {
     this.iterator = iterator;
     this.parts = parts;
     this.batching = parts.settings().batching();
-    this.delivery = deliveries.create(this::pauseDelivery);
-    this.buffer = new RecordBuffer(batching.recordsMax());
+    this.deliveries = deliveries;
+    this.buffer = new RecordBuffer(batching.recordsMax() * batching.parallelizationFactor());
     this.room = parts.isGapless() ? new PageRoom(parts.pageMemory()) : null;
     this.thread =
         Thread.ofVirtual().name(shardId).unstarted(() -> ended.accept(shardId, readToEnd()));
@@ -147,7 +152,7 @@ final class ShardReader {
   void stop() {
     synchronized (delivering) {
       stopping = true;
-      if (!isDelivering) {
+      if (batchesInProgress == 0) {
         thread.interrupt();
       }
     }
@@ -201,15 +206,25 @@ final class ShardReader {
           || !parts.memory().tryPage()) {
         return;
       }
-      int limit = Math.min(buffer.room(), StreamsClient.RECORDS_MAX);
+      long round = parts.drain().round();
+      // A small page may be empty only because the server has skipped internal records.
+      int limit =
+          Math.min(
+              round == Drain.IDLE ? buffer.room() : Integer.MAX_VALUE, StreamsClient.RECORDS_MAX);
       List<StreamRecord> page = readPage(limit);
+      if (page.isEmpty() && buffer.isEmpty() && !atEnd) {
+        parts.drain().reachedEnd(shardId, round);
+      }
       moreAtOnce =
           page.size() == limit
               || page.stream().mapToLong(record -> record.json().size()).sum() >= LARGE_PAGE_BYTES;
       if (!moreAtOnce && !atEnd && !freshness.isCrossing()) {
         Duration left = buffer.isEmpty() ? Duration.ofDays(1) : windowLeft(since);
         Duration poll = parts.settings().pace().pollInterval();
-        parts.pause().pause(left.compareTo(poll) < 0 ? left : poll);
+        parts
+            .drain()
+            .betweenPolls(shardId, parts.pause())
+            .pause(left.compareTo(poll) < 0 ? left : poll);
       }
     }
   }
@@ -217,7 +232,7 @@ final class ShardReader {
   private Duration windowLeft(long sinceNanos) {
     long passed = parts.clock().monotonicNanos() - sinceNanos;
     Duration left = batching.window().minusNanos(passed);
-    return left.isNegative() ? Duration.ZERO : left;
+    return left.isNegative() || parts.drain().round() != Drain.IDLE ? Duration.ZERO : left;
   }
 
   /** Reads a page and returns its records. Room for the page must have been taken. */
@@ -265,7 +280,7 @@ final class ShardReader {
             && record.createdAt().isBefore(since.truncatedTo(ChronoUnit.SECONDS).minus(margin));
     // Skipping a later change of a delivered item would leave it stale.
     filtersByTime &= early;
-    return !early && batching.events().contains(record.eventName());
+    return !early && batching.events().contains(record.eventName()) && parts.filter().test(record);
   }
 
   private void saveUnwanted() throws IOException {
@@ -366,13 +381,23 @@ final class ShardReader {
   private void deliver() throws IOException, InterruptedException {
     StreamBatch batch = new StreamBatch(streamArn, shardId, buffer.take());
     try {
-      deliveryBegins();
-      delivery.deliver(batch, done -> doneUpTo(batch, done));
+      BatchDelivery.Checkpoint checkpoint = done -> doneUpTo(batch, done);
+      if (batching.parallelizationFactor() == 1) {
+        deliver(batch, checkpoint);
+      } else {
+        new ParallelDelivery(batch, checkpoint).run(batching, this::deliver);
+      }
       advanceWatermark();
-      deliveryEnds();
     } finally {
       parts.memory().release(batch.records());
     }
+  }
+
+  private void deliver(StreamBatch batch, BatchDelivery.Checkpoint checkpoint)
+      throws IOException, InterruptedException {
+    deliveryBegins();
+    deliveries.create(this::pauseDelivery).deliver(batch, checkpoint);
+    deliveryEnds();
   }
 
   /**
@@ -394,14 +419,17 @@ final class ShardReader {
       if (stopping) {
         throw new InterruptedException("stopping");
       }
-      isDelivering = true;
+      batchesInProgress++;
     }
   }
 
   private void deliveryEnds() throws InterruptedException {
     synchronized (delivering) {
-      isDelivering = false;
+      batchesInProgress--;
       if (stopping) {
+        if (batchesInProgress == 0 && !Thread.currentThread().equals(thread)) {
+          thread.interrupt(); // It waits for lanes that may be pausing.
+        }
         throw new InterruptedException("stopping");
       }
     }
@@ -410,7 +438,7 @@ final class ShardReader {
   /** Pauses between two attempts, when no delivery is in progress. */
   private void pauseDelivery(Duration duration) throws InterruptedException {
     deliveryEnds();
-    parts.pause().pause(duration);
+    parts.drain().betweenAttempts(parts.pause()).pause(duration);
     deliveryBegins();
   }
 }

@@ -51,7 +51,6 @@ public final class TriggerConsumer {
   private final RandomSource random;
   private final Pause pause;
   private final Progress progress = new Progress();
-  private final Optional<DeadLetters> deadLetters;
 
   private final Map<String, ShardReader> running = new HashMap<>();
   private final Map<String, String> firstIterators = new HashMap<>();
@@ -60,7 +59,9 @@ public final class TriggerConsumer {
   private final Object lifecycle = new Object();
   private @Nullable Thread runner;
   private boolean stopping;
+  private Optional<DeadLetters> deadLetters;
   private boolean isGapless;
+  private boolean isInGroup;
   private boolean isShardGone;
 
   /** How a consumer has ended. */
@@ -85,6 +86,16 @@ public final class TriggerConsumer {
   public static TriggerConsumer gapless(TriggerSettings settings, TriggerHandler handler) {
     TriggerConsumer consumer = new TriggerConsumer(settings, handler);
     consumer.isGapless = true;
+    return consumer;
+  }
+
+  /** Creates a consumer for a {@link TriggerGroup}: it has no checkpoint file, and logs less. */
+  static TriggerConsumer inGroup(
+      TriggerSettings settings, TriggerHandler handler, Optional<DeadLetters> deadLetters) {
+    TriggerConsumer consumer = new TriggerConsumer(settings, handler);
+    consumer.isInGroup = true;
+    consumer.deadLetters = deadLetters;
+    consumer.progress.drain().enable();
     return consumer;
   }
 
@@ -163,7 +174,10 @@ public final class TriggerConsumer {
   private End consume(StreamsClient client)
       throws IOException, TriggerException, InterruptedException {
     String streamArn = streamArn(client);
-    try (Checkpoints checkpoints = Checkpoints.open(settings.checkpoint(), streamArn)) {
+    try (Checkpoints checkpoints =
+        isInGroup
+            ? Checkpoints.inMemory(streamArn)
+            : Checkpoints.open(settings.checkpoint(), streamArn)) {
       ShardReader.Parts parts =
           new ShardReader.Parts(
               settings,
@@ -174,6 +188,8 @@ public final class TriggerConsumer {
               clock,
               pause,
               progress.watermark(),
+              progress.drain(),
+              RecordFilter.of(settings.batching().filters()),
               isGapless);
       try {
         return readShards(streamArn, parts);
@@ -230,7 +246,7 @@ public final class TriggerConsumer {
     if (parts.checkpoints().isNew()) {
       beginStream(streamArn, stream, parts);
     }
-    LOGGER.info("reading {}", streamArn);
+    logStart("reading " + streamArn);
     long savedNanos = clock.monotonicNanos();
     while (true) {
       ShardLineage shards = new ShardLineage(stream, parts.checkpoints());
@@ -239,6 +255,7 @@ public final class TriggerConsumer {
       }
       forgetTrimmed(shards);
       progress.watermark().track(shards.pending());
+      progress.drain().track(shards.pending());
       startReaders(streamArn, shards, parts);
       if (running.isEmpty() && stream.disabled() && shards.areAllFinished()) {
         LOGGER.info("{} is disabled and was read to its end", streamArn);
@@ -323,7 +340,7 @@ public final class TriggerConsumer {
           .flatMap(checkpoints::times)
           .ifPresent(times -> checkpoints.note(id, ShardTimes.at(times.currentAt())));
       Position start = checkpoints.position(id).orElseGet(Position.TrimHorizon::new);
-      LOGGER.info("shard {} from {}", id, start.text());
+      logStart("shard " + id + " from " + start.text());
       ShardReader reader =
           new ShardReader(
               streamArn,
@@ -335,6 +352,13 @@ public final class TriggerConsumer {
               (shardId, end) -> ended.add(new Ended(shardId, end)));
       running.put(id, reader);
       reader.begin();
+    }
+  }
+
+  /** A group starts again for each test. */
+  private void logStart(String message) {
+    if (!isInGroup) {
+      LOGGER.info("{}", message);
     }
   }
 
@@ -398,7 +422,10 @@ public final class TriggerConsumer {
   private void stopReaders() {
     running.values().forEach(ShardReader::stop);
     if (!awaitReaders(settings.pace().stopTimeout())) {
-      LOGGER.warn("abandoning the deliveries of {}", running.keySet());
+      // Without any time to stop, even idle readers are still running.
+      if (!settings.pace().stopTimeout().isZero()) {
+        LOGGER.warn("abandoning the deliveries of {}", running.keySet());
+      }
       running.values().forEach(ShardReader::abandon);
       if (!awaitReaders(ABANDON_MAX)) {
         LOGGER.warn("{} have not stopped", running.keySet());

@@ -5,9 +5,9 @@ package dev.partita.triggers;
 public interface TriggerHandler {
 
   /**
-   * Processes one batch. Called for one batch of a shard at a time, but concurrently for several
-   * shards. After the delivery timeout, and when the consumer has to stop, the calling thread is
-   * interrupted; the shard waits until the call has returned.
+   * Processes one batch. Called concurrently for several shards, and for as many batches of a shard
+   * as the parallelization factor allows. After the delivery timeout, and when the consumer has to
+   * stop, the calling thread is interrupted; the shard waits until the call has returned.
    *
    * <p>The same record may be delivered again: after a failure, and after a crash between a
    * delivery and its checkpoint.

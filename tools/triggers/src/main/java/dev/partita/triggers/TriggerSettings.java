@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -105,8 +106,17 @@ public record TriggerSettings(
    * @param recordsMax 1 to 10,000
    * @param window how long a batch that is not full waits for more records, 0 to 300 s
    * @param events the kinds of changes to deliver; others are skipped
+   * @param filters up to ten of Lambda's filter patterns, as JSON; if there are any, records that
+   *     match none are skipped
+   * @param parallelizationFactor how many batches of a shard may be in progress, 1 to 10; the
+   *     records of an item stay in order
    */
-  public record Batching(int recordsMax, Duration window, Set<EventName> events) {
+  public record Batching(
+      int recordsMax,
+      Duration window,
+      Set<EventName> events,
+      List<String> filters,
+      int parallelizationFactor) {
     /** 100 records, no window, all kinds of changes. */
     public static final Batching DEFAULT =
         new Batching(100, Duration.ZERO, EnumSet.allOf(EventName.class));
@@ -118,7 +128,17 @@ public record TriggerSettings(
           !window.isNegative() && window.toMillis() <= 300_000,
           "the batch window must be 0 to 300 s");
       require(!events.isEmpty(), "no kind of event is selected");
+      require(
+          parallelizationFactor >= 1 && parallelizationFactor <= 10,
+          "the parallelization factor must be 1 to 10");
       events = Set.copyOf(events);
+      filters = List.copyOf(filters);
+      var _ = RecordFilter.of(filters);
+    }
+
+    /** Without filter patterns, and with one batch of a shard at a time. */
+    public Batching(int recordsMax, Duration window, Set<EventName> events) {
+      this(recordsMax, window, events, List.of(), 1);
     }
   }
 

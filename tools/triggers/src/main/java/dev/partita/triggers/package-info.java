@@ -10,7 +10,7 @@
  * <ul>
  *   <li>At least once: the checkpoint moves past a record only after the record was delivered, or
  *       was written to the dead-letter file and forced to disk.
- *   <li>In order per item: the records of a shard are delivered one batch at a time, and a shard
+ *   <li>In order per item: the records of an item are delivered one batch at a time, and a shard
  *       only after its parent is finished.
  *   <li>Bounded memory: the records of all shards together stay within one limit.
  * </ul>
