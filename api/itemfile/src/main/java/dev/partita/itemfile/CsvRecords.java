@@ -4,6 +4,7 @@ import dev.partita.model.AttributeType;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.NumberRuleException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class CsvRecords extends RecordReader {
   private final CsvRows rows;
   private final Map<String, AttributeType> types;
+  private final Set<String> vectors;
   private final @Nullable List<String> givenHeader;
   private @Nullable List<String> header;
 
@@ -25,10 +27,12 @@ final class CsvRecords extends RecordReader {
       TextReader in,
       char delimiter,
       @Nullable List<String> header,
-      Map<String, AttributeType> types) {
+      Map<String, AttributeType> types,
+      Set<String> vectors) {
     super(in);
     this.givenHeader = header;
     this.types = types;
+    this.vectors = vectors;
     this.rows = new CsvRows(text, delimiter, VALUE_CHARS_MAX, /* padded= */ false);
   }
 
@@ -83,12 +87,31 @@ final class CsvRecords extends RecordReader {
     return record.build();
   }
 
+  private static AttributeValue vector(RecordBuilder record, String field) {
+    if (!field.startsWith("[") || !field.endsWith("]")) {
+      throw new IllegalArgumentException("a vector is a list of numbers, such as [0.5, 1]");
+    }
+    List<AttributeValue> elements = new ArrayList<>();
+    // Not String.split, which would hold all parts of a field of megabytes at once.
+    for (int start = 1; start < field.length(); ) {
+      int comma = field.indexOf(',', start);
+      int end = comma < 0 ? field.length() - 1 : comma;
+      String number = field.substring(start, end).strip();
+      record.addElement(elements, AttributeValue.NumberValue.of(record.number(number)));
+      start = end + 1;
+    }
+    return record.list(elements);
+  }
+
   private AttributeValue value(RecordBuilder record, String column, String field)
       throws IOException {
     AttributeType type = types.get(column);
     try {
       if (type == AttributeType.N) {
         return AttributeValue.NumberValue.of(record.number(field));
+      }
+      if (type == null && vectors.contains(column)) {
+        return vector(record, field.strip());
       }
       return type == AttributeType.B
           ? new AttributeValue.BinaryValue(record.binary(Base64.getDecoder().decode(field)))

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one uncompressed stream in order. Not thread-safe. */
@@ -58,7 +59,21 @@ public abstract class RecordReader implements Closeable {
       char delimiter,
       @Nullable List<String> header,
       Map<String, AttributeType> types) {
-    return new CsvRecords(unnamed(in), delimiter, header, types);
+    return csv(in, delimiter, header, types, Set.of());
+  }
+
+  /**
+   * Like {@link #csv(InputStream, char, List, Map)}.
+   *
+   * @param vectors the columns that hold lists of numbers, such as {@code [0.5, 1]}
+   */
+  public static RecordReader csv(
+      InputStream in,
+      char delimiter,
+      @Nullable List<String> header,
+      Map<String, AttributeType> types,
+      Set<String> vectors) {
+    return new CsvRecords(unnamed(in), delimiter, header, types, vectors);
   }
 
   /**

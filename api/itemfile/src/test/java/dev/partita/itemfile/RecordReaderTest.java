@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RecordReaderTest {
@@ -248,6 +249,19 @@ class RecordReaderTest {
         ION.read("{Item:{n:1.5,b:{{AQID}},s:\"007\"}}{Item:{n:2.}}"), records.subList(0, 2));
     assertTrue(((FileRecord.Invalid) records.get(2)).message().startsWith("Column n: "));
     assertTrue(((FileRecord.Invalid) records.get(3)).message().startsWith("The row has 2 fields"));
+  }
+
+  @Test
+  void aVectorColumnIsAListOfNumbers() throws IOException {
+    String text = "v\n\"[0.25, -1e1]\"\n0.5\n\"[1,]\"\n[]\n\"[" + "1,".repeat(500_000) + "1]\"";
+    InputStream in = new ByteArrayInputStream(text.getBytes(UTF_8));
+    try (RecordReader csv = RecordReader.csv(in, ',', null, Map.of(), Set.of("v"))) {
+      assertEquals(ION.read("{Item:{v:[0.25,-10.]}}").getFirst(), csv.next());
+      for (String reason :
+          List.of("Column v: a vector is", "Column v: ", "Column v: ", "Item size")) {
+        assertTrue(((FileRecord.Invalid) csv.next()).message().startsWith(reason), reason);
+      }
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.partita.cli.transfer.items.ItemFile;
 import dev.partita.cli.transfer.items.ItemFile.Format;
 import dev.partita.cli.transfer.items.ValueType;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +28,19 @@ final class FormatOptions {
   private @Nullable String delimiter;
 
   @Option(
+      names = "--columns",
+      paramLabel = "NAME",
+      split = ",",
+      description = "For CSV without a header: the names of its columns, such as id,year,tempo.")
+  private List<String> columns = List.of();
+
+  @Option(
       names = "--types",
       paramLabel = "COLUMN=TYPE",
       split = ",",
       description =
           "For CSV, such as price=N,paid=BOOL. Types: S N B BOOL NULL M L SS NS BS. Default: keys"
-              + " as in the table, other columns S.")
+              + " and vectors as in the table, other columns S.")
   private Map<String, ValueType> types = new LinkedHashMap<>();
 
   @Option(
@@ -55,11 +63,15 @@ final class FormatOptions {
     if ((delimiter != null || decimal != null || !types.isEmpty()) && !format.matches("auto|csv")) {
       throw new IllegalArgumentException("--delimiter, --decimal and --types are only for CSV");
     }
+    if (!columns.isEmpty() && !format.matches("auto|csv")) {
+      throw new IllegalArgumentException("--columns is only for CSV");
+    }
     return new ItemFile.Options(
         Format.valueOf(format.toUpperCase(Locale.ROOT).replace('-', '_')),
         delimiter == null ? null : separator(delimiter),
         types,
-        decimal == null ? null : DecimalSeparator.valueOf(decimal.toUpperCase(Locale.ROOT)));
+        decimal == null ? null : DecimalSeparator.valueOf(decimal.toUpperCase(Locale.ROOT)),
+        columns);
   }
 
   private static Character separator(String given) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record UploadRequest(JsonTree head, int fileStart) {
   private static final int HEAD_BYTES_MAX = 64 << 10;
   private static final Set<String> OF_ITEMS =
-      Set.of("Kind", "Encoding", "Table", "Format", "Delimiter", "Decimal", "Types");
+      Set.of("Kind", "Encoding", "Table", "Format", "Delimiter", "Decimal", "Types", "Columns");
   private static final Map<String, Set<String>> MEMBERS =
       Map.of(
           "items", OF_ITEMS,
@@ -113,7 +113,8 @@ record UploadRequest(JsonTree head, int fileStart) {
         constant("Format", format.isEmpty() ? "auto" : format, ItemFile.Format.values()),
         delimiter.isEmpty() ? null : delimiter.charAt(0),
         types,
-        decimal.isEmpty() ? null : constant("Decimal", decimal, DecimalSeparator.values()));
+        decimal.isEmpty() ? null : constant("Decimal", decimal, DecimalSeparator.values()),
+        head.get("Columns").elements().stream().map(JsonTree::text).toList());
   }
 
   private static <E extends Enum<E>> E constant(String what, String given, E[] constants)

@@ -81,6 +81,11 @@ public final class Uploads {
         withItems = ItemFile.namedTables(model);
       }
     }
+    for (String table : withItems) {
+      if (tables.stream().noneMatch(defined -> defined.name().equals(table))) {
+        notes.add("skipped the items for table " + table + ", which the file does not define");
+      }
+    }
     conversion.write("{\"Notes\":" + notes.json() + ",\"Tables\":[");
     String separator = "";
     for (TableSchema table : tables) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The header of a CSV file: the first row that names the table's partition key.
  *
- * @param line on which it starts, from 1
+ * @param line on which it starts, from 1; 0 if the user gave it
  * @param padded whether a space follows each delimiter
  * @param typed whether the key's column is named like {@code id (S)}; only then is such an ending a
  *     type in the other columns too
@@ -54,12 +54,45 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
     }
     throw new MalformedFileException(
         ("the file is neither JSON nor CSV with a column for the key %s of table %s; check the"
-                + " header and --delimiter; the file starts with %s%s")
+                + " header and --delimiter, or name the columns of a file without a header with"
+                + " import --columns; the file starts with %s%s")
             .formatted(
                 target.keys().getFirst(),
                 target.name(),
                 CsvCells.excerpt(start.strip().lines().findFirst().orElse("")),
                 otherCase(start.strip().lines().findFirst().orElse(""), target.keys().getFirst())));
+  }
+
+  /**
+   * Uses names that the user gave, and finds the delimiter that yields as many fields.
+   *
+   * @param start the beginning of the file
+   */
+  static CsvHeader given(
+      List<String> names, String start, TargetTable target, @Nullable Character delimiter)
+      throws IOException {
+    if (of(names, ',', 0, false, target) == null) {
+      throw new MalformedFileException("--columns lacks the key " + target.keys().getFirst());
+    }
+    String text = start.stripLeading();
+    List<CsvHeader> candidates = new ArrayList<>();
+    for (char candidate : (delimiter == null ? DELIMITERS : "" + delimiter).toCharArray()) {
+      List<String> cells = firstRow(text, candidate, true);
+      CsvHeader header =
+          of(names, candidate, 0, isPadded(firstRow(text, candidate, false)), target);
+      if (header != null && (delimiter != null || cells.size() == names.size())) {
+        candidates.add(header);
+      }
+    }
+    if (candidates.isEmpty() || (candidates.size() > 1 && names.size() > 1)) {
+      throw new MalformedFileException(
+          "%s splits the first row into the %d fields of --columns; check them, or give --delimiter: %s"
+              .formatted(
+                  candidates.isEmpty() ? "no delimiter" : "more than one delimiter",
+                  names.size(),
+                  CsvCells.excerpt(text.lines().findFirst().orElse(""))));
+    }
+    return candidates.getFirst().validated(target);
   }
 
   /** A remark if {@code text} has the name in another case; otherwise empty. */
@@ -95,11 +128,17 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
   private static @Nullable CsvHeader parse(
       String text, char delimiter, long line, TargetTable target) throws IOException {
     List<String> cells = firstRow(text, delimiter, false);
-    boolean padded =
-        cells.size() > 1 && cells.stream().skip(1).allMatch(cell -> cell.startsWith(" "));
-    if (padded) {
-      cells = firstRow(text, delimiter, true);
-    }
+    boolean padded = isPadded(cells);
+    return of(padded ? firstRow(text, delimiter, true) : cells, delimiter, line, padded, target);
+  }
+
+  private static boolean isPadded(List<String> cells) {
+    return cells.size() > 1 && cells.stream().skip(1).allMatch(cell -> cell.startsWith(" "));
+  }
+
+  /** Null if no cell names the partition key. */
+  private static @Nullable CsvHeader of(
+      List<String> cells, char delimiter, long line, boolean padded, TargetTable target) {
     for (boolean typed : new boolean[] {false, true}) {
       List<Column> columns = cells.stream().map(cell -> column(cell, typed, padded)).toList();
       if (columns.stream().anyMatch(column -> target.isPartitionKey(column.name))) {
@@ -132,7 +171,7 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
     for (Column column : columns) {
       if (!column.name.isEmpty() && !seen.add(column)) {
         throw new MalformedFileException(
-            "line %d: the header has the column '%s' twice".formatted(line, column.name));
+            "%s has the column '%s' twice".formatted(place(), column.name));
       }
     }
     for (String key : target.keys()) {
@@ -141,13 +180,17 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
     return this;
   }
 
+  private String place() {
+    return line == 0 ? "--columns" : "line " + line + ": the header";
+  }
+
   /** Throws unless there is a column with this name, which {@code source} demands. */
   void require(String name, String source) throws MalformedFileException {
     List<String> names = columns.stream().map(Column::name).toList();
     if (!names.contains(name)) {
       throw new MalformedFileException(
-          "line %d: the header has no column for %s %s, only %s%s"
-              .formatted(line, source, name, names, otherCase(names.toString(), name)));
+          "%s has no column for %s %s, only %s%s"
+              .formatted(place(), source, name, names, otherCase(names.toString(), name)));
     }
   }
 }

@@ -55,7 +55,10 @@ final class CsvItems {
     if (target.keys().isEmpty()) {
       throw new MalformedFileException("reading CSV requires permission for DescribeTable");
     }
-    CsvHeader header = CsvHeader.find(start, target, options.delimiter());
+    CsvHeader header =
+        options.columns().isEmpty()
+            ? CsvHeader.find(start, target, options.delimiter())
+            : CsvHeader.given(options.columns(), start, target, options.delimiter());
     CsvItems items = new CsvItems(header, target, options, records);
     if (options.decimal() != null && !items.types.contains(ValueType.N)) {
       records.sink().note("warning: --decimal has no effect; name the numbers with --types NAME=N");
@@ -69,17 +72,18 @@ final class CsvItems {
       records.sink().note("skipped the lines above the header in line " + header.line());
     }
     try {
-      items.readRows(text);
+      items.readRows(text, options.columns());
     } finally {
       items.hints.note().ifPresent(records.sink()::note);
     }
   }
 
-  private void readRows(TextReader text) throws IOException {
+  private void readRows(TextReader text, List<String> given) throws IOException {
     CsvRows rows = new CsvRows(text, header.delimiter(), Records.SIZE_MAX, header.padded());
-    List<String> names = rows.next();
+    List<String> names = given.isEmpty() ? rows.next() : given;
+    TotalRows totals = new TotalRows(types.size(), records.sink());
     // The parser also counts the LF of a CRLF that ended the last line of the title.
-    long linesAbove = header.line() - rows.line();
+    long linesAbove = given.isEmpty() ? header.line() - rows.line() : 0;
     for (List<String> row = next(rows, linesAbove); !row.isEmpty(); row = next(rows, linesAbove)) {
       if (row.size() == 1 && row.getFirst().isBlank() && types.size() > 1) {
         continue;
@@ -98,7 +102,9 @@ final class CsvItems {
         continue;
       }
       records.item(position, item);
+      totals.add(row, position);
     }
+    totals.finish();
   }
 
   private static List<String> next(CsvRows rows, long linesAbove) throws IOException {
@@ -115,8 +121,9 @@ final class CsvItems {
   private JsonTree item(List<String> row, Position position) throws IOException {
     if (row.size() != types.size()) {
       throw new SyntaxException(
-          "the row has %d fields, but the header has %d; check the delimiter and quotes"
-              .formatted(row.size(), types.size()));
+          "the row has %d fields, but %s has %d; check the delimiter and quotes"
+              .formatted(
+                  row.size(), header.line() == 0 ? "--columns" : "the header", types.size()));
     }
     Map<String, JsonTree> item = new LinkedHashMap<>();
     for (int index = 0; index < row.size(); index++) {

@@ -6,6 +6,7 @@ import dev.partita.itemfile.MalformedFileException;
 import dev.partita.itemfile.TextReader;
 import java.io.IOException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -41,14 +42,25 @@ public final class ItemFile {
    * @param delimiter of CSV; null to detect it
    * @param types of CSV columns
    * @param decimal of numbers in CSV; null for a point, unless it is ambiguous
+   * @param columns the names of the columns of CSV without a header; empty if it has one
    */
   public record Options(
       Format format,
       @Nullable Character delimiter,
       Map<String, ValueType> types,
-      @Nullable DecimalSeparator decimal) {
+      @Nullable DecimalSeparator decimal,
+      List<String> columns) {
     /** Detects everything. */
     public static final Options DETECT = new Options(Format.AUTO, null, Map.of());
+
+    /** Options for a file that has a header, if it is CSV. */
+    public Options(
+        Format format,
+        @Nullable Character delimiter,
+        Map<String, ValueType> types,
+        @Nullable DecimalSeparator decimal) {
+      this(format, delimiter, types, decimal, List.of());
+    }
 
     /** Options without a decimal separator. */
     public Options(Format format, @Nullable Character delimiter, Map<String, ValueType> types) {
@@ -94,7 +106,9 @@ public final class ItemFile {
       return false;
     }
     // JSON whose first line is broken, unless the JSON is inside a cell.
-    return !JSON_LINE.matcher(start).find() || hasHeader(start, target, options);
+    return !options.columns().isEmpty()
+        || !JSON_LINE.matcher(start).find()
+        || hasHeader(start, target, options);
   }
 
   private static boolean hasHeader(String start, TargetTable target, Options options)
@@ -112,6 +126,9 @@ public final class ItemFile {
 
   private static void requireNoCsvOptions(Options options, String format)
       throws MalformedFileException {
+    if (!options.columns().isEmpty()) {
+      throw new MalformedFileException("--columns is for CSV, but this is " + format);
+    }
     if (options.delimiter() != null || options.decimal() != null || !options.types().isEmpty()) {
       throw new MalformedFileException(
           "--delimiter, --decimal and --types are for CSV, but this is " + format);
@@ -133,7 +150,7 @@ public final class ItemFile {
     }
   }
 
-  /** The tables that a batch-write request or a Workbench model names; empty for other files. */
+  /** The tables that a batch-write request or a data model names; empty for other files. */
   public static Set<String> namedTables(TextReader text) throws IOException {
     Set<String> tables = new LinkedHashSet<>();
     JsonOutline.collectTables(new JsonScanner(text), tables);

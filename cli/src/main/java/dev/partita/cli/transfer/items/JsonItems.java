@@ -29,7 +29,7 @@ final class JsonItems {
   private static final Set<String> RESPONSE_MEMBERS =
       Set.of("Item", "ConsumedCapacity", "ResponseMetadata", "$metadata");
   private static final Set<String> SCHEMA_MEMBERS =
-      Set.of("Table", "TableDescription", "KeySchema", "Resources");
+      Set.of("Table", "TableDescription", "KeySchema", "Resources", "tables");
 
   private static final Set<String> CHANGE_MEMBERS =
       Set.of("Metadata", "Keys", "NewImage", "OldImage");
@@ -92,6 +92,7 @@ final class JsonItems {
       case PAGE -> json.members(this::pageMember);
       case BATCH -> batch(choose(outline));
       case MODEL -> model(choose(outline));
+      case MCP_MODEL -> mcpModel(choose(outline));
     }
   }
 
@@ -129,6 +130,16 @@ final class JsonItems {
         return true;
       }
       return skip();
+    });
+  }
+
+  private void mcpModel(String table) throws IOException {
+    json.members(name -> {
+      if (!name.equals("items")) {
+        return skip();
+      }
+      batch(table);
+      return true;
     });
   }
 

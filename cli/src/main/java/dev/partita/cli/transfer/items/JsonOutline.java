@@ -22,7 +22,9 @@ final class JsonOutline {
     /** A BatchWriteItem request, or its member RequestItems. */
     BATCH,
     /** A model of NoSQL Workbench. */
-    MODEL
+    MODEL,
+    /** A data model of AWS's DynamoDB MCP server, whose member items is like RequestItems. */
+    MCP_MODEL
   }
 
   private static final TargetTable ANY_TABLE = new TargetTable("", List.of(), Map.of());
@@ -118,6 +120,8 @@ final class JsonOutline {
     mayBePage &= PAGE_MEMBERS.contains(name);
     if (first == '{' && name.equals("RequestItems")) {
       json.members(this::member);
+    } else if (first == '{' && name.equals("items") && kind == Kind.RECORD) {
+      json.members(this::modelItems);
     } else if (first == '[') {
       if (name.equals("Items") && kind == Kind.RECORD) {
         kind = Kind.PAGE;
@@ -126,6 +130,16 @@ final class JsonOutline {
     } else {
       json.skipValue();
     }
+    return true;
+  }
+
+  private boolean modelItems(String table) throws IOException {
+    if (json.peek() == '[') {
+      json.elements(() -> element(table));
+    } else {
+      json.skipValue();
+    }
+    kind = kind == Kind.BATCH ? Kind.MCP_MODEL : kind;
     return true;
   }
 

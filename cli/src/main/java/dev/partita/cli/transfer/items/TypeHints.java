@@ -67,7 +67,7 @@ final class TypeHints {
       return Optional.empty();
     }
     return Optional.of(
-        "warning: the columns %s contain JSON, which was stored as strings%s"
+        "warning: the columns %s contain JSON, which was read as strings%s"
             .formatted(
                 String.join(", ", json),
                 types.isEmpty()

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** ImportTable. */
@@ -90,8 +91,17 @@ record ImportRequest(
               content,
               Objects.requireNonNullElse(csv().delimiter, ",").charAt(0),
               csv().header,
-              keyTypes());
+              keyTypes(),
+              vectorAttributes());
     };
+  }
+
+  private Set<String> vectorAttributes() {
+    Set<String> names = new HashSet<>();
+    if (table.vectorIndexes() != null) {
+      table.vectorIndexes().forEach(index -> names.add(index.vectorAttribute()));
+    }
+    return names;
   }
 
   private Map<String, AttributeType> keyTypes() {

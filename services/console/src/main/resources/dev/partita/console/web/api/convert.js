@@ -54,15 +54,14 @@ const convert = async (api, head, file) =>
  * @param {Api} api
  * @param {File} file
  * @param {Table} table
- * @param {{Format: string, Encoding: string, Delimiter: string, Decimal: string, Types: string[]}} options
+ * @param {{Format: string, Encoding: string, Delimiter: string, Decimal: string, Types: string[], Columns: string[]}} options
  * @returns {Promise<FileItems>}
  */
-export const readItems = (api, file, { TableName, KeySchema, AttributeDefinitions }, options) =>
-  convert(
-    api,
-    { Kind: 'items', Table: { TableName, KeySchema, AttributeDefinitions }, ...options },
-    file,
-  );
+export function readItems(api, file, table, options) {
+  const { TableName, KeySchema, AttributeDefinitions, VectorIndexes } = table;
+  const Table = { TableName, KeySchema, AttributeDefinitions, VectorIndexes };
+  return convert(api, { Kind: 'items', Table, ...options }, file);
+}
 
 /**
  * @param {Api} api

@@ -121,7 +121,7 @@ function preview(table, items) {
   ];
 }
 
-/** @param {(name: 'format' | 'encoding' | 'delimiter' | 'decimal' | 'types') => import('../ui/hooks.js').Binding} bind */
+/** @param {(name: 'format' | 'encoding' | 'delimiter' | 'decimal' | 'types' | 'columns') => import('../ui/hooks.js').Binding} bind */
 const optionFields = (bind) => [
   div(
     'row fill',
@@ -156,7 +156,14 @@ const optionFields = (bind) => [
         maxLength: 10_000,
       }),
     ),
+  hasCsvOptions(bind('format').value) &&
+    textField('CSV columns, if there is no header', bind('columns'), {
+      placeholder: 'id,year,tempo',
+      maxLength: 10_000,
+    }),
 ];
+
+const NO_CSV_OPTIONS = { delimiter: '', decimal: '', types: '', columns: '' };
 
 /** @param {string} format */
 const hasCsvOptions = (format) => format === 'auto' || format === 'csv';
@@ -165,9 +172,9 @@ const hasCsvOptions = (format) => format === 'auto' || format === 'csv';
 export function UploadItems({ table, changed, close }) {
   const api = useApi();
   const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
-  const form = useForm({ format: 'auto', encoding: '', delimiter: '', decimal: '', types: '' });
+  const form = useForm({ format: 'auto', encoding: '', ...NO_CSV_OPTIONS });
   const values = useSettled(form.values);
-  const csv = hasCsvOptions(values.format) ? values : { delimiter: '', decimal: '', types: '' };
+  const csv = hasCsvOptions(values.format) ? values : NO_CSV_OPTIONS;
   const items = useLoad(
     async () =>
       file &&
@@ -177,6 +184,7 @@ export function UploadItems({ table, changed, close }) {
         Delimiter: csv.delimiter,
         Decimal: csv.decimal,
         Types: partsOf(csv.types, ','),
+        Columns: csv.columns.trim() ? csv.columns.split(',') : [],
       }),
     [file, values],
   );
