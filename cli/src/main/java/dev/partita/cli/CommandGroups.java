@@ -13,7 +13,7 @@ final class CommandGroups implements IHelpSectionRenderer {
           Map.entry("Get started", List.of("start", "demo", "sql")),
           Map.entry(
               "Develop and test",
-              List.of("accounts", "requests", "advise", "heat", "triggers", "bench")),
+              List.of("accounts", "requests", "advise", "heat", "triggers", "variables", "bench")),
           Map.entry("Move and protect data", List.of("import", "export", "backup", "migrate")),
           Map.entry(
               "Operate", List.of("health", "admin", "cluster", "regions", "dax", "iam", "cert")));

@@ -16,6 +16,7 @@ import dev.partita.cli.cert.CertCommand;
 import dev.partita.cli.cluster.ClusterCommand;
 import dev.partita.cli.dax.DaxCommand;
 import dev.partita.cli.demo.DemoCommand;
+import dev.partita.cli.functions.VariablesCommand;
 import dev.partita.cli.heat.HeatCommand;
 import dev.partita.cli.iam.IamCommand;
 import dev.partita.cli.inspect.AdviseCommand;
@@ -141,6 +142,7 @@ public final class PartitaCommand {
         () ->
             new CommandLine(new TriggersCommand(environment, stopSignal))
                 .setStopAtPositional(true));
+    commands.put("variables", () -> new VariablesCommand(environment));
     commands.put("dax", () -> new DaxCommand(environment, stopSignal::onStop));
     commands.put(
         "bench",

@@ -1,8 +1,10 @@
 package dev.partita.cli;
 
 import dev.partita.base.arn.ResourcePath;
+import dev.partita.cli.functions.TemplateTriggers;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.text.Printable;
+import dev.partita.cli.transfer.TemplateOptions;
 import dev.partita.client.Endpoint;
 import dev.partita.triggers.CommandTarget;
 import dev.partita.triggers.EventName;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -48,7 +51,8 @@ import picocli.CommandLine.Spec;
     showDefaultValues = true,
     footer = {
       "",
-      "Example: partita triggers --table Orders --handler app.handler",
+      "Examples: partita triggers --table Orders --handler app.handler",
+      "          partita triggers --template cdk.out",
       "",
       "Each record is delivered at least once, the records of an item in order.",
       "Exit code: 0 after SIGTERM or Ctrl-C and at the end of a disabled stream, 1 for",
@@ -66,6 +70,14 @@ final class TriggersCommand implements Callable<Integer> {
 
     @Option(names = "--stream", paramLabel = "ARN", description = "This stream.")
     @Nullable String stream;
+
+    @Option(
+        names = "--template",
+        paramLabel = "PATH",
+        description =
+            "Runs the stream handlers of a CloudFormation, SAM or serverless template, or of the"
+                + " directory cdk.out, with its settings and without a checkpoint.")
+    @Nullable Path template;
 
     /** The table's name, even if an ARN was given. */
     String table() {
@@ -109,6 +121,21 @@ final class TriggersCommand implements Callable<Integer> {
     @Nullable Set<EventName> events;
 
     @Option(
+        names = "--filter",
+        paramLabel = "PATTERN",
+        showDefaultValue = Help.Visibility.NEVER,
+        description =
+            "Only records that match one of these filter patterns of Lambda, such as"
+                + " {\"eventName\":[\"INSERT\"]}; may be repeated.")
+    List<String> filters = List.of();
+
+    @Option(
+        names = "--parallelization-factor",
+        paramLabel = "N",
+        description = "Concurrent batches of a shard, 1 to 10; each item stays in order.")
+    int parallelizationFactor = 1;
+
+    @Option(
         names = "--poll-interval",
         paramLabel = "SECONDS",
         description = "Time between two requests to a shard without new records.")
@@ -119,7 +146,9 @@ final class TriggersCommand implements Callable<Integer> {
       return new TriggerSettings.Batching(
           batchSize,
           seconds(windowSeconds),
-          wanted == null ? EnumSet.allOf(EventName.class) : wanted);
+          wanted == null ? EnumSet.allOf(EventName.class) : wanted,
+          filters,
+          parallelizationFactor);
     }
   }
 
@@ -169,6 +198,52 @@ final class TriggersCommand implements Callable<Integer> {
     }
   }
 
+  /** Options that need {@code --template}. */
+  static final class FunctionOptions {
+    @Option(
+        names = "--function",
+        paramLabel = "ID",
+        showDefaultValue = Help.Visibility.NEVER,
+        description = "Only this function of the template; may be repeated.")
+    List<String> selected = List.of();
+
+    @Option(
+        names = "--ignore",
+        paramLabel = "SETTING",
+        split = ",",
+        showDefaultValue = Help.Visibility.NEVER,
+        description = "Runs without this setting of the template, such as DestinationConfig.")
+    List<String> ignored = List.of();
+
+    @Option(
+        names = "--control",
+        description =
+            "For tests: reads the commands start, wait [SECONDS] and stop from standard input, and"
+                + " replies to each with a line of JSON.")
+    boolean isControlled;
+  }
+
+  /** What a template sets itself, or has no use for. */
+  private static final List<String> NOT_FOR_TEMPLATES =
+      List.of(
+          "--handler",
+          "--url",
+          "--header",
+          "--checkpoint",
+          "--start",
+          "--batch-size",
+          "--batch-window",
+          "--event",
+          "--filter",
+          "--parallelization-factor",
+          "--retries",
+          "--max-record-age",
+          "--bisect-on-error",
+          "--report-batch-item-failures");
+
+  private static final List<String> ONLY_FOR_TEMPLATES =
+      List.of("--function", "--ignore", "--control", "--parameter", "--table-name");
+
   private final Map<String, String> environment;
   private final StopSignal stopSignal;
 
@@ -199,6 +274,10 @@ final class TriggersCommand implements Callable<Integer> {
       showDefaultValue = Help.Visibility.NEVER,
       description = "A program and its arguments; it is run without a shell.")
   private List<String> command = List.of();
+
+  @Mixin private FunctionOptions functions = new FunctionOptions();
+
+  @Mixin private TemplateOptions template = new TemplateOptions();
 
   @Mixin private ServerOptions server;
 
@@ -231,6 +310,10 @@ final class TriggersCommand implements Callable<Integer> {
     CommandSpec parsed = Objects.requireNonNull(spec, "not parsed");
     PrintWriter err = parsed.commandLine().getErr();
     try {
+      if (stream.template != null) {
+        return runTemplate(stream.template, parsed.commandLine());
+      }
+      refuse(ONLY_FOR_TEMPLATES, "requires --template", parsed.commandLine());
       TriggerSettings settings = read();
       URI target = url;
       String handler = function;
@@ -257,6 +340,38 @@ final class TriggersCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(parsed.commandLine(), e.getMessage(), e);
     }
+  }
+
+  private static void refuse(List<String> options, String reason, CommandLine parsed) {
+    for (String option : options) {
+      if (parsed.getParseResult().hasMatchedOption(option)) {
+        throw new IllegalArgumentException(option + " " + reason);
+      }
+    }
+  }
+
+  private int runTemplate(Path source, CommandLine parsed) {
+    refuse(NOT_FOR_TEMPLATES, "cannot be combined with --template", parsed);
+    if (!command.isEmpty()) {
+      throw new IllegalArgumentException("a command cannot be combined with --template");
+    }
+    if (functions.isControlled) {
+      refuse(List.of("--stop-timeout"), "cannot be combined with --control", parsed);
+    }
+    boolean hasTimeout = parsed.getParseResult().hasMatchedOption("--delivery-timeout");
+    TemplateTriggers.Settings settings =
+        new TemplateTriggers.Settings(
+            source,
+            template,
+            functions.selected,
+            functions.ignored,
+            server.read(),
+            pace(),
+            hasTimeout ? Optional.of(failures.read().deliveryTimeout()) : Optional.empty(),
+            Optional.ofNullable(failures.deadLetters),
+            functions.isControlled);
+    stopSignal.onStop(Thread.currentThread()::interrupt);
+    return new TemplateTriggers(settings, parsed.getErr()).run(System.in, parsed.getOut());
   }
 
   private int runFunction(TriggerSettings settings, String handler, PrintWriter err)
@@ -318,10 +433,15 @@ final class TriggersCommand implements Callable<Integer> {
         checkpoint(),
         batch.read(),
         failures.read(),
-        new TriggerSettings.Pace(
-            seconds(batch.pollSeconds),
-            TriggerSettings.Pace.DEFAULT.discoveryInterval(),
-            seconds(stopSeconds)));
+        pace());
+  }
+
+  private TriggerSettings.Pace pace() {
+    return new TriggerSettings.Pace(
+        seconds(batch.pollSeconds),
+        TriggerSettings.Pace.DEFAULT.discoveryInterval(),
+        // A handler of one test must not write into the next.
+        functions.isControlled ? Duration.ZERO : seconds(stopSeconds));
   }
 
   private Path checkpoint() {

@@ -1,5 +1,6 @@
 package dev.partita.cli.transfer;
 
+import dev.partita.base.Internal;
 import dev.partita.client.ApiClient;
 import java.io.IOException;
 import java.util.Optional;
@@ -7,14 +8,16 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Asks an endpoint for its account, once. */
-final class CallerAccount implements Supplier<Optional<String>> {
+@Internal
+public final class CallerAccount implements Supplier<Optional<String>> {
   private static final Pattern ACCOUNT = Pattern.compile("<Account>([0-9]{12})</Account>");
 
   private final ApiClient client;
   private boolean hasAsked;
   private Optional<String> account = Optional.empty();
 
-  CallerAccount(ApiClient client) {
+  /** Sends nothing yet. */
+  public CallerAccount(ApiClient client) {
     this.client = client;
   }
 

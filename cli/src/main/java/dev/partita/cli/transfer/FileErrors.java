@@ -1,15 +1,18 @@
 package dev.partita.cli.transfer;
 
+import dev.partita.base.Internal;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
 /** Adds the cause to those exceptions of the JDK whose message is only a path. */
-final class FileErrors {
+@Internal
+public final class FileErrors {
   private FileErrors() {}
 
-  static String message(IOException failure) {
+  /** The message for the user. */
+  public static String message(IOException failure) {
     String cause =
         switch (failure) {
           case NoSuchFileException _ -> "no such file: ";

@@ -7,7 +7,7 @@ import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
 import dev.partita.cli.transfer.schema.Deployment;
-import dev.partita.cli.transfer.schema.SchemaFile;
+import dev.partita.cli.transfer.schema.Project;
 import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiClient;
 import dev.partita.client.bulk.PatientClient;
@@ -19,7 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "The format is detected: typed or plain JSON as lines or an array, the output of",
-      "scan or query, batch-write requests, NoSQL Workbench models, dynamodump",
+      "scan or query, batch-write requests, data models, dynamodump",
       "directories, folders of full and incremental exports, CSV, TSV and Ion; also",
       "with gzip or zstd. Items replace those with their key. Of several records with",
       "one key any may win.",
@@ -75,15 +75,11 @@ public final class ImportCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "First creates the missing tables of this file: the output of describe-table, the input"
-              + " or output of create-table, a CloudFormation, SAM or serverless template, or a"
-              + " Workbench model.")
+              + " or output of create-table, a CloudFormation, SAM or serverless template, the"
+              + " directory cdk.out, or a data model.")
   private @Nullable Path schema;
 
-  @Option(
-      names = "--parameter",
-      paramLabel = "NAME=VALUE",
-      description = "The value of a parameter or variable in the template; may be repeated.")
-  private Map<String, String> parameters = new LinkedHashMap<>();
+  @Mixin private final TemplateOptions template = new TemplateOptions();
 
   @Option(
       names = "--from-line",
@@ -155,8 +151,8 @@ public final class ImportCommand implements Callable<Integer> {
     parallel.read();
     format.read();
     encoding.read();
-    if (!parameters.isEmpty() && schema == null) {
-      throw new IllegalArgumentException("--parameter requires --schema");
+    if (schema == null) {
+      template.requireNone("--schema");
     }
     boolean several = files.size() > 1 || files.stream().anyMatch(Files::isDirectory);
     if (fromLine < 1 || (fromLine > 1 && several)) {
@@ -206,17 +202,24 @@ public final class ImportCommand implements Callable<Integer> {
     Path given = schema;
     List<Path> sources = inDirectories;
     if (given != null) {
-      sources = Files.isDirectory(given) ? DumpDirectory.schemas(given) : List.of(given);
+      boolean isDump = Files.isDirectory(given) && !Project.isAssembly(given);
+      sources = isDump ? DumpDirectory.schemas(given) : List.of(given);
     }
     List<TableSchema> tables = new ArrayList<>();
-    for (Path source : sources) {
-      tables.addAll(
-          SchemaFile.read(source, encoding.read(), parameters, deployment, report).tables());
-    }
+    Project project = new Project(template.read(encoding.read(), deployment), report);
+    project.read(sources).values().forEach(tables::addAll);
+    project.finish();
     if (given == null) {
       tables.removeIf(defined -> !defined.name().equals(table));
     } else if (tables.isEmpty()) {
       throw new IOException(given + " defines no table");
+    }
+    Map<String, TableSchema> byName = new HashMap<>();
+    for (TableSchema defined : tables) {
+      TableSchema earlier = byName.put(defined.name(), defined);
+      if (earlier != null && !earlier.request().equals(defined.request())) {
+        report.accept("warning: table " + defined.name() + " is defined twice; the first counts");
+      }
     }
     return tables;
   }

@@ -6,6 +6,7 @@ import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
 import dev.partita.cli.transfer.items.ItemFile;
 import dev.partita.cli.transfer.schema.Deployment;
+import dev.partita.cli.transfer.schema.Project;
 import dev.partita.cli.transfer.schema.SchemaFile;
 import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiClient;
@@ -63,10 +64,10 @@ public final class InitDirectory {
   private final Map<String, TableSchema> schemas = new LinkedHashMap<>();
   private final Map<String, List<ItemSource>> items = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
-  private final Deployment deployment;
+  private final Project project;
 
-  private InitDirectory(Deployment deployment) {
-    this.deployment = deployment;
+  private InitDirectory(Project.Options options) {
+    this.project = new Project(options, notes::add);
   }
 
   /** Like {@link #read(Path, String, String)}, for the default region and account. */
@@ -83,49 +84,104 @@ public final class InitDirectory {
    */
   public static InitDirectory read(Path directory, String region, String account)
       throws IOException {
-    InitDirectory init = new InitDirectory(new Deployment(region, () -> Optional.of(account)));
+    return read(List.of(directory), region, account, Map.of(), Map.of());
+  }
+
+  /**
+   * Like {@link #read(Path, String, String)}, for several directories, cloud assemblies and files.
+   *
+   * @param parameters values for the templates' references
+   * @param tableNames names for the templates' tables, by logical id or path
+   */
+  public static InitDirectory read(
+      List<Path> sources,
+      String region,
+      String account,
+      Map<String, String> parameters,
+      Map<String, String> tableNames)
+      throws IOException {
+    Deployment deployment = new Deployment(region, () -> Optional.of(account));
+    InitDirectory init =
+        new InitDirectory(new Project.Options(null, parameters, tableNames, deployment));
     try {
-      Map<Path, String> named = new LinkedHashMap<>();
-      List<Path> entries = DumpDirectory.list(directory);
-      Set<Path> included = init.addIncluding(entries);
-      for (Path entry : entries) {
-        Path absolute = entry.toAbsolutePath().normalize();
-        if (included.contains(absolute)) {
-          continue;
-        }
-        if (included.stream().anyMatch(file -> file.startsWith(absolute))) {
-          init.notes.add("skipped the files in " + entry + " that no template includes");
-        } else if (Files.isDirectory(entry)) {
-          init.addDirectory(entry);
-        } else {
-          init.addFile(entry, named);
-        }
+      List<Path> entries = new ArrayList<>();
+      for (Path source : sources) {
+        boolean isOne = Files.isRegularFile(source) || Project.isAssembly(source);
+        entries.addAll(isOne ? List.of(source) : DumpDirectory.list(source));
       }
-      named.forEach((file, name) -> init.itemsOf(init.tableFor(name)).add(new ItemSource(file)));
+      init.add(entries);
     } catch (IOException failed) {
       throw new IOException(FileErrors.message(failed), failed);
     }
     if (init.schemas.isEmpty() && init.items.isEmpty()) {
-      init.notes.add(directory + " has no tables");
+      sources.forEach(source -> init.notes.add(source + " has no tables"));
     }
     return init;
   }
 
+  private void add(List<Path> entries) throws IOException {
+    Set<Path> done = addTemplates(entries);
+    Map<Path, String> named = new LinkedHashMap<>();
+    for (Path entry : entries) {
+      Path absolute = absolute(entry);
+      if (done.contains(absolute)) {
+        continue;
+      }
+      if (done.stream().anyMatch(file -> file.startsWith(absolute))) {
+        notes.add("skipped the files in " + entry + " that no template includes");
+      } else if (Files.isDirectory(entry)) {
+        addDirectory(entry);
+      } else {
+        addFile(entry, named);
+      }
+    }
+    named.forEach((file, name) -> itemsOf(tableFor(name)).add(new ItemSource(file)));
+    project.finish();
+  }
+
+  private static Path absolute(Path file) {
+    return file.toAbsolutePath().normalize();
+  }
+
   /**
-   * Reads the Serverless Framework's templates first, because the files that they include are
-   * neither schemas nor items. Returns the absolute paths of all that was read.
+   * Reads the templates first, because the files that they include or nest are neither schemas nor
+   * items of their own. Returns the absolute paths of all that was read.
    */
-  private Set<Path> addIncluding(List<Path> entries) throws IOException {
-    Set<Path> done = new HashSet<>();
+  private Set<Path> addTemplates(List<Path> entries) throws IOException {
     for (Path entry : entries) {
       if (Files.isRegularFile(entry)
           && DumpDirectory.name(entry).matches("(?i).*\\.ya?ml|serverless\\.json")
           && SchemaFile.isServerless(entry)) {
-        done.addAll(addSchemas(entry).included());
-        done.add(entry.toAbsolutePath().normalize());
+        addSchemas(List.of(entry));
       }
     }
+    Set<Path> done = project.files();
+    List<Path> templates = new ArrayList<>();
+    for (Path entry : entries) {
+      if (!done.contains(absolute(entry)) && isTemplate(entry)) {
+        templates.add(entry);
+        done.add(absolute(entry));
+      }
+    }
+    addSchemas(templates);
+    done.addAll(project.files());
     return done;
+  }
+
+  private static boolean isTemplate(Path entry) throws IOException {
+    if (Files.isDirectory(entry)) {
+      return Project.isAssembly(entry);
+    }
+    Matcher name = FILE_NAME.matcher(DumpDirectory.name(entry));
+    if (SchemaFile.skipsTerraform(entry) || !name.matches()) {
+      return false;
+    }
+    if (!name.group(2).equalsIgnoreCase("json")) {
+      return name.group(2).matches("(?i)yaml|yml|template");
+    }
+    try (TextReader text = TextReader.open(entry, null)) {
+      return SchemaFile.isTemplate(text.peek());
+    }
   }
 
   private void addDirectory(Path directory) throws IOException {
@@ -138,7 +194,7 @@ public final class InitDirectory {
       notes.add("skipped " + directory + ": it has neither a schema nor items");
     }
     for (Path schema : schemaFiles) {
-      List<TableSchema> defined = addSchemas(schema).tables();
+      List<TableSchema> defined = addSchemas(List.of(schema));
       table = defined.size() == 1 ? defined.getFirst().name() : table;
     }
     if (!files.isEmpty()) {
@@ -153,10 +209,6 @@ public final class InitDirectory {
       notes.add("skipped " + file + ": neither a schema nor items, by its extension");
       return;
     }
-    if (name.group(2).matches("(?i)yaml|yml|template")) {
-      addSchemas(file);
-      return;
-    }
     boolean isSchema = false;
     Set<String> tables = Set.of();
     if (name.group(2).matches("(?i).*json.*")) {
@@ -167,23 +219,26 @@ public final class InitDirectory {
     }
     tables.forEach(table -> itemsOf(table).add(new ItemSource(file)));
     if (isSchema) {
-      addSchemas(file);
+      addSchemas(List.of(file));
     } else if (tables.isEmpty()) {
       named.put(file, name.group(1));
     }
   }
 
-  private SchemaFile.Content addSchemas(Path file) throws IOException {
-    SchemaFile.Content defined = SchemaFile.read(file, null, Map.of(), deployment, notes::add);
-    if (defined.tables().isEmpty()) {
-      notes.add(file + " defines no table");
-    }
-    for (TableSchema schema : defined.tables()) {
-      if (schemas.put(schema.name(), schema) != null) {
-        throw new IOException(file + ": table " + schema.name() + " is defined twice");
+  private List<TableSchema> addSchemas(List<Path> sources) throws IOException {
+    List<TableSchema> added = new ArrayList<>();
+    for (Map.Entry<Path, List<TableSchema>> source : project.read(sources).entrySet()) {
+      if (source.getValue().isEmpty()) {
+        notes.add(source.getKey() + " defines no table");
+      }
+      for (TableSchema schema : source.getValue()) {
+        if (schemas.put(schema.name(), schema) != null) {
+          throw new IOException(source.getKey() + ": table " + schema.name() + " is defined twice");
+        }
+        added.add(schema);
       }
     }
-    return defined;
+    return added;
   }
 
   /** The table for a file such as {@code orders.csv} or {@code orders.2026.csv}. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Waiting for triggers, and the parallelization factor. */
 class TriggerGroupTest extends TriggerConsumerFixture {
-  private static final Duration NEVER = Duration.ofSeconds(300);
+  private static final Duration NEVER = Duration.ofMinutes(5);
   private static final DeliveryOutcome DELIVERED = new DeliveryOutcome.Delivered();
 
   private static TriggerSettings.Batching batching(

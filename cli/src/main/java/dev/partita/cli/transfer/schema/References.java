@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,37 +37,24 @@ final class References {
   private record Referenced(JsonTree value) {}
 
   private final JsonTree template;
-  private final @Nullable Deployment deployment;
+  private final Stack stack;
+  private final Project project;
   private final IncludedFiles files;
   private final LongConsumer reserve;
   private final Loops loops;
   private final Map<String, Map<String, JsonTree>> sections = new HashMap<>();
   private final Map<String, Map<String, JsonTree>> expandedSections = new HashMap<>();
-  private final Map<String, String> parameters;
-  private final Set<String> used;
   private final boolean serverless;
   private int steps;
   private int depth;
 
-  /**
-   * Adds the names of the parameters that it looks up to {@code used}.
-   *
-   * @param reserve receives the bytes by which the template grows
-   */
-  References(
-      JsonTree template,
-      Map<String, String> parameters,
-      Set<String> used,
-      @Nullable Deployment deployment,
-      IncludedFiles files,
-      LongConsumer reserve) {
-    this.reserve = reserve;
+  References(JsonTree template, Stack stack, Project project, IncludedFiles files) {
+    this.reserve = project.reserve();
     this.loops = new Loops(this, reserve);
     this.template = template;
-    this.deployment = deployment;
+    this.stack = stack;
+    this.project = project;
     this.files = files;
-    this.parameters = parameters;
-    this.used = used;
     this.serverless = template.get("service").isThere() || template.get("resources").isThere();
   }
 
@@ -200,7 +186,7 @@ final class References {
     return merged;
   }
 
-  private static JsonTree requireMap(String name, JsonTree value) throws IOException {
+  static JsonTree requireMap(String name, JsonTree value) throws IOException {
     if (value.value() instanceof Unresolved open) {
       throw TableSettings.unresolved(name, open);
     }
@@ -258,7 +244,16 @@ final class References {
             ? resolve(at(arguments, truth ? 1 : 2)).value()
             : holds;
       }
-      case "Fn::Join", "Fn::FindInMap", "Fn::Equals", "Fn::Not", "Fn::And", "Fn::Or" -> {
+      case "Fn::GetAtt" -> parameter(String.join(".", texts(resolve(argument))));
+      case "Fn::ImportValue", "Fn::GetStackOutput" -> imported(name, resolve(argument));
+      case "Fn::Join",
+          "Fn::Split",
+          "Fn::Select",
+          "Fn::FindInMap",
+          "Fn::Equals",
+          "Fn::Not",
+          "Fn::And",
+          "Fn::Or" -> {
         JsonTree resolved = resolve(argument);
         Unresolved open = Unresolved.in(resolved).orElse(null);
         yield open != null ? open : apply(name, resolved.elements());
@@ -275,6 +270,16 @@ final class References {
         List<String> parts = texts(second);
         reserve.accept(2L * first.length() * parts.size());
         yield String.join(first, parts);
+      }
+      case "Fn::Split" -> {
+        reserve.accept((long) NODE_BYTES * second.text().length());
+        yield List.of(second.text().split(Pattern.quote(first), -1));
+      }
+      case "Fn::Select" -> {
+        List<?> from = second.value() instanceof List<?> list ? list : texts(second);
+        yield first.matches("[0-9]{1,9}") && Integer.parseInt(first) < from.size()
+            ? from.get(Integer.parseInt(first))
+            : new Unresolved(function + " " + new JsonTree(arguments).json());
       }
       case "Fn::Equals" -> second.is(first);
       case "Fn::Not" -> !first.equals("true");
@@ -309,14 +314,42 @@ final class References {
     return value instanceof Referenced(JsonTree inner) ? resolve(inner).value() : value;
   }
 
+  /** An output of another stack. */
+  private Object imported(String function, JsonTree argument) throws IOException {
+    Unresolved open = Unresolved.in(argument).orElse(null);
+    if (open != null) {
+      return open;
+    }
+    boolean isExport = function.equals("Fn::ImportValue");
+    String stackName = argument.get("StackName").text();
+    String output = argument.get("OutputName").text();
+    String name = isExport ? argument.text() : stackName + "." + output;
+    Object value = project.parameter(name);
+    if (value == null) {
+      value = isExport ? project.exported(name) : project.output(stackName, output);
+    }
+    return value != null ? value : new Unresolved(name);
+  }
+
+  /** The value of a parameter, a resource, or an attribute such as {@code Orders.Arn}. */
   private Object parameter(String name) throws IOException {
-    used.add(name);
-    Object value = parameters.get(name);
+    Object value = stack.passed(name);
+    if (value == null || value instanceof Unresolved) {
+      String given = project.parameter(name);
+      value = given == null ? value : given;
+    }
+    Deployment deployment = project.deployment();
     if (value == null && deployment != null) {
       value = deployment.pseudoParameter(name);
     }
+    if (value == null && name.equals("AWS::StackName")) {
+      value = stack.origin().name();
+    }
     if (value == null) {
       value = resolve(find(new JsonTree(section("Parameters")), List.of(name, "Default"))).value();
+    }
+    if (value == null) {
+      value = stack.reference(name);
     }
     return value != null ? value : new Unresolved(name);
   }
@@ -361,8 +394,7 @@ final class References {
     String[] alternatives = expression.split(",", -1);
     for (int index = 0; index < alternatives.length; index++) {
       String source = alternatives[index].strip();
-      used.add(source);
-      Object value = parameters.get(source);
+      Object value = project.parameter(source);
       if (value == null) {
         value = source(source, index > 0);
       }

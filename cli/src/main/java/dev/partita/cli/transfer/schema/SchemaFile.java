@@ -8,12 +8,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -24,9 +22,7 @@ public final class SchemaFile {
   static final int CHARS_MAX = 16 << 20;
   private static final String EXPIRY = "TimeToLiveDescription";
   private static final Pattern JSON_SCHEMA =
-      Pattern.compile(
-          "\"(KeySchema|AttributeDefinitions|DataModel)\"\\s*+:\\s*+\\["
-              + "|\"Type\"\\s*+:\\s*+\"AWS::|\"AWSTemplateFormatVersion\"");
+      Pattern.compile("\"(KeySchema|AttributeDefinitions|DataModel)\"\\s*+:\\s*+\\[");
 
   private static final Pattern TERRAFORM =
       Pattern.compile(
@@ -39,28 +35,27 @@ public final class SchemaFile {
   private static final Pattern SERVERLESS =
       Pattern.compile("(?m)^(service|\\s*+\\{?\\s*+\"service\")\\s*+:");
 
-  private final Map<String, String> parameters;
-  private final @Nullable Deployment deployment;
-  private final IncludedFiles included;
+  private static final Pattern JSON_TEMPLATE =
+      Pattern.compile("\"Type\"\\s*+:\\s*+\"AWS::|\"AWSTemplateFormatVersion\"");
+
+  private final Project project;
+  private final @Nullable Path file;
   private final Consumer<String> notes;
-  private final LongConsumer reserve;
-  private final Set<String> usedParameters = new HashSet<>();
-  private final List<TableSchema> tables = new ArrayList<>();
+  private final List<Tables> parts = new ArrayList<>();
 
   /** The last description, to which a following description of time to live belongs. */
   private @Nullable JsonTree described;
 
-  private SchemaFile(
-      Map<String, String> parameters,
-      @Nullable Deployment deployment,
-      IncludedFiles included,
-      Consumer<String> notes,
-      LongConsumer reserve) {
-    this.reserve = reserve;
-    this.parameters = parameters;
-    this.deployment = deployment;
-    this.included = included;
+  SchemaFile(Project project, @Nullable Path file, Consumer<String> notes) {
+    this.project = project;
+    this.file = file;
     this.notes = notes;
+  }
+
+  /** Tables that are evaluated only when all stacks that they may refer to are loaded. */
+  @FunctionalInterface
+  interface Tables {
+    List<TableSchema> evaluate() throws IOException;
   }
 
   /**
@@ -97,9 +92,14 @@ public final class SchemaFile {
     return true;
   }
 
+  /** Whether JSON that starts like this is a template of CloudFormation or SAM. */
+  public static boolean isTemplate(String start) {
+    return JSON_TEMPLATE.matcher(start).find();
+  }
+
   /** Whether JSON that starts like this defines tables. */
   public static boolean definesTables(String start) {
-    return JSON_SCHEMA.matcher(start).find();
+    return JSON_SCHEMA.matcher(start).find() || isTemplate(start);
   }
 
   /**
@@ -127,16 +127,14 @@ public final class SchemaFile {
       @Nullable Deployment deployment,
       Consumer<String> notes)
       throws IOException {
-    String text = TextReader.readAll(file, encoding, CHARS_MAX);
-    IncludedFiles included = new IncludedFiles(file, encoding);
-    SchemaFile schema =
-        new SchemaFile(
-            parameters, deployment, included, note -> notes.accept(file + ": " + note), _ -> {});
-    try {
-      return new Content(schema.tablesOf(text), included.paths());
-    } catch (IOException invalid) {
-      throw new IOException(file + ": " + invalid.getMessage(), invalid);
-    }
+    Project project =
+        new Project(new Project.Options(encoding, parameters, Map.of(), deployment), notes);
+    List<TableSchema> tables =
+        project.read(List.of(file)).values().stream().flatMap(List::stream).toList();
+    project.finish();
+    Set<Path> included = project.files();
+    included.remove(Project.absolute(file));
+    return new Content(tables, included);
   }
 
   /**
@@ -152,13 +150,16 @@ public final class SchemaFile {
       Consumer<String> notes,
       LongConsumer reserve)
       throws IOException {
-    return new SchemaFile(parameters, deployment, new IncludedFiles(null, null), notes, reserve)
-        .tablesOf(text);
+    Project project =
+        new Project(new Project.Options(null, parameters, Map.of(), deployment), notes, reserve);
+    List<TableSchema> tables = new SchemaFile(project, null, notes).load(text).evaluate();
+    project.finish();
+    return tables;
   }
 
-  private List<TableSchema> tablesOf(String text) throws IOException {
+  Tables load(String text) throws IOException {
     try {
-      for (JsonTree value : parse(text, reserve)) {
+      for (JsonTree value : parse(text, project.reserve())) {
         for (JsonTree document : value.elements().isEmpty() ? List.of(value) : value.elements()) {
           add(document);
         }
@@ -166,13 +167,16 @@ public final class SchemaFile {
     } catch (IOException invalid) {
       throw TERRAFORM.matcher(text).find() ? new IOException(TERRAFORM_ADVICE, invalid) : invalid;
     }
-    if (tables.isEmpty() && TERRAFORM.matcher(text).find()) {
-      throw new IOException(TERRAFORM_ADVICE);
-    }
-    Set<String> unused = new TreeSet<>(parameters.keySet());
-    unused.removeAll(usedParameters);
-    unused.forEach(name -> notes.accept("no table uses the parameter " + name));
-    return tables;
+    return () -> {
+      List<TableSchema> tables = new ArrayList<>();
+      for (Tables part : parts) {
+        tables.addAll(part.evaluate());
+      }
+      if (tables.isEmpty() && TERRAFORM.matcher(text).find()) {
+        throw new IOException(TERRAFORM_ADVICE);
+      }
+      return tables;
+    };
   }
 
   static List<JsonTree> parse(String text, LongConsumer reserve) throws IOException {
@@ -208,27 +212,44 @@ public final class SchemaFile {
     for (String wrapper : List.of("Table", "TableDescription", "Properties")) {
       table = document.get(wrapper).isThere() ? document.get(wrapper) : table;
     }
-    References references =
-        new References(document, parameters, usedParameters, deployment, included, reserve);
+    Stack stack = new Stack(project, document, Stack.Origin.of(file));
     if (table.get("KeySchema").isThere()) {
-      described = references.resolve(table);
-      tables.add(settings(described, document));
+      described = stack.references().resolve(table);
+      parts.add(known(settings(described, document)));
     } else if (document.get(EXPIRY).isThere() && described != null) {
-      tables.set(tables.size() - 1, settings(described, document));
+      parts.set(parts.size() - 1, known(settings(described, document)));
     } else if (Template.isOne(document)) {
       described = null;
-      tables.addAll(Template.read(document, references, notes));
+      stack.load();
+      project.addRoot(stack);
+      parts.add(() -> Template.read(stack, notes));
     } else if (document.get("DataModel").isThere()) {
       described = null;
       for (JsonTree modelled : document.get("DataModel").elements()) {
-        tables.add(WorkbenchModel.read(modelled));
+        parts.add(known(WorkbenchModel.read(modelled)));
       }
+    } else if (document.get("tables").value() instanceof List<?>) {
+      // A data model of AWS's DynamoDB MCP server.
+      described = null;
+      for (JsonTree request : document.get("tables").elements()) {
+        parts.add(known(settings(request, new JsonTree(null))));
+      }
+    } else if (Template.isReplica(table)) {
+      throw new IOException("table " + table.get("TableName").text() + ": " + Template.REPLICA);
+    } else if (document.get("artifacts").isThere() && document.get("version").isThere()) {
+      throw new IOException(
+          "this is the manifest of a CDK cloud assembly; give its directory or a *.template.json");
     } else {
       throw new IOException(
           "not a schema; expected the output of describe-table, the input or output of"
-              + " create-table, a CloudFormation, SAM or serverless template, or a NoSQL Workbench"
-              + " model; for the CDK, use the template that cdk synth writes");
+              + " create-table, a CloudFormation, SAM or serverless template, or a data model of"
+              + " NoSQL Workbench or the DynamoDB MCP server; for the CDK, use the template that"
+              + " cdk synth writes");
     }
+  }
+
+  private static Tables known(TableSchema table) {
+    return () -> List.of(table);
   }
 
   private static TableSchema settings(JsonTree table, JsonTree document) throws IOException {

@@ -134,6 +134,9 @@ final class TableSettings {
     } else if (reference.startsWith("AWS::")) {
       remedy = "import with --parameter " + reference + "=VALUE";
     }
+    if (setting.equals("TableName")) {
+      remedy += "; or name the table with --table-name RESOURCE=NAME";
+    }
     return new IOException("%s depends on %s; %s".formatted(setting, reference, remedy));
   }
 

@@ -21,8 +21,6 @@ final class Template {
       Set.of("AWS::DynamoDB::Table", GLOBAL_TABLE, SIMPLE_TABLE);
   private static final Pattern QUOTED_TYPE =
       Pattern.compile("\"(" + String.join("|", TABLE_TYPES) + ")\"");
-  private static final Set<String> NESTED_STACKS =
-      Set.of("AWS::CloudFormation::Stack", "AWS::Serverless::Application");
   private static final Set<String> STRUCTURE =
       Set.of("Type", "Properties", "Condition", "DependsOn", "Metadata");
 
@@ -36,10 +34,16 @@ final class Template {
           "TableClass",
           "Tags");
 
+  static final String REPLICA =
+      "GlobalTableSourceArn makes it a replica, whose keys are in the template of its source table;"
+          + " give that template";
+
   private Template() {}
 
   static boolean isOne(JsonTree document) {
-    return document.get("Resources").isThere() || document.get("resources").isThere();
+    return document.get("Resources").isThere()
+        || document.get("resources").isThere()
+        || (document.get("service").isThere() && document.get("functions").isThere());
   }
 
   static boolean isTable(JsonTree resource) {
@@ -51,44 +55,47 @@ final class Template {
     return QUOTED_TYPE.matcher(json).results().count();
   }
 
-  static List<TableSchema> read(JsonTree template, References references, Consumer<String> notes)
-      throws IOException {
+  /** The tables of a stack and of its nested stacks. */
+  static List<TableSchema> read(Stack stack, Consumer<String> notes) throws IOException {
     List<TableSchema> tables = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    for (Map.Entry<String, JsonTree> entry : references.expanded("Resources").entrySet()) {
-      String id = entry.getKey();
-      JsonTree resource = references.open(entry.getValue());
-      refuseMisplacedTables(resource);
-      refuseMisplacedTables(resource.get("Properties"));
-      if (NESTED_STACKS.contains(resource.get("Type").text())) {
-        notes.accept(
-            "skipped the nested stack " + id + "; if it has tables, give its template too");
-        continue;
-      }
-      if (!isTable(resource)) {
-        requireNoTable(id, resource);
+    for (Resource resource : stack.resources()) {
+      String id = resource.id();
+      refuseMisplacedTables(resource.definition());
+      refuseMisplacedTables(resource.definition().get("Properties"));
+      Stack child = stack.child(id);
+      if (resource.isStack() && child == null && !resource.condition().equals(false)) {
+        notes.accept(skippedStack(resource));
+      } else if (!resource.isStack() && !resource.isTable()) {
+        requireNoTable(id, resource.definition());
         others.add(id);
-        continue;
-      }
-      JsonTree named = references.resolve(resource.get("Condition"));
-      if (named.value() instanceof Unresolved open) {
-        throw TableSettings.unresolved(id + ": Condition", open);
-      }
-      String condition = named.text();
-      Object holds = condition.isEmpty() ? true : references.condition(condition);
-      if (holds instanceof Unresolved open) {
-        throw TableSettings.unresolved(id + ": Condition", open);
-      } else if (holds.equals(true)) {
-        tables.add(table(id, resource, template, references));
-      } else {
+      } else if (!resource.isCreated()) {
+        String condition =
+            stack.references().resolve(resource.definition().get("Condition")).text();
         notes.accept("skipped " + id + ": its condition " + condition + " is false");
+      } else if (child != null) {
+        tables.addAll(Project.in(id, () -> read(child, note -> notes.accept(id + ": " + note))));
+      } else if (isReplica(resource.properties())) {
+        notes.accept("warning: skipped " + id + ": " + REPLICA);
+      } else {
+        tables.add(table(resource));
       }
     }
-    if (!others.isEmpty()) {
+    // The CDK generates hundreds, which nobody has written as tables.
+    if (!others.isEmpty() && stack.origin().assets() == null) {
       notes.accept(
           "skipped resources that are not table definitions: " + String.join(", ", others));
     }
     return tables;
+  }
+
+  static String skippedStack(Resource nested) {
+    return "skipped the nested stack %s, whose template is not on disk; give that template too"
+        .formatted(nested.id());
+  }
+
+  static boolean isReplica(JsonTree table) {
+    return table.get("GlobalTableSourceArn").isThere() && !table.get("KeySchema").isThere();
   }
 
   /** Throws if a member of a map other than Resources is a table. */
@@ -128,20 +135,25 @@ final class Template {
     }
   }
 
-  private static TableSchema table(
-      String id, JsonTree resource, JsonTree template, References references) throws IOException {
+  private static TableSchema table(Resource source) throws IOException {
+    String id = source.id();
+    JsonTree resource = source.definition();
+    JsonTree template = source.stack().template();
+    References references = source.stack().references();
     boolean simple = resource.get("Type").is(SIMPLE_TABLE);
     Map<String, @Nullable Object> table = new LinkedHashMap<>();
     JsonTree globals = simple ? template.get("Globals").get("SimpleTable") : new JsonTree(null);
-    for (JsonTree source : List.of(globals, resource.get("Properties"))) {
-      JsonTree properties = references.resolve(source);
+    for (JsonTree part : List.of(globals, resource.get("Properties"))) {
+      JsonTree properties = references.resolve(part);
       if (properties.value() instanceof Unresolved open) {
         throw TableSettings.unresolved(id + ": Properties", open);
       }
       properties.members().forEach((name, value) -> table.put(name, value.value()));
     }
-    // CloudFormation would generate a name.
-    table.putIfAbsent("TableName", id);
+    Project project = source.stack().project();
+    if (table.get("TableName") == null || project.chosenName(source) != null) {
+      table.put("TableName", project.nameOf(source));
+    }
     if (simple) {
       addKey(id, new JsonTree(table.remove("PrimaryKey")), table);
     }

@@ -3,15 +3,26 @@ package dev.partita.cli.transfer.schema;
 import dev.partita.client.JsonTree;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the place of a template's value that only a deployment could supply.
  *
  * @param exists whether its source is known to exist, so that a fallback must not replace it
+ * @param resource of which it is the name or an attribute, if that is in a template
  */
-record Unresolved(String reference, boolean exists) {
+record Unresolved(String reference, boolean exists, @Nullable Resource resource) {
+  Unresolved(String reference, boolean exists) {
+    this(reference, exists, null);
+  }
+
   Unresolved(String reference) {
     this(reference, /* exists= */ false);
+  }
+
+  @Override
+  public String toString() {
+    return reference;
   }
 
   /** The first one inside a value. */

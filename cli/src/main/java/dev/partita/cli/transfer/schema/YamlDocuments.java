@@ -3,6 +3,7 @@ package dev.partita.cli.transfer.schema;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +35,9 @@ final class YamlDocuments {
 
   private final LongConsumer reserve;
   private int nodes;
+
+  /** Whether the node is in a filter pattern, where a number differs from its text. */
+  private boolean isTyped;
 
   private YamlDocuments(LongConsumer reserve) {
     this.reserve = reserve;
@@ -68,7 +72,7 @@ final class YamlDocuments {
     reserve.accept(References.NODE_BYTES + 4L * chars);
     Object value =
         switch (node) {
-          case ScalarNode scalar -> Tag.NULL.equals(node.getTag()) ? null : scalar.getValue();
+          case ScalarNode scalar -> scalar(scalar);
           case SequenceNode sequence -> {
             List<@Nullable Object> elements = new ArrayList<>();
             for (Node element : sequence.getValue()) {
@@ -88,11 +92,26 @@ final class YamlDocuments {
     return Map.of(bare ? function : "Fn::" + function, value);
   }
 
+  private @Nullable Object scalar(ScalarNode node) {
+    String text = node.getValue();
+    if (isTyped && node.isPlain() && text.matches("true|false")) {
+      return text.equals("true");
+    }
+    if (isTyped && node.isPlain() && text.matches("-?[0-9]{1,38}(\\.[0-9]{1,38})?")) {
+      return new BigDecimal(text);
+    }
+    return Tag.NULL.equals(node.getTag()) ? null : text;
+  }
+
   private Object mapping(MappingNode mapping, int depth) throws IOException {
     Map<String, @Nullable Object> members = new LinkedHashMap<>();
     Set<String> tables = new HashSet<>();
     for (NodeTuple member : mapping.getValue()) {
+      boolean wasTyped = isTyped;
+      isTyped |=
+          member.getKeyNode() instanceof ScalarNode key && key.getValue().equals("filterPatterns");
       JsonTree value = new JsonTree(value(member.getValueNode(), depth + 1));
+      isTyped = wasTyped;
       if (Tag.MERGE.equals(member.getKeyNode().getTag())) {
         for (JsonTree merged : value.elements().isEmpty() ? List.of(value) : value.elements()) {
           merged.members().forEach((name, part) -> members.putIfAbsent(name, part.value()));

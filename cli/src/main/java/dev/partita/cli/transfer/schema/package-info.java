@@ -1,7 +1,8 @@
 /**
  * Reads table definitions from the files that people have: the AWS CLI's input and output,
- * CloudFormation, SAM and Serverless Framework templates, and NoSQL Workbench models. {@code
- * dev.partita.cli.transfer} starts at {@link dev.partita.cli.transfer.schema.SchemaFile}.
+ * CloudFormation, SAM and Serverless Framework templates, CDK cloud assemblies and data models. It
+ * also reads the functions of templates. Callers start at {@link
+ * dev.partita.cli.transfer.schema.Project}.
  *
  * <p>Invariant: every setting of a table is applied or named as skipped.
  */

@@ -170,7 +170,7 @@ class SchemaFileTest {
         new JsonTree(table.updates()));
     assertEquals(
         List.of(
-            "SSESpecification (unresolved Fn::GetAtt \"Key.Arn\")",
+            "SSESpecification (unresolved Key.Arn)",
             "StreamSpecification.ResourcePolicy",
             "DeletionPolicy"),
         table.skipped());
