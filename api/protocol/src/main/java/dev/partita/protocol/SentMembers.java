@@ -1,9 +1,11 @@
 package dev.partita.protocol;
 
+import dev.partita.base.Internal;
 import dev.partita.base.arn.Arn;
 import dev.partita.base.arn.ResourcePath;
 import dev.partita.protocol.json.StructureValue;
 import dev.partita.protocol.shape.StructureShape;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +26,26 @@ public final class SentMembers {
   /** A string; null if it is absent. */
   public @Nullable String text(String name) {
     return member(name) instanceof String text ? text : null;
+  }
+
+  /** An integer; null if it is absent. */
+  @Internal
+  public @Nullable Integer integer(String name) {
+    return member(name) instanceof Integer number ? number : null;
+  }
+
+  /** The entries of a map whose values have this type; empty if it is absent. */
+  @Internal
+  public <T> Map<String, T> entries(String name, Class<T> type) {
+    Map<String, T> entries = new HashMap<>();
+    if (member(name) instanceof Map<?, ?> map) {
+      map.forEach((key, entry) -> {
+        if (type.isInstance(entry)) {
+          entries.put(String.valueOf(key), type.cast(entry));
+        }
+      });
+    }
+    return entries;
   }
 
   /** A structure; null if it is absent. */

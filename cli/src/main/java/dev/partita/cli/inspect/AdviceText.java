@@ -5,9 +5,12 @@ import static dev.partita.cli.inspect.Responses.text;
 
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Columns;
+import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,35 +22,42 @@ final class AdviceText {
 
   private AdviceText() {}
 
-  static String of(JsonTree report, Surroundings style) {
+  static String of(JsonTree report, Baseline baseline, List<String> code, Surroundings style) {
     List<JsonTree> patterns = report.get("Patterns").elements();
     if (patterns.isEmpty()) {
-      return "No requests yet. Run your application or its tests against this server.\n";
+      return nothing(report);
     }
     StringBuilder out = new StringBuilder();
     out.append(style.bold("Access patterns"))
         .append(" of ")
         .append(number(report, "Requests", 0))
         .append(" requests; on-demand cost at ")
-        .append(report.get("Rate").number().stripTrailingZeros().toPlainString())
+        .append(rate(report))
         .append(" a second each\n")
         .append(table(patterns));
-    if (patterns.size() > PATTERNS_MAX) {
-      out.append("and ")
-          .append(patterns.size() - PATTERNS_MAX)
-          .append(" cheaper ones; see --json\n");
-    }
-    List<JsonTree> advice = report.get("Advice").elements();
-    out.append(advice.isEmpty() ? "\nNo advice.\n" : "");
-    for (JsonTree each : advice) {
+    out.append(omitted(patterns));
+    for (JsonTree each : unaccepted(report, baseline)) {
       out.append('\n')
           .append(style.bold(text(each, "Rule") + ": " + text(each, "Subject")))
-          .append("\n  ")
-          .append(text(each, "Evidence"))
-          .append("\n  ")
-          .append(text(each, "Change"))
           .append('\n');
+      lines(each).forEach(line -> out.append("  ").append(line).append('\n'));
+      each.get("Remedy")
+          .get("Code")
+          .members()
+          .forEach((name, text) -> {
+            if (code.contains(name.toLowerCase(Locale.ROOT))) {
+              out.append("\n  ").append(style.faint(name + ":")).append('\n');
+              text.text()
+                  .lines()
+                  .forEach(line -> out.append("    ").append(Printable.line(line)).append('\n'));
+            }
+          });
     }
+    if (code.isEmpty()
+        && unaccepted(report, baseline).stream().anyMatch(each -> each.get("Remedy").isThere())) {
+      out.append("\n--code prints the indexes and requests.\n");
+    }
+    out.append(tally(report, baseline));
     Map<String, List<String>> undecided = new TreeMap<>();
     for (JsonTree each : report.get("Undecided").elements()) {
       undecided
@@ -67,7 +77,67 @@ final class AdviceText {
     return out.toString();
   }
 
-  private static String table(List<JsonTree> patterns) {
+  static String nothing(JsonTree report) {
+    return report.get("OtherAccounts").is("true")
+        ? "No requests in this account. --suite reports on all accounts.\n"
+        : "No requests yet. Run your application or its tests against this server.\n";
+  }
+
+  static String rate(JsonTree report) {
+    return report.get("Rate").number().stripTrailingZeros().toPlainString();
+  }
+
+  static String omitted(List<JsonTree> patterns) {
+    int count = patterns.size() - PATTERNS_MAX;
+    return count > 0 ? "and " + count + " cheaper ones; see --json\n" : "";
+  }
+
+  static List<JsonTree> unaccepted(JsonTree report, Baseline baseline) {
+    return report.get("Advice").elements().stream()
+        .filter(each -> !baseline.accepts(each))
+        .toList();
+  }
+
+  /** Says that there is no advice, or how much of it is not shown; otherwise empty. */
+  static String tally(JsonTree report, Baseline baseline) {
+    int all = report.get("Advice").elements().size();
+    int accepted = all - unaccepted(report, baseline).size();
+    if (accepted > 0) {
+      return "\nThe baseline accepts " + accepted + " of " + all + " findings.\n";
+    }
+    return all == 0 ? "\nNo advice.\n" : "";
+  }
+
+  /** All of a finding below its heading, except its code. */
+  static List<String> lines(JsonTree finding) {
+    List<String> lines =
+        new ArrayList<>(List.of(text(finding, "Evidence"), text(finding, "Change")));
+    for (JsonTree step : finding.get("Remedy").get("Preparations").elements()) {
+      lines.add("First: " + Printable.line(step.text()));
+    }
+    StringBuilder status =
+        new StringBuilder(
+            switch (finding.get("Status").text()) {
+              case "proven" -> "Proven.";
+              case "sampled" -> "Tried on a sample.";
+              case "needs-preparation" -> "Tried; needs the preparation.";
+              default -> "Suggestion.";
+            });
+    if (finding.get("MonthlySaving").isThere()) {
+      BigDecimal saving = finding.get("MonthlySaving").number();
+      status.append(
+          String.format(
+              Locale.ROOT,
+              saving.signum() < 0
+                  ? " At this size, it costs $%,.2f more a month."
+                  : " Saves $%,.2f a month.",
+              saving.abs()));
+    }
+    lines.add((status + " " + text(finding, "Trial")).strip());
+    return lines;
+  }
+
+  static String table(List<JsonTree> patterns) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("requests", "failed", "units each", "p50 ms", "p99 ms", "$/month", "pattern"));
     for (JsonTree pattern : patterns.subList(0, Math.min(patterns.size(), PATTERNS_MAX))) {
@@ -82,7 +152,9 @@ final class AdviceText {
               number(pattern, "UnitsPerRequest", 1),
               number(pattern, "P50Milliseconds", 2),
               number(pattern, "P99Milliseconds", 2),
-              number(pattern, "MonthlyDollars", 2),
+              pattern.get("VectorSearchBytesPerRequest").is("0")
+                  ? "not estimated"
+                  : number(pattern, "MonthlyDollars", 2),
               text(pattern, "Operation")
                   + " "
                   + Responses.resource(pattern)

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -35,12 +37,15 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Exit code: 0, 1 if the command failed or --fail-on lacks requests to judge, 2 for"
-          + " wrong options, 3 if a rule of --fail-on has advice."
+          + " wrong options, 3 if a rule of --fail-on has advice or the run is worse than"
+          + " --baseline."
     })
 public final class AdviseCommand implements Callable<Integer> {
   private static final String PREFIX = "partita advise: ";
   private static final String ALL = "all";
   private static final int ADVISED = 3;
+  private static final List<String> CODE =
+      List.of("cloudformation", "cdk", "terraform", "cli", "python", "javascript", "java");
 
   private final Surroundings surroundings;
 
@@ -55,6 +60,34 @@ public final class AdviseCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Prints the report as JSON.")
   private boolean isJson;
 
+  @Option(names = "--markdown", description = "Prints the report as Markdown, for a pull request.")
+  private boolean isMarkdown;
+
+  @Option(
+      names = "--code",
+      paramLabel = "FORM",
+      split = ",",
+      description =
+          "Prints each remedy as cloudformation, cdk, terraform, cli, python, javascript or java.")
+  private List<String> code = new ArrayList<>();
+
+  @Option(
+      names = "--suite",
+      description =
+          "Merges all accounts, also dropped ones, and tables that differ in a generated suffix.")
+  private boolean isSuite;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "FILE",
+      description =
+          "Accepts the findings in this file. Exits with 3 for any other (of --fail-on, if given),"
+              + " and for a pattern that costs over 10%% more than there.")
+  private @Nullable Path baselineFile;
+
+  @Option(names = "--update-baseline", description = "Writes this run to the file of --baseline.")
+  private boolean updatesBaseline;
+
   @Option(
       names = "--fail-on",
       paramLabel = "RULE",
@@ -62,7 +95,8 @@ public final class AdviseCommand implements Callable<Integer> {
       description =
           "Exits with 3 if one of these rules has advice: all, scan,"
               + " filter, unused-index, projection, hot-key,"
-              + " large-item, single-transaction, ignored-page, unprocessed, capacity-mode.")
+              + " large-item, single-transaction, ignored-page, unprocessed, capacity-mode,"
+              + " full-scan, time-to-live, get-batch, lost-update.")
   private List<String> failOn = new ArrayList<>();
 
   @Mixin private final AdminOptions server;
@@ -83,6 +117,60 @@ public final class AdviseCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     CommandLine command = Objects.requireNonNull(spec, "not parsed").commandLine();
+    check(command);
+    try {
+      Baseline baseline =
+          baselineFile == null || updatesBaseline ? Baseline.none() : Baseline.read(baselineFile);
+      String response =
+          server
+              .client()
+              .get(
+                  "advice?Rate="
+                      + rate.setScale(9, RoundingMode.HALF_UP).toPlainString()
+                      + (isSuite ? "&Suite=true" : ""));
+      JsonTree report = Responses.parse(response);
+      List<String> gaps = gaps(report);
+      command.getOut().print(format(response, report, baseline, gaps));
+      command.getOut().flush();
+      gaps.forEach(gap -> command.getErr().println(PREFIX + gap));
+      if (baselineFile != null && updatesBaseline) {
+        if (!gaps.isEmpty()) {
+          throw new IOException("the baseline was not written, because the report is incomplete");
+        }
+        Baseline.of(report).write(baselineFile);
+        return 0;
+      }
+      return hasFailed(report, baseline, command.getErr()) ? ADVISED : gaps.isEmpty() ? 0 : 1;
+    } catch (IOException failed) {
+      command.getErr().println(PREFIX + Printable.line(String.valueOf(failed.getMessage())));
+      return 1;
+    }
+  }
+
+  private String format(String response, JsonTree report, Baseline baseline, List<String> gaps) {
+    if (isJson) {
+      return response
+          .lines()
+          .map(line -> Printable.line(line) + "\n")
+          .collect(Collectors.joining());
+    }
+    return isMarkdown
+        ? AdviceMarkdown.of(report, baseline, gaps)
+        : AdviceText.of(report, baseline, code, surroundings);
+  }
+
+  private void check(CommandLine command) {
+    if (Stream.of(isJson, isMarkdown, !code.isEmpty()).filter(given -> given).count() > 1) {
+      throw new ParameterException(
+          command, "give one of --json, --markdown and --code; the first two contain all code");
+    }
+    if (!CODE.containsAll(code)) {
+      throw new ParameterException(command, "--code must be among " + String.join(", ", CODE));
+    }
+    if (updatesBaseline && (baselineFile == null || !failOn.isEmpty())) {
+      throw new ParameterException(
+          command, "--update-baseline needs --baseline, and excludes --fail-on");
+    }
     List<String> rules = Arrays.stream(Rule.values()).map(Rule::label).toList();
     if (failOn.isEmpty() && command.getParseResult().hasMatchedOption("--fail-on")) {
       throw new ParameterException(command, "--fail-on needs a rule");
@@ -96,30 +184,9 @@ public final class AdviseCommand implements Callable<Integer> {
     if (rate.compareTo(new BigDecimal("1e-6")) < 0 || rate.compareTo(new BigDecimal("1e8")) > 0) {
       throw new ParameterException(command, "--rate must be from 0.000001 to 100000000");
     }
-    try {
-      String response =
-          server
-              .client()
-              .get("advice?Rate=" + rate.setScale(9, RoundingMode.HALF_UP).toPlainString());
-      JsonTree report = Responses.parse(response);
-      command
-          .getOut()
-          .print(
-              isJson
-                  ? response
-                      .lines()
-                      .map(line -> Printable.line(line) + "\n")
-                      .collect(Collectors.joining())
-                  : AdviceText.of(report, surroundings));
-      command.getOut().flush();
-      return verdict(report, command.getErr());
-    } catch (IOException failed) {
-      command.getErr().println(PREFIX + Printable.line(String.valueOf(failed.getMessage())));
-      return 1;
-    }
   }
 
-  private int verdict(JsonTree report, PrintWriter err) {
+  private List<String> gaps(JsonTree report) {
     List<String> gaps = new ArrayList<>();
     if (!Responses.silence(report).isEmpty()) {
       gaps.add(Responses.silence(report));
@@ -129,20 +196,27 @@ public final class AdviseCommand implements Callable<Integer> {
           "there was no room for some patterns; check parts of the run,"
               + " with partita requests --clear between them");
     }
-    if (!failOn.isEmpty() && report.get("Units").number().signum() == 0) {
-      gaps.add("the server has seen no reads or writes of items");
+    if ((!failOn.isEmpty() || baselineFile != null) && report.get("Units").number().signum() == 0) {
+      gaps.add(
+          "the server has seen no reads or writes of items"
+              + (report.get("OtherAccounts").is("true") ? " in this account; add --suite" : ""));
     }
-    gaps.forEach(gap -> err.println(PREFIX + gap));
+    return gaps;
+  }
+
+  private boolean hasFailed(JsonTree report, Baseline baseline, PrintWriter err) {
+    boolean failsOnAll = failOn.contains(ALL) || (failOn.isEmpty() && baselineFile != null);
     List<String> failed =
-        report.get("Advice").elements().stream()
+        AdviceText.unaccepted(report, baseline).stream()
             .map(advice -> advice.get("Rule").text())
-            .filter(rule -> failOn.contains(ALL) || failOn.contains(rule))
+            .filter(rule -> failsOnAll || failOn.contains(rule))
             .distinct()
             .toList();
     if (!failed.isEmpty()) {
       err.println(PREFIX + "failed on " + Printable.line(String.join(", ", failed)));
-      return ADVISED;
     }
-    return gaps.isEmpty() ? 0 : 1;
+    List<String> regressions = baseline.regressions(report);
+    regressions.forEach(line -> err.println(PREFIX + Printable.line(line)));
+    return !failed.isEmpty() || !regressions.isEmpty();
   }
 }

@@ -170,6 +170,9 @@ public final class RequestsCommand implements Callable<Integer> {
               + Responses.number(request, "ItemsRead", 0)
               + " items");
     }
+    if (request.get("VectorSearchBytes").isThere()) {
+      line.add(Responses.number(request, "VectorSearchBytes", 0) + " bytes");
+    }
     for (String access : List.of("Read", "Write")) {
       if (request.get(access + "Units").number().signum() > 0) {
         line.add(Responses.number(request, access + "Units", 1) + " " + access.charAt(0) + "CU");

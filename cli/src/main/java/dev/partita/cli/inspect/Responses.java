@@ -2,6 +2,7 @@ package dev.partita.cli.inspect;
 
 import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
+import dev.partita.inspect.traffic.Shape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,6 +33,16 @@ final class Responses {
   static String resource(JsonTree request) {
     String index = text(request, "IndexName");
     return text(request, "TableName") + (index.isEmpty() ? "" : "." + index);
+  }
+
+  /** A pattern as in the subject of a finding. Not safe for a terminal. */
+  static String subject(JsonTree pattern) {
+    return new Shape(
+            pattern.get("Operation").text(),
+            pattern.get("TableName").text(),
+            pattern.get("IndexName").text(),
+            pattern.get("Pattern").text())
+        .toString();
   }
 
   /** Says which nodes did not answer; empty if all did. */

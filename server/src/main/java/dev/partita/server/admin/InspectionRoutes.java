@@ -16,6 +16,7 @@ final class InspectionRoutes {
   static final String ARE_OFF = "the request inspector is off; start the server with --inspect";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(InspectionRoutes.class);
+  private static final String SUITE = "Suite";
   private static final int LIMIT_MAX = 1_000;
   private static final int INTERNAL_ERROR = 500;
   private static final int UNAVAILABLE = 503;
@@ -32,8 +33,8 @@ final class InspectionRoutes {
 
   void addTo(Map<String, AdminCommand> routes) {
     routes.put("requests", new AdminCommand("GET", List.of("After", "Limit"), this::requests));
-    routes.put("requests/clear", AdminCommand.post((_, reply) -> run(inspection::clear, reply)));
-    routes.put("advice", new AdminCommand("GET", List.of("Rate"), this::advice));
+    routes.put("requests/clear", AdminCommand.post(this::clear, SUITE));
+    routes.put("advice", new AdminCommand("GET", List.of("Rate", SUITE), this::advice));
   }
 
   private void requests(AdminParameters parameters, AdminReply reply) throws AdminException {
@@ -51,7 +52,21 @@ final class InspectionRoutes {
       throw AdminException.badRequest(
           "Rate must be a positive number of requests a second, is '" + rate + "'");
     }
-    run(() -> inspection.advice(Double.parseDouble(rate)), reply);
+    boolean isSuite = isSuite(parameters);
+    run(() -> inspection.advice(Double.parseDouble(rate), isSuite), reply);
+  }
+
+  private void clear(AdminParameters parameters, AdminReply reply) throws AdminException {
+    boolean isSuite = isSuite(parameters);
+    run(() -> inspection.clear(isSuite), reply);
+  }
+
+  private static boolean isSuite(AdminParameters parameters) throws AdminException {
+    String value = Objects.requireNonNullElse(parameters.optionalText(SUITE), "false");
+    if (!value.matches("true|false")) {
+      throw AdminException.badRequest("Suite must be true or false, is '" + value + "'");
+    }
+    return value.equals("true");
   }
 
   private void run(Supplier<CompletableFuture<Map<String, Object>>> command, AdminReply reply)

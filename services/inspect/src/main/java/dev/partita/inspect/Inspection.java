@@ -2,7 +2,6 @@ package dev.partita.inspect;
 
 import dev.partita.base.Transport;
 import dev.partita.engine.metadata.TableCatalog;
-import dev.partita.inspect.advice.Report;
 import dev.partita.inspect.capture.Inspector;
 import dev.partita.inspect.traffic.Traffic;
 import java.io.IOException;
@@ -30,12 +29,18 @@ public final class Inspection {
   private static final Pattern POSITION = Pattern.compile("(.+):([0-9]{1,18})");
 
   private final Inspector inspector;
+  private final Advisor advisor;
   private final Nodes nodes;
 
   /** Answers other nodes from now on. {@code network} is null on a single server. */
   public Inspection(
-      Inspector inspector, TableCatalog catalog, String node, @Nullable Transport network) {
+      Inspector inspector,
+      Advisor advisor,
+      TableCatalog catalog,
+      String node,
+      @Nullable Transport network) {
     this.inspector = inspector;
+    this.advisor = advisor;
     this.nodes = new Nodes(catalog, node, network, Thread::startVirtualThread, this::answer);
   }
 
@@ -118,12 +123,16 @@ public final class Inspection {
     return result;
   }
 
-  /** The access patterns with their cost at {@code rate} requests a second, and the advice. */
-  public CompletableFuture<Map<String, Object>> advice(double rate) {
+  /**
+   * The access patterns with their cost at {@code rate} requests a second, and the advice.
+   *
+   * @param isSuite whether to merge all accounts, and tables with generated suffixes
+   */
+  public CompletableFuture<Map<String, Object>> advice(double rate, boolean isSuite) {
     return nodes
         .ask(_ -> Map.of(COMMAND, "Traffic"))
-        .thenApply(answers -> {
-          Traffic all = new Traffic(List.of(), List.of(), 0);
+        .thenCompose(answers -> {
+          Traffic all = Traffic.NONE;
           for (Map.Entry<String, Map<String, Object>> node : answers.byNode().entrySet()) {
             try {
               all = all.plus(Traffic.CODEC.fromTree(node.getValue()));
@@ -132,13 +141,20 @@ public final class Inspection {
             }
           }
           Map<String, Object> report = new LinkedHashMap<>(Map.of(SILENT, answers.silent()));
-          report.putAll(Report.of(all, rate));
-          return report;
+          return advisor
+              .report(all, rate, isSuite)
+              .thenApply(advice -> {
+                report.putAll(advice);
+                return report;
+              });
         });
   }
 
-  /** Makes all nodes forget their requests. */
-  public CompletableFuture<Map<String, Object>> clear() {
+  /** Makes all nodes forget their requests, and with {@code isSuite} all accounts. */
+  public CompletableFuture<Map<String, Object>> clear(boolean isSuite) {
+    if (isSuite) {
+      advisor.clearSuite();
+    }
     return nodes
         .ask(_ -> Map.of(COMMAND, "Clear"))
         .thenApply(answers -> Map.of(SILENT, answers.silent()));

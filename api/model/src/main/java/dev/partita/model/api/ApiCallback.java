@@ -1,5 +1,7 @@
 package dev.partita.model.api;
 
+import dev.partita.base.Internal;
+
 /**
  * Receives the response to a request: exactly one of {@link #completed} and {@link #failed} is
  * called, once, on any thread.
@@ -47,4 +49,8 @@ public interface ApiCallback {
 
   /** Reports how many items a statement has read before its filter, which its response lacks. */
   default void scanned(int items) {}
+
+  /** Tells an inspector the VectorSearchRequestBytes of a search, before its response. */
+  @Internal
+  default void searched(double bytes) {}
 }

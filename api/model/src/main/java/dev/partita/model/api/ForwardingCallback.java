@@ -1,5 +1,7 @@
 package dev.partita.model.api;
 
+import dev.partita.base.Internal;
+
 /** A callback in front of another one, which answers all questions about the request. */
 public interface ForwardingCallback extends ApiCallback {
   /** The callback behind this one. */
@@ -28,5 +30,11 @@ public interface ForwardingCallback extends ApiCallback {
   @Override
   default void scanned(int items) {
     callback().scanned(items);
+  }
+
+  @Override
+  @Internal
+  default void searched(double bytes) {
+    callback().searched(bytes);
   }
 }

@@ -8,14 +8,18 @@ import java.util.Map;
 
 /** The advice so far, and what could not be judged. */
 final class Findings {
-  final List<Map<String, Object>> advice = new ArrayList<>();
+  final List<Finding> advice = new ArrayList<>();
   final List<Map<String, Object>> undecided = new ArrayList<>();
 
-  void advise(Rule rule, String subject, String evidence, String change) {
-    Map<String, Object> entry = entry(rule, subject);
-    entry.put("Evidence", evidence);
-    entry.put("Change", change);
-    advice.add(entry);
+  private final double rate;
+
+  Findings(double rate) {
+    this.rate = rate;
+  }
+
+  Finding advise(Rule rule, String subject, String evidence, String change) {
+    advice.add(new Finding(rule, subject, evidence, change, rate));
+    return advice.getLast();
   }
 
   /** Returns whether {@code seen} is enough to judge; if not, says so in the report. */
@@ -27,16 +31,15 @@ final class Findings {
   }
 
   void cannotJudge(Rule rule, String subject, String reason) {
-    Map<String, Object> entry = entry(rule, subject);
+    Map<String, Object> entry = new LinkedHashMap<>();
+    entry.put("Rule", rule.label());
+    entry.put("Subject", subject);
     entry.put("Reason", reason);
     undecided.add(entry);
   }
 
-  private static Map<String, Object> entry(Rule rule, String subject) {
-    Map<String, Object> entry = new LinkedHashMap<>();
-    entry.put("Rule", rule.label());
-    entry.put("Subject", subject);
-    return entry;
+  static double rounded(double value) {
+    return (double) Math.round(value * 100) / 100;
   }
 
   /** Formats numbers in the same way in every locale. */

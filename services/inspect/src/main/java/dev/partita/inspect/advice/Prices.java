@@ -1,5 +1,8 @@
 package dev.partita.inspect.advice;
 
+import dev.partita.inspect.traffic.AccessPattern;
+import dev.partita.inspect.traffic.Count;
+
 /** US dollars for the Standard table class in us-east-1. */
 final class Prices {
   static final double MONTH_SECONDS = 730 * 3_600;
@@ -12,7 +15,29 @@ final class Prices {
   private static final double READ_UNIT_MONTH = 0.00013 * 730;
   private static final double WRITE_UNIT_MONTH = 0.00065 * 730;
 
+  private static final double GIGABYTE = 1 << 30;
+  private static final double GIGABYTE_MONTH = 0.25;
+  private static final double GIGABYTE_SEARCHED = 0.002;
+
   private Prices() {}
+
+  /** A month of storing so many bytes. */
+  static double storage(long bytes) {
+    return bytes / GIGABYTE * GIGABYTE_MONTH;
+  }
+
+  /** A month of vector searches that are charged so many bytes a second. */
+  static double searches(double bytes) {
+    return MONTH_SECONDS * bytes / GIGABYTE * GIGABYTE_SEARCHED;
+  }
+
+  /** A month of one request of a pattern a second. */
+  static double of(AccessPattern pattern) {
+    return onDemand(pattern.units(Count.READ_HALF_UNITS), pattern.units(Count.WRITE_HALF_UNITS))
+            / Math.max(1, pattern.count(Count.EXECUTED) + pattern.count(Count.CACHE_HITS))
+        + searches((double) pattern.count(Count.SEARCHED_BYTES))
+            / Math.max(1, pattern.count(Count.METERED_SEARCHES));
+  }
 
   /** A month of so many units a second, on demand. */
   static double onDemand(double readUnits, double writeUnits) {

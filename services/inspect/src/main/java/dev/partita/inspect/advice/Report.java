@@ -1,10 +1,14 @@
 package dev.partita.inspect.advice;
 
+import dev.partita.inspect.remedy.Read;
+import dev.partita.inspect.remedy.ReadParser;
 import dev.partita.inspect.traffic.AccessPattern;
 import dev.partita.inspect.traffic.Count;
 import dev.partita.inspect.traffic.Shape;
 import dev.partita.inspect.traffic.TableUse;
 import dev.partita.inspect.traffic.Traffic;
+import dev.partita.inspect.trial.TableTrials;
+import dev.partita.inspect.trial.Trials;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,11 +22,11 @@ public final class Report {
   private Report() {}
 
   /**
-   * The report as JSON, with the most expensive patterns first.
+   * The report as JSON, with the most expensive patterns and the largest savings first.
    *
    * @param rate the requests per second of each pattern, for its monthly cost
    */
-  public static Map<String, Object> of(Traffic traffic, double rate) {
+  public static Map<String, Object> of(Traffic traffic, double rate, Trials trials) {
     List<AccessPattern> patterns =
         traffic.patterns().stream()
             .sorted(
@@ -30,20 +34,27 @@ public final class Report {
                     .reversed()
                     .thenComparing(pattern -> pattern.shape().toString()))
             .toList();
-    Map<String, TableUse> tables = new TreeMap<>();
-    traffic.tables().forEach(table -> tables.put(table.name(), table));
-    Map<String, List<AccessPattern>> byTable = new HashMap<>();
-    Findings findings = new Findings();
+    Findings findings = new Findings(rate);
+    // The most expensive tables get their trials first.
+    Map<String, List<AccessPattern>> byTable = new LinkedHashMap<>();
     for (AccessPattern pattern : patterns) {
-      new PatternRules(pattern, tables.get(pattern.shape().table()), findings).apply();
       for (String name : pattern.shape().table().split(", ", -1)) {
         byTable.computeIfAbsent(name, _ -> new ArrayList<>()).add(pattern);
       }
     }
-    tables.forEach((name, table) ->
-        new TableRules(table, byTable.getOrDefault(name, List.of()), findings).apply());
+    Map<String, TableUse> tables = new HashMap<>();
+    traffic.tables().forEach(table -> tables.put(table.name(), table));
+    ReadParser parser = new ReadParser();
+    byTable.forEach((name, ofTable) -> {
+      TableUse table = tables.get(name);
+      if (table != null) {
+        judge(table, ofTable, parser, trials, findings);
+      }
+    });
+    patterns.forEach(pattern -> new PatternRules(pattern, findings).apply());
+    findings.advice.sort(Comparator.comparingDouble(finding -> -finding.weight));
     Map<String, Object> report = new LinkedHashMap<>();
-    report.put("Requests", patterns.stream().mapToLong(each -> each.count(Count.REQUESTS)).sum());
+    report.put("Requests", traffic.requests());
     report.put(
         "Units",
         patterns.stream()
@@ -53,14 +64,32 @@ public final class Report {
     report.put("Untracked", traffic.untracked());
     report.put("Rate", rate);
     report.put("Patterns", patterns.stream().map(each -> row(each, rate)).toList());
-    report.put("Advice", findings.advice);
+    report.put("Advice", findings.advice.stream().map(finding -> finding.tree).toList());
     report.put("Undecided", findings.undecided);
     return report;
   }
 
+  private static void judge(
+      TableUse table,
+      List<AccessPattern> patterns,
+      ReadParser parser,
+      Trials trials,
+      Findings findings) {
+    Map<Shape, List<Read>> samples = new LinkedHashMap<>();
+    patterns.forEach(pattern -> samples.put(pattern.shape(), parser.reads(pattern, table)));
+    List<Read> all = samples.values().stream().flatMap(List::stream).toList();
+    try (TableTrials copies = new TableTrials(trials, table, all)) {
+      for (AccessPattern pattern : patterns) {
+        new ReadRules(
+                pattern, table, samples.getOrDefault(pattern.shape(), List.of()), copies, findings)
+            .apply();
+      }
+      new TableRules(table, patterns, samples, copies, findings).apply();
+    }
+  }
+
   private static double spent(AccessPattern pattern) {
-    return Prices.onDemand(
-        pattern.units(Count.READ_HALF_UNITS), pattern.units(Count.WRITE_HALF_UNITS));
+    return Prices.of(pattern) * (pattern.count(Count.EXECUTED) + pattern.count(Count.CACHE_HITS));
   }
 
   private static Map<String, Object> row(AccessPattern pattern, double rate) {
@@ -76,16 +105,18 @@ public final class Report {
     row.put("WriteUnits", pattern.units(Count.WRITE_HALF_UNITS));
     row.put(
         "UnitsPerRequest",
-        rounded(
+        Findings.rounded(
             (pattern.units(Count.READ_HALF_UNITS) + pattern.units(Count.WRITE_HALF_UNITS))
                 / charged));
-    row.put("P50Milliseconds", rounded(pattern.percentileMillis(0.5)));
-    row.put("P99Milliseconds", rounded(pattern.percentileMillis(0.99)));
-    row.put("MonthlyDollars", rounded(spent(pattern) / charged * rate));
+    row.put("P50Milliseconds", Findings.rounded(pattern.percentileMillis(0.5)));
+    row.put("P99Milliseconds", Findings.rounded(pattern.percentileMillis(0.99)));
+    row.put("MonthlyDollars", Findings.rounded(Prices.of(pattern) * rate));
+    if (pattern.shape().operation().equals("SearchVectors")) {
+      long metered = pattern.count(Count.METERED_SEARCHES);
+      row.put(
+          "VectorSearchBytesPerRequest",
+          pattern.count(Count.SEARCHED_BYTES) / Math.max(1, metered));
+    }
     return row;
-  }
-
-  private static double rounded(double value) {
-    return (double) Math.round(value * 100) / 100;
   }
 }

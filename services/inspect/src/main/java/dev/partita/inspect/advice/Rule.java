@@ -13,7 +13,11 @@ public enum Rule {
   SINGLE_TRANSACTION,
   IGNORED_PAGE,
   UNPROCESSED,
-  CAPACITY_MODE;
+  CAPACITY_MODE,
+  FULL_SCAN,
+  TIME_TO_LIVE,
+  GET_BATCH,
+  LOST_UPDATE;
 
   /** Its name for users, such as {@code hot-key}. */
   public String label() {

@@ -2,11 +2,20 @@ package dev.partita.inspect.advice;
 
 import static dev.partita.inspect.advice.Findings.text;
 
+import dev.partita.engine.index.ProjectedAttributes;
+import dev.partita.inspect.remedy.Read;
+import dev.partita.inspect.remedy.Remedy;
+import dev.partita.inspect.remedy.Rewrite;
+import dev.partita.inspect.remedy.Target;
 import dev.partita.inspect.traffic.AccessPattern;
 import dev.partita.inspect.traffic.Count;
 import dev.partita.inspect.traffic.ReadPlan;
 import dev.partita.inspect.traffic.ResourceUse;
+import dev.partita.inspect.traffic.Shape;
 import dev.partita.inspect.traffic.TableUse;
+import dev.partita.inspect.trial.TableTrials;
+import dev.partita.inspect.trial.Verdict;
+import dev.partita.model.api.ProjectionType;
 import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -14,9 +23,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The rules that judge a table and its indexes, given the patterns that use it. */
-record TableRules(TableUse table, List<AccessPattern> patterns, Findings findings) {
+record TableRules(
+    TableUse table,
+    List<AccessPattern> patterns,
+    Map<Shape, List<Read>> samples,
+    TableTrials trials,
+    Findings findings) {
   private static final int READS_MIN = 20;
   private static final int WRITES_MIN = 100;
   private static final int ACCESSES_MIN = 500;
@@ -59,13 +74,19 @@ record TableRules(TableUse table, List<AccessPattern> patterns, Findings finding
     if (findings.suffices(Rule.UNUSED_INDEX, name(index), reads, READS_MIN, "reads of the table")
         && findings.suffices(
             Rule.UNUSED_INDEX, name(index), index.writes(), WRITES_MIN, "writes to the index")) {
-      findings.advise(
-          Rule.UNUSED_INDEX,
-          name(index),
-          text(
-              "None of %,d reads used it, while writes paid %,.0f units for it.",
-              reads, index.writeHalfUnits() / 2.0),
-          "Delete the index, unless a program that did not run here reads it.");
+      findings
+          .advise(
+              Rule.UNUSED_INDEX,
+              name(index),
+              text(
+                  "None of %,d reads used it, while writes paid %,.0f units for it.",
+                  reads, index.writeHalfUnits() / 2.0),
+              index.isLocal()
+                  ? "Unless a program that did not run here reads it, leave it out of a new"
+                      + " table and"
+                      + " copy the items: a local index cannot be deleted."
+                  : "Delete the index, unless a program that did not run here reads it.")
+          .concerns(Prices.onDemand(0, index.writeHalfUnits() / 2.0 / index.writes()));
     }
   }
 
@@ -97,38 +118,79 @@ record TableRules(TableUse table, List<AccessPattern> patterns, Findings finding
     boolean returnsLittle =
         reads.stream().allMatch(read -> read.plan() != null && read.plan().showsSizes())
             && sum(reads, Count.RETURNED_BYTES) < 1_024 * sum(reads, Count.ITEMS_RETURNED);
-    if (paid >= 2 * least || (hasLargeRows && returnsLittle)) {
-      findings.advise(
-          Rule.PROJECTION,
-          name(index),
-          text(
-              "It projects %s, but reads use only %s. They paid %,.1f units instead of"
-                  + " about %,.1f, and writes paid %,.0f for the index.",
-              index.projection().equals("ALL")
-                  ? "all attributes"
-                  : String.join(", ", index.included()),
-              needed.isEmpty() ? "its keys" : String.join(", ", needed),
-              paid,
-              least,
-              index.writeHalfUnits() / 2.0),
-          "Replace it by an index with the projection "
-              + (needed.isEmpty() ? "KEYS_ONLY" : "INCLUDE " + String.join(", ", needed))
-              + ".");
+    ProjectedAttributes smaller = Target.projectionOf(needed);
+    if (smaller.type() != ProjectionType.ALL
+        && (paid >= 2 * least || (hasLargeRows && returnsLittle))) {
+      Proof proof = tryProjection(index, smaller, reads);
+      if (proof != null && proof.verdict() instanceof Verdict.Failed) {
+        return;
+      }
+      Finding finding =
+          findings.advise(
+              Rule.PROJECTION,
+              name(index),
+              text(
+                  "It projects %s, but reads use only %s. They paid %,.1f units instead of"
+                      + " about %,.1f, and writes paid %,.0f for the index.",
+                  index.projection().equals("ALL")
+                      ? "all attributes"
+                      : String.join(", ", index.included()),
+                  needed.isEmpty() ? "its keys" : String.join(", ", needed),
+                  paid,
+                  least,
+                  index.writeHalfUnits() / 2.0),
+              (index.isLocal()
+                      ? "A local index cannot be changed. In a new table, give it the projection "
+                      : "Replace it by an index with the projection ")
+                  + (needed.isEmpty() ? "KEYS_ONLY" : "INCLUDE " + String.join(", ", needed))
+                  + ".");
+      double dollars = reads.stream().mapToDouble(Prices::of).sum();
+      finding.concerns(dollars * (1 - least / Math.max(least, paid)));
+      if (proof != null) {
+        proof.addTo(finding, dollars);
+      }
     }
+  }
+
+  /** Null unless the index is global and each of its patterns has samples. */
+  private @Nullable Proof tryProjection(
+      ResourceUse index, ProjectedAttributes smaller, List<AccessPattern> reads) {
+    List<List<Read>> recorded =
+        reads.stream().map(read -> samples.getOrDefault(read.shape(), List.of())).toList();
+    if (index.isLocal() || recorded.contains(List.of())) {
+      return null;
+    }
+    Remedy remedy =
+        new Remedy(
+            new Target(index.index(), index.key(), smaller, Target.Kind.REPLACEMENT),
+            recorded.stream().flatMap(List::stream).map(Rewrite::unchanged).toList());
+    return new Proof(table, remedy, trials.run(remedy), List.of());
   }
 
   private void hotKey(ResourceUse resource) {
     long accesses = resource.accesses();
     if (accesses == 0
         || !findings.suffices(
-            Rule.HOT_KEY, name(resource), accesses, ACCESSES_MIN, "accesses by key")) {
+            Rule.HOT_KEY,
+            name(resource),
+            accesses / Math.max(1, table.repetitions()),
+            ACCESSES_MIN,
+            "accesses by key")) {
       return;
     }
     Map.Entry<String, Long> top =
         Collections.max(resource.keys().entrySet(), Map.Entry.comparingByValue());
     String key = String.join(", ", resource.partitionKey());
     boolean isHot = 2 * top.getValue() > accesses;
-    if (isHot || !resource.hasOtherKeys()) {
+    if (!isHot && resource.hasOtherKeys()) {
+      return;
+    }
+    // Tests often use a few of many keys.
+    Boolean hasMany = trials.hasManyKeys(resource.index());
+    if (!isHot && hasMany == null && resource.writes() == 0) {
+      findings.cannotJudge(
+          Rule.HOT_KEY, name(resource), "few keys were read, and the stored keys are unknown");
+    } else if (isHot || !Boolean.TRUE.equals(hasMany)) {
       findings.advise(
           Rule.HOT_KEY,
           name(resource),
@@ -140,13 +202,18 @@ record TableRules(TableUse table, List<AccessPattern> patterns, Findings finding
                       "%s had only %d values in %,d accesses.",
                       key, resource.keys().size(), accesses))
               + " A partition serves 1,000 write and 3,000 read units a second.",
-          "Choose a partition key with more values, or append one of N suffixes to "
-              + key
+          (Boolean.TRUE.equals(hasMany) || resource.hasOtherKeys()
+                  ? "If production favours one value too, append one of N suffixes to it"
+                  : "Choose a partition key with more values, or append one of N suffixes to "
+                      + key)
               + " and read all N. Cache items that are only read often.");
     }
   }
 
   private void capacityMode() {
+    if (table.hasVectorIndex() || table.repetitions() > 0) {
+      return; // Vector indexes need on-demand capacity, and a test suite has no steady load.
+    }
     LongSummaryStatistics minutes =
         table.minuteReads().keySet().stream().mapToLong(Long::parseLong).summaryStatistics();
     long span = minutes.getCount() == 0 ? 0 : minutes.getMax() - minutes.getMin() + 1;
@@ -168,18 +235,20 @@ record TableRules(TableUse table, List<AccessPattern> patterns, Findings finding
     double now = isProvisioned ? provisioned : onDemand;
     double other = isProvisioned ? onDemand : provisioned;
     if (other <= Math.min(CHEAPER_SHARE * now, now - 1)) {
-      findings.advise(
-          Rule.CAPACITY_MODE,
-          table.name(),
-          text(
-              "%d minutes averaged %,.1f read and %,.1f write units a"
-                  + " second. A month of them costs $%,.2f on"
-                  + " demand, and $%,.2f with %,d read and %,d write units provisioned.",
-              span, reads, writes, onDemand, provisioned, readCapacity, writeCapacity),
-          "If production looks like this, switch to "
-              + (isProvisioned
-                  ? "on-demand capacity."
-                  : "provisioned capacity with auto scaling."));
+      findings
+          .advise(
+              Rule.CAPACITY_MODE,
+              table.name(),
+              text(
+                  "%d minutes averaged %,.1f read and %,.1f write units a"
+                      + " second. A month of them costs $%,.2f on"
+                      + " demand, and $%,.2f with %,d read and %,d write units provisioned.",
+                  span, reads, writes, onDemand, provisioned, readCapacity, writeCapacity),
+              "If production looks like this, switch to "
+                  + (isProvisioned
+                      ? "on-demand capacity."
+                      : "provisioned capacity with auto scaling."))
+          .saves(0, now - other);
     }
   }
 

@@ -1,4 +1,4 @@
-/** Finds costly uses of a data model in observed traffic. Its rules are pure functions. */
+/** Finds costly uses of a data model in observed traffic. Trials check its remedies. */
 @Internal
 @NullMarked
 package dev.partita.inspect.advice;

@@ -5,8 +5,10 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.RequestExpressions;
 import dev.partita.inspect.traffic.ReadPlan;
+import dev.partita.inspect.traffic.ValueKind;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
+import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.BatchExecuteStatementRequest;
@@ -28,13 +30,16 @@ import dev.partita.model.api.TransactWriteItemsRequest;
 import dev.partita.model.api.UpdateItemRequest;
 import dev.partita.model.expression.Condition;
 import dev.partita.model.expression.ExpressionBinding;
+import dev.partita.model.expression.FilterTerm;
 import dev.partita.model.expression.KeyBranch;
 import dev.partita.model.expression.KeyBranches;
 import dev.partita.model.expression.KeyCandidates;
 import dev.partita.model.expression.KeyCondition;
 import dev.partita.model.expression.LegacyConditions;
+import dev.partita.model.expression.LegacyUpdates;
 import dev.partita.model.expression.Projection;
 import dev.partita.model.expression.StatementBinding;
+import dev.partita.model.expression.Update;
 import dev.partita.model.partiql.BoundStatement;
 import dev.partita.protocol.SentMembers;
 import dev.partita.protocol.SentRequest;
@@ -46,6 +51,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a well-formed request asks for. It is made before the request runs, on its thread. */
@@ -67,6 +73,12 @@ final class Analysis {
   boolean isNextPage;
   @Nullable Integer limit;
 
+  /** Whether it is a segment of a parallel scan other than the first. */
+  boolean isLaterSegment;
+
+  /** The terms of its filter. */
+  List<FilterTerm> filter = List.of();
+
   private final TableCatalog catalog;
   private final InspectorPool pool;
 
@@ -80,10 +92,12 @@ final class Analysis {
     switch (request) {
       case GetItemRequest get -> add(Access.of(get.tableName(), get.key()), false);
       case PutItemRequest put -> add(Access.put(put.tableName(), put.item()), true);
-      case DeleteItemRequest delete -> add(Access.of(delete.tableName(), delete.key()), true);
+      case DeleteItemRequest delete ->
+          add(Access.of(delete.tableName(), delete.key()).deleting(), true);
       case UpdateItemRequest update -> {
         isUpdate = true;
-        add(Access.of(update.tableName(), update.key()), true);
+        addTable(update.tableName());
+        add(Access.of(update.tableName(), update.key()).updating(update(update)), true);
       }
       case QueryRequest query -> query(query);
       case ScanRequest scan -> scan(scan);
@@ -123,11 +137,30 @@ final class Analysis {
     }
   }
 
-  private static Access access(TransactWriteItem action) {
+  private @Nullable Update update(UpdateItemRequest request) {
+    if (request.updateExpression() == null) {
+      return request.attributeUpdates() == null
+          ? null
+          : LegacyUpdates.of(request.attributeUpdates());
+    }
+    return pool.expressions
+        .bind(request.expressionAttributeNames(), request.expressionAttributeValues())
+        .update(request.updateExpression());
+  }
+
+  private Access access(TransactWriteItem action) {
     return switch (action) {
       case TransactWriteItem.Put put -> Access.put(put.tableName(), put.item());
-      case TransactWriteItem.Update update -> Access.of(update.tableName(), update.key());
-      case TransactWriteItem.Delete delete -> Access.of(delete.tableName(), delete.key());
+      case TransactWriteItem.Update update -> {
+        addTable(update.tableName());
+        yield Access.of(update.tableName(), update.key())
+            .updating(
+                pool.expressions
+                    .bind(update.expressionAttributeNames(), update.expressionAttributeValues())
+                    .transactedUpdate(update.updateExpression()));
+      }
+      case TransactWriteItem.Delete delete ->
+          Access.of(delete.tableName(), delete.key()).deleting();
       case TransactWriteItem.ConditionCheck check -> Access.of(check.tableName(), check.key());
     };
   }
@@ -193,6 +226,7 @@ final class Analysis {
         scan.consistentRead(),
         scan.exclusiveStartKey() != null);
     limit = scan.limit();
+    isLaterSegment = scan.segment() != null && scan.segment() > 0;
     ExpressionBinding binding =
         pool.expressions.bind(scan.expressionAttributeNames(), scan.expressionAttributeValues());
     plan(
@@ -256,6 +290,11 @@ final class Analysis {
     List<KeyBranch> reads = key == null || where == null ? null : KeyBranches.of(where, key);
     if (key != null && reads != null) {
       collection(statement.table(), key, List.of(reads.getFirst().partitionKey()));
+      if (statement instanceof BoundStatement.Update update) {
+        accesses.add(accesses.removeLast().updating(update.update()));
+      } else if (statement instanceof BoundStatement.Delete) {
+        accesses.add(accesses.removeLast().deleting());
+      }
     }
   }
 
@@ -273,11 +312,36 @@ final class Analysis {
     for (int place = 0; place < values.size(); place++) {
       attributes.put(key.partitionKeys().get(place).name(), values.get(place));
     }
-    accesses.add(new Access(name, index, Item.of(attributes), false));
+    accesses.add(new Access(name, index, Item.of(attributes), false, false, null));
+  }
+
+  /** The primary key of a request for one item, as text; empty if there is none. */
+  String keyText() {
+    KeySchema key = accesses.size() == 1 && plan == null ? key(table, "") : null;
+    StringBuilder text = new StringBuilder();
+    for (KeyAttribute attribute : key == null ? List.<KeyAttribute>of() : key.attributes()) {
+      AttributeValue value = accesses.getFirst().item().get(attribute.name());
+      if (value == null) {
+        return "";
+      }
+      text.append(text.isEmpty() ? "" : " AND ").append(attribute.name());
+      text.append(" = ").append(ExpressionText.of(value));
+    }
+    return text.toString();
+  }
+
+  /** Differs between filters of one pattern if a key could serve only some of them. */
+  String valueTypes() {
+    return filter.stream()
+        .limit(ATTRIBUTES_MAX)
+        .map(term ->
+            term.values().stream().map(ValueKind::of).distinct().sorted().toList().toString())
+        .collect(Collectors.joining());
   }
 
   /** {@code projection} is null if the read only counts. */
   private void plan(boolean isScan, @Nullable Condition filter, @Nullable Projection projection) {
+    this.filter = FilterTerm.of(filter);
     KeyCandidates candidates =
         filter == null ? new KeyCandidates(List.of(), List.of()) : KeyCandidates.of(filter);
     Set<String> filtered = filter == null ? Set.of() : filter.topLevelAttributes();

@@ -2,15 +2,19 @@ package dev.partita.inspect.capture;
 
 import dev.partita.base.Clock;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.inspect.traffic.Count;
 import dev.partita.inspect.traffic.ReadPlan;
+import dev.partita.inspect.traffic.TableUse;
 import dev.partita.inspect.traffic.Traffic;
+import dev.partita.model.AttributeValue;
 import dev.partita.model.CapacityUnits;
 import dev.partita.model.Item;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.Capacity;
 import dev.partita.model.api.RequestContext;
+import dev.partita.model.expression.FilterTerm;
 import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.RequestObserver;
 import dev.partita.protocol.WireCallback;
@@ -29,6 +33,7 @@ public final class Inspector implements RequestObserver, AutoCloseable {
 
   private static final int OPERATION_CHARACTERS_MAX = 64;
   private static final long MINUTE_MILLIS = 60_000;
+  private static final long NOW_MILLIS = 5 * MINUTE_MILLIS;
 
   /** Assumed for the keys of an index row, which a response need not contain. */
   private static final int KEY_BYTES = 256;
@@ -128,6 +133,8 @@ public final class Inspector implements RequestObserver, AutoCloseable {
       } else if (!seen.hasFailed()) {
         tallies.accessed(asked);
         tallies.executed(pattern, asked, result, minute);
+        tallies.follow(pattern, asked, seen);
+        countExpiry(pattern, asked);
         pattern.add(Count.RETURNED_BYTES, returnedBytes);
         pattern.add(Count.NEEDED_HALF_UNITS, needed(asked, seen, returnedBytes));
         compareWrite(pattern, observed, seen, result);
@@ -135,6 +142,23 @@ public final class Inspector implements RequestObserver, AutoCloseable {
         tallies.accessed(asked);
       }
     }
+  }
+
+  /** Applications that run in a test take the time from the machine, or from the shifted clock. */
+  private void countExpiry(PatternTally pattern, Analysis asked) {
+    if (asked.filter.size() == 1
+        && asked.filter.getFirst().kind() == FilterTerm.Kind.BELOW
+        && asked.filter.getFirst().values().getFirst()
+            instanceof AttributeValue.NumberValue bound) {
+      double time = bound.value().toBigDecimal().doubleValue();
+      pattern.add(Count.EXPIRY_SCANS, isNow(time) || isNow(time * 1_000));
+      pattern.add(Count.MILLISECOND_SCANS, isNow(time));
+    }
+  }
+
+  private boolean isNow(double millis) {
+    return Math.abs(millis - clock.wallMillis()) <= NOW_MILLIS
+        || Math.abs(millis - serviceClock.wallMillis()) <= NOW_MILLIS;
   }
 
   /** What a read would cost with a smaller projection; what it did cost if that is unknown. */
@@ -190,6 +214,17 @@ public final class Inspector implements RequestObserver, AutoCloseable {
   /** The sums of all requests. */
   public synchronized Traffic traffic() {
     return tallies.snapshot();
+  }
+
+  /** The schema of a table, without any use; null if there is no such table. */
+  public @Nullable TableUse describe(String name) {
+    TableDescriptor table = catalog.find(name);
+    if (table == null) {
+      return null;
+    }
+    TableTally tally = new TableTally(table, _ -> false);
+    tally.follow(table);
+    return tally.snapshot();
   }
 
   /** Forgets all requests. */

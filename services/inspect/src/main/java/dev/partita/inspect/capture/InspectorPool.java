@@ -1,7 +1,13 @@
 package dev.partita.inspect.capture;
 
+import dev.partita.base.thread.BulkThread;
+import dev.partita.inspect.suite.Suite;
 import dev.partita.model.expression.ExpressionCompiler;
 import dev.partita.model.partiql.StatementCompiler;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What the inspectors of a process share: one for each region or account. Thread-safe. */
@@ -18,12 +24,25 @@ public final class InspectorPool {
   final ExpressionCompiler expressions = new ExpressionCompiler(CACHED_TEXTS);
   final StatementCompiler statements = new StatementCompiler(CACHED_TEXTS);
 
+  /** The traffic of all these inspectors. */
+  public final Suite suite;
+
+  /** Makes one report at a time, because each may hold copies of a table. */
+  public final Executor reports =
+      new ThreadPoolExecutor(
+          0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), BulkThread.factory("advisor"));
+
+  /** The heap of which it uses a share. */
+  public final long heapBytes;
+
   private final AtomicLong usedBytes = new AtomicLong();
   private final long bytesMax;
 
   /** Inspectors that use a sixteenth of {@code heapBytes}. */
   public InspectorPool(long heapBytes) {
     this.bytesMax = heapBytes / HEAP_SHARE;
+    this.heapBytes = heapBytes;
+    this.suite = new Suite(heapBytes);
   }
 
   /** One use of the memory. Not thread-safe. */

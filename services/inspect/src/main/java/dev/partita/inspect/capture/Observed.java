@@ -36,7 +36,9 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
   private @Nullable ReturnConsumedCapacity asked;
   private String pattern = "";
   private String expressions = "";
+  private String key = "";
   private volatile int scanned;
+  private volatile long searchedBytes;
 
   Observed(
       Inspector inspector, String operation, byte[] body, String source, ApiCallback callback) {
@@ -54,9 +56,11 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
   public void bound(RequestContext context, ApiRequest request) {
     asked = ReportedCapacity.asked(request);
     try {
-      pattern = RequestText.of(request, /* withValues= */ false);
-      expressions = pattern.isEmpty() ? "" : RequestText.of(request, /* withValues= */ true);
+      pattern = RequestText.of(context, request, /* withValues= */ false);
+      expressions =
+          pattern.isEmpty() ? "" : RequestText.of(context, request, /* withValues= */ true);
       analysis.read(context, request);
+      key = analysis.keyText();
       if (request instanceof PutItemRequest put && put.item().size() > Tallies.LARGE_BYTES) {
         largeItem = new LargePuts.Fingerprint(put.item());
       }
@@ -82,7 +86,15 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
   }
 
   @Override
+  public void searched(double bytes) {
+    searchedBytes = (long) bytes;
+  }
+
+  @Override
   public void completed(ApiResponse response) {
+    if (searchedBytes == 0) {
+      searchedBytes = ReportedCapacity.searchedBytes(response);
+    }
     record(Result.of(response, scanned), null);
     callback.completed(ReportedCapacity.restrict(response, asked));
   }
@@ -106,6 +118,7 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
             inspector.clock.wallMillis(),
             new Shape(operation, analysis.table, analysis.index, pattern),
             expressions,
+            key,
             body.length > SeenRequest.BODY_BYTES_MAX
                 ? Arrays.copyOf(body, SeenRequest.BODY_BYTES_MAX)
                 : body,
@@ -116,6 +129,7 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
             result.itemsReturned(),
             read,
             all - read,
+            searchedBytes,
             inspector.clock.monotonicNanos() - startNanos,
             type.substring(type.indexOf('#') + 1),
             error == null ? "" : ExpressionText.shortened(error.message(), MESSAGE_CHARACTERS_MAX));

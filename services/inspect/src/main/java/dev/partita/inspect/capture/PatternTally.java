@@ -6,7 +6,11 @@ import dev.partita.inspect.traffic.ReadPlan;
 import dev.partita.inspect.traffic.Shape;
 import dev.partita.monitoring.metric.HistogramRecorder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The sums of one access pattern. Not thread-safe. */
@@ -19,6 +23,8 @@ final class PatternTally {
   private final long[] counts = new long[Count.values().length];
   private final Map<String, Long> errors = new HashMap<>();
   private final HistogramRecorder latencies = new HistogramRecorder();
+
+  private final Map<String, List<String>> samples = new TreeMap<>();
 
   @Nullable ReadPlan plan;
 
@@ -50,9 +56,23 @@ final class PatternTally {
     add(Count.ITEMS_RETURNED, request.itemsReturned());
     add(Count.READ_HALF_UNITS, request.readHalves());
     add(Count.WRITE_HALF_UNITS, request.writeHalves());
+    add(Count.SEARCHED_BYTES, request.searchedBytes());
+    add(Count.METERED_SEARCHES, request.searchedBytes() > 0);
     latencies.add(request.nanos() / 1e6);
     if (request.hasFailed()) {
       errors.merge(request.error(), 1L, Long::sum);
+    }
+  }
+
+  /** Keeps the body of a request for trials, if it is new and {@code memory} takes its bytes. */
+  void sample(SeenRequest request, String valueTypes, IntPredicate memory) {
+    List<String> bodies = samples.getOrDefault(valueTypes, List.of());
+    if ((bodies.isEmpty() ? samples.size() : bodies.size()) < AccessPattern.SAMPLES_MAX) {
+      // A request that is too long leaves an empty sample: its value types were not tried.
+      String body = request.bodyBytes() > request.body().length ? "" : request.bodyText();
+      if (!bodies.contains(body) && memory.test(100 + 2 * (body.length() + valueTypes.length()))) {
+        samples.put(valueTypes, Stream.concat(bodies.stream(), Stream.of(body)).toList());
+      }
     }
   }
 
@@ -70,6 +90,7 @@ final class PatternTally {
         buckets.put(Integer.toString(bucket), all[bucket]);
       }
     }
-    return new AccessPattern(shape, example, plan, named, Map.copyOf(errors), buckets);
+    return new AccessPattern(
+        shape, example, plan, new TreeMap<>(samples), named, Map.copyOf(errors), buckets);
   }
 }

@@ -10,12 +10,15 @@ import dev.partita.model.api.ExpectedAttributeValue;
 import dev.partita.model.api.GetItemRequest;
 import dev.partita.model.api.PutItemRequest;
 import dev.partita.model.api.QueryRequest;
+import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.ScanRequest;
 import dev.partita.model.api.Select;
 import dev.partita.model.api.TransactGetItemsRequest;
 import dev.partita.model.api.TransactWriteItem;
 import dev.partita.model.api.TransactWriteItemsRequest;
 import dev.partita.model.api.UpdateItemRequest;
+import dev.partita.protocol.SentMembers;
+import dev.partita.protocol.SentRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +31,7 @@ final class RequestText {
   private RequestText() {}
 
   /** With values it describes the request, and without them its pattern. */
-  static String of(ApiRequest request, boolean withValues) {
+  static String of(RequestContext context, ApiRequest request, boolean withValues) {
     return switch (request) {
       case GetItemRequest get -> get(get);
       case PutItemRequest put ->
@@ -70,8 +73,24 @@ final class RequestText {
           joined(
               all.transactStatements(),
               one -> statement(one.statement(), one.parameters(), withValues));
-      default -> "";
+      default -> context instanceof SentRequest sent ? search(sent.members(), withValues) : "";
     };
+  }
+
+  /** Empty for the members of any operation but SearchVectors. */
+  private static String search(@Nullable SentMembers members, boolean withValues) {
+    Integer count = members == null ? null : members.integer("TopK");
+    if (members == null || count == null) {
+      return "";
+    }
+    return text(
+            members.entries("ExpressionAttributeNames", String.class),
+            withValues,
+            members.entries("ExpressionAttributeValues", AttributeValue.class))
+        .option("TOP " + (withValues ? count : "?"), true)
+        .expression("WHERE", members.text("SearchConditionExpression"))
+        .expression("RETURN", members.text("ProjectionExpression"))
+        .toString();
   }
 
   private static ExpressionText text(

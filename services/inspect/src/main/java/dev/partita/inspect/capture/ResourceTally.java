@@ -8,6 +8,7 @@ import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -31,6 +32,9 @@ final class ResourceTally {
   private long writes;
   private long writeHalves;
   private long accesses;
+  private long omitted;
+
+  boolean isLocal;
 
   ResourceTally(String name, KeySchema key, ProjectedAttributes projection) {
     this.name = name;
@@ -54,6 +58,22 @@ final class ResourceTally {
   void wrote(int items, double units) {
     writes += Math.min(items, (long) Math.ceil(units));
     writeHalves += Result.halves(units);
+  }
+
+  /** Notices a put that a query of this index would miss. */
+  void put(Item item) {
+    if (!key.sortKeys().isEmpty() && has(item, key.partitionKeys()) && !has(item, key.sortKeys())) {
+      omitted++;
+    }
+  }
+
+  private static boolean has(Item item, List<KeyAttribute> attributes) {
+    for (KeyAttribute attribute : attributes) {
+      if (!item.contains(attribute.name())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Counts the partition key of an item, if it has one. */
@@ -88,6 +108,9 @@ final class ResourceTally {
         name,
         key.partitionKeys().stream().map(KeyAttribute::name).toList(),
         key.sortKeys().stream().map(KeyAttribute::name).toList(),
+        key.attributes().stream().map(attribute -> attribute.type().name()).toList(),
+        isLocal,
+        omitted,
         projection.type().name(),
         projection.nonKeyAttributes(),
         writes,

@@ -1,6 +1,7 @@
 package dev.partita.inspect.capture;
 
 import dev.partita.model.Item;
+import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.BatchExecuteStatementResponse;
 import dev.partita.model.api.BatchGetItemResponse;
@@ -69,6 +70,9 @@ record Result(
               (int) batch.responses().stream().filter(one -> one.item() != null).count(),
               List.of(),
               capacities);
+      case AnswerMembers members
+          when members.values().get("SearchResults") instanceof AnswerMembers.Value.Listing all ->
+          found(all.elements().size(), List.of(), capacities);
       default -> found(0, List.of(), capacities);
     };
   }

@@ -10,6 +10,8 @@ import java.util.Map;
  * One request, as it is kept.
  *
  * @param expressions with their values
+ * @param key of the one item that it names; otherwise empty
+ * @param searchedBytes what a vector search was charged; 0 if that is unknown
  * @param body its beginning, if it has more bytes than {@link #BODY_BYTES_MAX}
  * @param error empty after a success
  * @param source API, DAX or DAX cache
@@ -18,6 +20,7 @@ record SeenRequest(
     long wallMillis,
     Shape shape,
     String expressions,
+    String key,
     byte[] body,
     int bodyBytes,
     String source,
@@ -26,6 +29,7 @@ record SeenRequest(
     int itemsReturned,
     long readHalves,
     long writeHalves,
+    long searchedBytes,
     long nanos,
     String error,
     String message) {
@@ -41,17 +45,18 @@ record SeenRequest(
             + shape.table().length()
             + shape.index().length()
             + expressions.length()
+            + key.length()
             + message.length();
     return OVERHEAD_BYTES + body.length + 3 * characters;
   }
 
   void writeTo(ByteBuffer out) {
     out.putLong(wallMillis);
-    write(out, shape.operation(), shape.table(), shape.index(), shape.text(), expressions);
+    write(out, shape.operation(), shape.table(), shape.index(), shape.text(), expressions, key);
     out.putShort((short) body.length).put(body).putInt(bodyBytes);
     write(out, source);
     out.put((byte) (isScan ? 1 : 0)).putInt(itemsRead).putInt(itemsReturned);
-    out.putLong(readHalves).putLong(writeHalves).putLong(nanos);
+    out.putLong(readHalves).putLong(writeHalves).putLong(searchedBytes).putLong(nanos);
     write(out, error, message);
   }
 
@@ -71,12 +76,14 @@ record SeenRequest(
         in.getLong(),
         new Shape(text(in), text(in), text(in), text(in)),
         text(in),
+        text(in),
         array(in),
         in.getInt(),
         text(in),
         in.get() == 1,
         in.getInt(),
         in.getInt(),
+        in.getLong(),
         in.getLong(),
         in.getLong(),
         in.getLong(),
@@ -107,6 +114,12 @@ record SeenRequest(
     tree.put("Time", wallMillis / 1e3);
     tree.putAll(Shape.CODEC.toTree(shape));
     tree.put("Expressions", expressions);
+    if (!key.isEmpty()) {
+      tree.put("Key", key);
+    }
+    if (searchedBytes > 0) {
+      tree.put("VectorSearchBytes", searchedBytes);
+    }
     tree.put("Source", source);
     tree.put("Scan", isScan);
     tree.put("ItemsRead", itemsRead);

@@ -4,17 +4,22 @@ import dev.partita.engine.index.ProjectedAttributes;
 import dev.partita.engine.metadata.GlobalIndex;
 import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.engine.metadata.VectorIndex;
+import dev.partita.inspect.traffic.AttributeKinds;
 import dev.partita.inspect.traffic.TableUse;
+import dev.partita.inspect.traffic.ValueKind;
 import dev.partita.model.api.Capacity;
 import dev.partita.model.api.ConsumedCapacity;
 import dev.partita.model.api.ProjectionType;
+import dev.partita.model.expression.Update;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +34,10 @@ final class TableTally {
   private final long[] minutes = new long[MINUTES];
   private final long[] reads = new long[MINUTES];
   private final long[] writes = new long[MINUTES];
+  private final AttributeKinds.Tally written;
+  private String timeToLive = "";
+  private boolean hasVectorIndex;
+  private long deletes;
   private ResourceTally own;
   private Map<String, ResourceTally> indexes = Map.of();
   private List<ResourceTally> globals = List.of();
@@ -37,7 +46,8 @@ final class TableTally {
   private int tableId = -1;
   private long version;
 
-  TableTally(TableDescriptor table) {
+  TableTally(TableDescriptor table, IntPredicate memory) {
+    this.written = new AttributeKinds.Tally(memory);
     this.name = table.name();
     this.own = new ResourceTally("", table.keySchema(), ALL);
   }
@@ -57,6 +67,9 @@ final class TableTally {
     own = own.redefine(table.keySchema(), ALL);
     readCapacity = table.settings().readCapacityUnits();
     writeCapacity = table.settings().writeCapacityUnits();
+    hasVectorIndex = table.indexes().stream().anyMatch(VectorIndex.class::isInstance);
+    TimeToLive expiry = table.derived().timeToLive();
+    timeToLive = expiry != null && expiry.marksItems() ? expiry.attribute() : "";
     Map<String, ResourceTally> present = new LinkedHashMap<>();
     globals = new ArrayList<>();
     for (Index index : table.indexes()) {
@@ -67,6 +80,7 @@ final class TableTally {
                 ? new ResourceTally(index.name(), index.key(), index.projection())
                 : known.redefine(index.key(), index.projection());
         present.put(index.name(), tally);
+        tally.isLocal = !(index instanceof GlobalIndex);
         if (index instanceof GlobalIndex global) {
           globals.add(tally);
           readCapacity += global.readCapacityUnits();
@@ -89,7 +103,24 @@ final class TableTally {
     (index != null && globals.contains(index) ? index : own).accessed(access.item());
     if (access.isPut()) {
       globals.forEach(global -> global.accessed(access.item()));
+      indexes.values().forEach(each -> each.put(access.item()));
+      written.add(access.item());
     }
+    deletes += access.isDelete() ? 1 : 0;
+    Update update = access.update();
+    if (update != null) {
+      update
+          .topLevelAttributes()
+          .forEach(attribute -> written.add(attribute, kind(update, attribute)));
+    }
+  }
+
+  private static ValueKind kind(Update update, String attribute) {
+    Update.Foreseen value = update.foreseen(attribute);
+    if (value == null) {
+      return update.reachesInto(attribute) ? ValueKind.OTHER : ValueKind.REMOVED;
+    }
+    return value.literal() == null ? ValueKind.of(value.type()) : ValueKind.of(value.literal());
   }
 
   void consumed(ConsumedCapacity capacity, Analysis asked, long minute) {
@@ -136,6 +167,11 @@ final class TableTally {
         name,
         readCapacity,
         writeCapacity,
+        hasVectorIndex,
+        timeToLive,
+        written.snapshot(),
+        deletes,
+        /* repetitions= */ 0,
         Stream.concat(Stream.of(own), indexes.values().stream())
             .map(ResourceTally::snapshot)
             .toList(),

@@ -9,6 +9,7 @@ import dev.partita.inspect.traffic.Traffic;
 import dev.partita.model.api.ConsumedCapacity;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ final class Tallies {
   private final Map<Integer, PatternTally> unprocessed = new HashMap<>();
 
   private @Nullable LargePuts largePuts;
+  private @Nullable Sequences sequences;
   private long untracked;
 
   Tallies(TableCatalog catalog, InspectorPool.Share memory) {
@@ -57,6 +59,9 @@ final class Tallies {
     if (plan != null && pattern.plan == null) {
       pattern.plan = take(plan.bytes()) ? plan : null;
       untracked += pattern.plan == null ? 1 : 0;
+    }
+    if (plan != null && !asked.isNextPage && !(asked.filter.isEmpty() && asked.index.isEmpty())) {
+      pattern.sample(request, asked.valueTypes(), this::take);
     }
     pattern.add(request);
     return pattern;
@@ -103,9 +108,14 @@ final class Tallies {
     pattern.add(Count.EXECUTED, 1);
     pattern.add(Count.SINGLE_ACTIONS, asked.isSingleAction);
     pattern.add(Count.NEXT_PAGES, asked.isNextPage);
+    boolean isCut =
+        result.hasMore() && (asked.limit == null || result.itemsReturned() < asked.limit);
+    pattern.add(Count.CUT_PAGES, isCut);
     pattern.add(
-        Count.CUT_PAGES,
-        result.hasMore() && (asked.limit == null || result.itemsReturned() < asked.limit));
+        Count.LIMITED_PAGES, isCut && asked.limit != null && result.itemsRead() >= asked.limit);
+    pattern.add(
+        Count.FINISHED_SCANS,
+        asked.plan != null && asked.plan.isScan() && !asked.isLaterSegment && !result.hasMore());
     for (Access left : result.unprocessed()) {
       TableTally table = table(left.table());
       if (table != null && unprocessed.size() < UNPROCESSED_MAX && take(UNPROCESSED_BYTES)) {
@@ -113,6 +123,32 @@ final class Tallies {
         if (unprocessed.put(retry(table, left, asked), pattern) != null) {
           memory.add(-UNPROCESSED_BYTES);
         }
+      }
+    }
+  }
+
+  /** Relates a successful request to those before it. */
+  void follow(PatternTally pattern, Analysis asked, SeenRequest request) {
+    if (sequences == null) {
+      if (!take(Sequences.BYTES)) {
+        return;
+      }
+      sequences = new Sequences();
+    }
+    Shape shape = request.shape();
+    boolean isGet = shape.operation().equals("GetItem");
+    if (!isGet) {
+      sequences.other(asked.plan == null ? 0 : request.itemsReturned(), request.wallMillis());
+    }
+    for (Access access : isGet || asked.isWrite ? asked.accesses : List.<Access>of()) {
+      TableTally table = tables.get(access.table());
+      if (table != null && isGet) {
+        pattern.add(
+            Count.GETS_IN_RUNS,
+            sequences.get(table.identity(access), request.itemsRead() > 0, request.wallMillis()));
+      } else if (table != null && sequences.write(table.identity(access), request.wallMillis())) {
+        pattern.add(
+            Count.PUTS_AFTER_READS, shape.operation().equals("PutItem") && shape.text().isEmpty());
       }
     }
   }
@@ -153,7 +189,7 @@ final class Tallies {
         untracked++;
         return null;
       }
-      table = new TableTally(present);
+      table = new TableTally(present, this::take);
       tables.put(name, table);
     }
     int grown = table == null || present == null ? 0 : table.follow(present);
@@ -176,6 +212,7 @@ final class Tallies {
     tables.clear();
     unprocessed.clear();
     largePuts = null;
+    sequences = null;
     untracked = 0;
     memory.clear();
   }

@@ -2,11 +2,16 @@ package dev.partita.inspect.traffic;
 
 import static dev.partita.json.JsonType.NUMBER;
 import static dev.partita.json.JsonType.TEXT;
+import static dev.partita.json.JsonType.listOf;
 import static dev.partita.json.JsonType.mapOf;
 
 import dev.partita.json.RecordCodec;
 import dev.partita.monitoring.metric.Histogram;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param example the expressions of one request with their values, or else its body
  * @param plan null unless it reads pages and has succeeded once
+ * @param samples bodies of first pages, as sent, by the types of their values
  * @param counts by the name of a {@link Count}
  * @param errors by type
  * @param latencies by the number of a {@link Histogram} bucket of milliseconds
@@ -22,15 +28,20 @@ public record AccessPattern(
     Shape shape,
     String example,
     @Nullable ReadPlan plan,
+    Map<String, List<String>> samples,
     Map<String, Long> counts,
     Map<String, Long> errors,
     Map<String, Long> latencies) {
+  /** How many samples are kept for each combination of value types, and how many combinations. */
+  public static final int SAMPLES_MAX = 4;
+
   static final RecordCodec<AccessPattern> CODEC =
       new RecordCodec<>(json ->
           new AccessPattern(
               json.inline(Shape.CODEC, AccessPattern::shape),
               json.member("Example", TEXT, AccessPattern::example),
               json.optional("Plan", ReadPlan.CODEC, AccessPattern::plan),
+              json.member("Samples", mapOf(listOf(TEXT)), AccessPattern::samples),
               json.member("Counts", mapOf(NUMBER), AccessPattern::counts),
               json.member("Errors", mapOf(NUMBER), AccessPattern::errors),
               json.member("Latencies", mapOf(NUMBER), AccessPattern::latencies)));
@@ -57,11 +68,38 @@ public record AccessPattern(
     return 0;
   }
 
+  /** The same traffic under another shape. Sums of such patterns count only nodes of a cluster. */
+  public AccessPattern as(Shape other) {
+    Map<String, Long> sums = new HashMap<>(counts);
+    sums.computeIfPresent(Count.NODES.name(), (_, nodes) -> nodes > 1 ? nodes : null);
+    return new AccessPattern(other, example, plan, samples, sums, errors, latencies);
+  }
+
+  /** An upper bound of its memory. */
+  public long bytes() {
+    long characters = (long) shape.toString().length() + example.length();
+    for (List<String> bodies : samples.values()) {
+      characters += bodies.stream().mapToLong(String::length).sum();
+    }
+    return 1_000 + 2 * characters + 100L * latencies.size() + (plan == null ? 0 : plan.bytes());
+  }
+
   AccessPattern plus(AccessPattern other) {
+    Map<String, List<String>> both = new TreeMap<>(samples);
+    other.samples.forEach((types, bodies) -> {
+      if (both.size() < SAMPLES_MAX || both.containsKey(types)) {
+        both.merge(
+            types,
+            bodies,
+            (one, two) ->
+                Stream.concat(one.stream(), two.stream()).distinct().limit(SAMPLES_MAX).toList());
+      }
+    });
     return new AccessPattern(
         shape,
         example,
         plan == null ? other.plan : plan,
+        both,
         Traffic.sum(counts, other.counts),
         Traffic.sum(errors, other.errors),
         Traffic.sum(latencies, other.latencies));

@@ -25,6 +25,21 @@ public enum Count {
   SMALL_CHANGE_HALF_UNITS,
   /** Pages that ended before they had all that was asked for. */
   CUT_PAGES,
+  /** Those of them that had read as many items as their Limit allows. */
+  LIMITED_PAGES,
+  /** Scans that reached the end; of a parallel scan, only the first segment counts. */
+  FINISHED_SCANS,
+  /** Scans that only select items in which a number is below the current time. */
+  EXPIRY_SCANS,
+  /** Those of them that give the time in milliseconds. */
+  MILLISECOND_SCANS,
+  /** GetItems in a run that a batch could replace. */
+  GETS_IN_RUNS,
+  /** Unconditional puts of an item that was just read. */
+  PUTS_AFTER_READS,
+  /** The VectorSearchRequestBytes of the {@link #METERED_SEARCHES}. */
+  SEARCHED_BYTES,
+  METERED_SEARCHES,
   /** Requests for a further page. */
   NEXT_PAGES,
   UNPROCESSED_ITEMS,

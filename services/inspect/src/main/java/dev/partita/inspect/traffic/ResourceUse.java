@@ -6,14 +6,25 @@ import static dev.partita.json.JsonType.TEXT;
 import static dev.partita.json.JsonType.listOf;
 import static dev.partita.json.JsonType.mapOf;
 
+import dev.partita.engine.index.ProjectedAttributes;
 import dev.partita.json.RecordCodec;
+import dev.partita.model.AttributeType;
+import dev.partita.model.KeyAttribute;
+import dev.partita.model.KeySchema;
+import dev.partita.model.KeyType;
+import dev.partita.model.api.ProjectionType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The schema and the use of a table or an index.
  *
  * @param index empty for the table itself
+ * @param types of the key attributes, in order; empty from a node of an older version
+ * @param omitted the puts that had its partition key, but not its sort key
  * @param projection ALL, INCLUDE or KEYS_ONLY
  * @param writes at least the items that were written to it
  * @param keys lower bounds of the accesses to its most frequent partition keys
@@ -23,6 +34,9 @@ public record ResourceUse(
     String index,
     List<String> partitionKey,
     List<String> sortKey,
+    List<String> types,
+    boolean isLocal,
+    long omitted,
     String projection,
     List<String> included,
     long writes,
@@ -39,6 +53,9 @@ public record ResourceUse(
               json.member("IndexName", TEXT, ResourceUse::index),
               json.member("PartitionKey", listOf(TEXT), ResourceUse::partitionKey),
               json.member("SortKey", listOf(TEXT), ResourceUse::sortKey),
+              json.member("Types", listOf(TEXT), ResourceUse::types),
+              json.member("Local", FLAG, ResourceUse::isLocal),
+              json.member("Omitted", NUMBER, ResourceUse::omitted),
               json.member("Projection", TEXT, ResourceUse::projection),
               json.member("Included", listOf(TEXT), ResourceUse::included),
               json.member("Writes", NUMBER, ResourceUse::writes),
@@ -52,18 +69,46 @@ public record ResourceUse(
     return partitionKey.contains(attribute) || sortKey.contains(attribute);
   }
 
+  /** Its key. */
+  public KeySchema key() {
+    List<KeyAttribute> attributes = new ArrayList<>();
+    for (String name : Stream.concat(partitionKey.stream(), sortKey.stream()).toList()) {
+      int place = attributes.size();
+      attributes.add(
+          new KeyAttribute(
+              name,
+              place < partitionKey.size() ? KeyType.HASH : KeyType.RANGE,
+              place < types.size() ? AttributeType.valueOf(types.get(place)) : AttributeType.S));
+    }
+    return KeySchema.of(attributes);
+  }
+
+  /** What its rows hold. */
+  public ProjectedAttributes projected() {
+    return new ProjectedAttributes(ProjectionType.valueOf(projection), included);
+  }
+
   ResourceUse plus(ResourceUse other) {
     Map<String, Long> both = Traffic.sum(keys, other.keys);
+    // Thousands of accounts may be added up. The most frequent keys stay.
+    Map<String, Long> frequent =
+        both.entrySet().stream()
+            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+            .limit(KEYS * KEYS)
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     return new ResourceUse(
         index,
         partitionKey,
         sortKey,
+        types.isEmpty() ? other.types : types,
+        isLocal || other.isLocal,
+        omitted + other.omitted,
         projection,
         included,
         writes + other.writes,
         writeHalfUnits + other.writeHalfUnits,
         accesses + other.accesses,
-        both,
+        frequent,
         hasOtherKeys || other.hasOtherKeys || both.size() > KEYS);
   }
 }

@@ -1,5 +1,6 @@
 package dev.partita.inspect.traffic;
 
+import static dev.partita.json.JsonType.FLAG;
 import static dev.partita.json.JsonType.NUMBER;
 import static dev.partita.json.JsonType.TEXT;
 import static dev.partita.json.JsonType.listOf;
@@ -8,11 +9,16 @@ import static dev.partita.json.JsonType.mapOf;
 import dev.partita.json.RecordCodec;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The use of a table, with the schema that it had last.
  *
  * @param readCapacity provisioned for the table and its indexes; 0 on demand
+ * @param timeToLive the attribute; empty if it is off
+ * @param written the attributes of puts and updates
+ * @param deletes items
+ * @param repetitions in a test suite, the tables that were merged into it; otherwise 0
  * @param resources the table itself, then its indexes
  * @param minuteReads half units by the minute since 1970, for the last hour with traffic
  */
@@ -20,6 +26,11 @@ public record TableUse(
     String name,
     long readCapacity,
     long writeCapacity,
+    boolean hasVectorIndex,
+    String timeToLive,
+    AttributeKinds written,
+    long deletes,
+    long repetitions,
     List<ResourceUse> resources,
     Map<String, Long> minuteReads,
     Map<String, Long> minuteWrites) {
@@ -29,6 +40,11 @@ public record TableUse(
               json.member("TableName", TEXT, TableUse::name),
               json.member("ReadCapacity", NUMBER, TableUse::readCapacity),
               json.member("WriteCapacity", NUMBER, TableUse::writeCapacity),
+              json.member("VectorIndex", FLAG, TableUse::hasVectorIndex),
+              json.member("TimeToLive", TEXT, TableUse::timeToLive),
+              json.member("Written", AttributeKinds.CODEC, TableUse::written),
+              json.member("Deletes", NUMBER, TableUse::deletes),
+              json.member("Repetitions", NUMBER, TableUse::repetitions),
               json.member("Resources", listOf(ResourceUse.CODEC), TableUse::resources),
               json.member("MinuteReads", mapOf(NUMBER), TableUse::minuteReads),
               json.member("MinuteWrites", mapOf(NUMBER), TableUse::minuteWrites)));
@@ -43,11 +59,48 @@ public record TableUse(
     return resources.subList(1, resources.size());
   }
 
+  /** The table for an empty name, or else the index; null if there is none. */
+  public @Nullable ResourceUse resource(String index) {
+    return resources.stream().filter(each -> each.index().equals(index)).findFirst().orElse(null);
+  }
+
+  /**
+   * The same use as one of the tables of a test suite, whose minutes say nothing about capacity.
+   */
+  public TableUse as(String label) {
+    return new TableUse(
+        label,
+        readCapacity,
+        writeCapacity,
+        hasVectorIndex,
+        timeToLive,
+        written,
+        deletes,
+        /* repetitions= */ 1,
+        resources,
+        Map.of(),
+        Map.of());
+  }
+
+  /** An upper bound of its memory. */
+  public long bytes() {
+    long bytes = 200L * minuteReads.size();
+    for (String attribute : written.counts().keySet()) {
+      bytes += AttributeKinds.ATTRIBUTE_BYTES + 2L * attribute.length();
+    }
+    return bytes + resources.stream().mapToLong(each -> 1_000 + 300L * each.keys().size()).sum();
+  }
+
   TableUse plus(TableUse other) {
     return new TableUse(
         name,
         readCapacity,
         writeCapacity,
+        hasVectorIndex || other.hasVectorIndex,
+        timeToLive.isEmpty() ? other.timeToLive : timeToLive,
+        written.plus(other.written),
+        deletes + other.deletes,
+        repetitions + other.repetitions,
         Traffic.merge(resources, other.resources, ResourceUse::index, ResourceUse::plus),
         Traffic.sum(minuteReads, other.minuteReads),
         Traffic.sum(minuteWrites, other.minuteWrites));

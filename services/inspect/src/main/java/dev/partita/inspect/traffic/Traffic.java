@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * @param untracked requests whose pattern or table found no room
  */
 public record Traffic(List<AccessPattern> patterns, List<TableUse> tables, long untracked) {
+  /** No requests. */
+  public static final Traffic NONE = new Traffic(List.of(), List.of(), 0);
+
   /** Its form between nodes. */
   public static final RecordCodec<Traffic> CODEC =
       new RecordCodec<>(json ->
@@ -25,6 +28,11 @@ public record Traffic(List<AccessPattern> patterns, List<TableUse> tables, long 
               json.member("Patterns", listOf(AccessPattern.CODEC), Traffic::patterns),
               json.member("Tables", listOf(TableUse.CODEC), Traffic::tables),
               json.member("Untracked", NUMBER, Traffic::untracked)));
+
+  /** The number of requests in its patterns. */
+  public long requests() {
+    return patterns.stream().mapToLong(pattern -> pattern.count(Count.REQUESTS)).sum();
+  }
 
   /** The traffic of both nodes. */
   public Traffic plus(Traffic other) {

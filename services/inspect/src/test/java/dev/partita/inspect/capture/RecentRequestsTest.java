@@ -17,6 +17,7 @@ class RecentRequestsTest {
         number,
         new Shape("Query", text, "", text),
         text,
+        "pk = 1",
         new byte[2 * characters],
         number,
         "API",
@@ -25,6 +26,7 @@ class RecentRequestsTest {
         2,
         3,
         4,
+        1_024,
         5,
         "Error",
         text);

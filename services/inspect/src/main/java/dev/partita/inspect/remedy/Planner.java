@@ -1,0 +1,171 @@
+package dev.partita.inspect.remedy;
+
+import dev.partita.inspect.traffic.ResourceUse;
+import dev.partita.inspect.traffic.TableUse;
+import dev.partita.model.AttributeType;
+import dev.partita.model.ItemSizes;
+import dev.partita.model.KeyAttribute;
+import dev.partita.model.KeySchema;
+import dev.partita.model.KeyType;
+import dev.partita.model.expression.FilterTerm;
+import dev.partita.model.expression.Projection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Proposes remedies for the filter of one access pattern. */
+public final class Planner {
+  private static final int GLOBAL_INDEXES_MAX = 20;
+  private static final int KEY_ATTRIBUTES_MAX = 4;
+  private static final int KEY_NAME_BYTES_MAX = 255;
+  private static final int NAME_CHARACTERS_MAX = 200;
+  private static final int TERMS_MAX = 4;
+
+  private final TableUse table;
+  private final List<Read> reads;
+  private final Read first;
+
+  private Planner(TableUse table, List<Read> reads) {
+    this.table = table;
+    this.reads = reads;
+    this.first = reads.getFirst();
+  }
+
+  /** The remedies that can express all these reads: existing keys first, then new indexes. */
+  public static List<Remedy> remedies(TableUse table, List<Read> reads) {
+    if (reads.isEmpty()) {
+      return List.of();
+    }
+    List<Target> targets = new ArrayList<>(table.resources().stream().map(Target::of).toList());
+    if (table.indexes().stream().filter(index -> !index.isLocal()).count() < GLOBAL_INDEXES_MAX) {
+      Planner planner = new Planner(table, reads);
+      planner
+          .keys()
+          .distinct()
+          .filter(planner::isAllowed)
+          .map(planner::index)
+          .forEach(targets::add);
+    }
+    List<Remedy> remedies = new ArrayList<>();
+    for (Target target : targets) {
+      List<Rewrite> rewrites =
+          reads.stream()
+              .map(read -> new Rewriter(read, target, table.own().key()).rewrite())
+              .filter(Objects::nonNull)
+              .toList();
+      if (rewrites.size() == reads.size()) {
+        remedies.add(new Remedy(target, rewrites));
+      }
+    }
+    return remedies;
+  }
+
+  /** The sort key attributes of an existing index that an item may lack and still match. */
+  public static List<String> unprovenKeys(TableUse table, Remedy remedy) {
+    Read read = remedy.rewrites().getFirst().read();
+    return remedy.target().key().sortKeys().stream()
+        .map(KeyAttribute::name)
+        .filter(name -> !table.own().hasKey(name) && !read.source().hasKey(name))
+        .filter(name -> read.filter().stream().noneMatch(term -> term.attribute().equals(name)))
+        .toList();
+  }
+
+  /** A name that no index of the table has. */
+  public static String unusedName(TableUse table, String wanted) {
+    String valid = wanted.replaceAll("[^A-Za-z0-9_.-]", "_");
+    String stem = valid.substring(0, Math.min(valid.length(), NAME_CHARACTERS_MAX));
+    String name = stem;
+    for (int number = 2; table.resource(name) != null; number++) {
+      name = stem + "-" + number;
+    }
+    return name;
+  }
+
+  private Stream<KeySchema> keys() {
+    List<FilterTerm> equal =
+        first.filter().stream()
+            .filter(term -> term.kind() == FilterTerm.Kind.EQUAL)
+            .sorted(Comparator.comparing(term -> term.values().size() > 1))
+            .limit(TERMS_MAX)
+            .toList();
+    List<FilterTerm> ranges =
+        first.filter().stream().filter(FilterTerm::isRange).limit(TERMS_MAX).toList();
+    if (first.isScan()) {
+      return equal.stream().flatMap(term -> scanKeys(term, equal, ranges));
+    }
+    KeySchema source = first.source().key();
+    return Stream.concat(
+        equal.stream().map(term -> new KeySchema(partitionKey(term), source.sortKeys())),
+        ranges.stream()
+            .map(term -> new KeySchema(source.partitionKeys(), List.of(key(term, KeyType.RANGE)))));
+  }
+
+  private static Stream<KeySchema> scanKeys(
+      FilterTerm term, List<FilterTerm> equal, List<FilterTerm> ranges) {
+    KeyAttribute partitionKey = key(term, KeyType.HASH);
+    return Stream.concat(
+        Stream.concat(equal.stream().filter(other -> other.values().size() == 1), ranges.stream())
+            .map(other -> new KeySchema(partitionKey, key(other, KeyType.RANGE))),
+        Stream.of(new KeySchema(partitionKey, null)));
+  }
+
+  /** A partition key that has had only one value selects nothing, and is left to the filter. */
+  private List<KeyAttribute> partitionKey(FilterTerm term) {
+    ResourceUse source = first.source().isLocal() ? table.own() : first.source();
+    List<KeyAttribute> attributes = new ArrayList<>();
+    if (source.keys().size() != 1 || source.hasOtherKeys()) {
+      attributes.addAll(source.key().partitionKeys());
+    }
+    attributes.add(key(term, KeyType.HASH));
+    return attributes;
+  }
+
+  private static KeyAttribute key(FilterTerm term, KeyType role) {
+    return new KeyAttribute(term.attribute(), role, term.values().getFirst().type());
+  }
+
+  /** An attribute has one type in all keys of a table. */
+  private boolean isAllowed(KeySchema key) {
+    Map<String, AttributeType> types = new HashMap<>();
+    table
+        .resources()
+        .forEach(
+            each -> each.key().attributes().forEach(used -> types.put(used.name(), used.type())));
+    return key.partitionKeys().size() <= KEY_ATTRIBUTES_MAX
+        && key.attributes().stream().map(KeyAttribute::name).distinct().count()
+            == key.attributes().size()
+        && key.attributes().stream()
+            .allMatch(each ->
+                ItemSizes.ofName(each.name()) <= KEY_NAME_BYTES_MAX
+                    && types.getOrDefault(each.name(), each.type()) == each.type());
+  }
+
+  private Target index(KeySchema key) {
+    Set<String> needed = new TreeSet<>(first.source().partitionKey());
+    needed.addAll(first.source().sortKey());
+    boolean needsAll = false;
+    for (Read read : reads) {
+      Projection projection = read.projection();
+      needsAll |= projection != null && projection.isAll();
+      needed.addAll(projection == null ? Set.of() : projection.topLevelAttributes());
+      read.filter().forEach(term -> needed.addAll(term.condition().topLevelAttributes()));
+    }
+    needed.removeIf(name -> key.contains(name) || table.own().hasKey(name));
+    return new Target(
+        unusedName(
+            table,
+            key.attributes().stream()
+                .map(KeyAttribute::name)
+                .collect(Collectors.joining("-", "by-", ""))),
+        key,
+        needsAll ? table.own().projected() : Target.projectionOf(needed),
+        Target.Kind.NEW);
+  }
+}
