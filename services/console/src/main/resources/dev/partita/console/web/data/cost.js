@@ -9,6 +9,8 @@ export const DEFAULT_PRICES = {
   readUnitHour: 0.00013,
   writeUnitHour: 0.00065,
   gigabyteMonth: 0.25,
+  gigabyteSearched: 0.002,
+  gigabyteIndexed: 0.52,
   utilizationPercent: 70,
 };
 
@@ -27,6 +29,16 @@ export function monthlyCost({ units, peakPerSecond, seconds }, access, prices) {
     provisioned: capacity * perHour * HOURS_PER_MONTH,
   };
 }
+
+/**
+ * @param {{charged: number, seconds: number, access: 'Search' | 'Write'}} usage of a vector index, in bytes
+ * @param {typeof DEFAULT_PRICES} prices
+ */
+export const vectorCost = ({ charged, seconds, access }, prices) =>
+  (charged / 2 ** 30 / seconds) *
+  3600 *
+  HOURS_PER_MONTH *
+  (access === 'Search' ? prices.gigabyteSearched : prices.gigabyteIndexed);
 
 /** @param {number} bytes @param {typeof DEFAULT_PRICES} prices */
 export const storageCost = (bytes, prices) => (bytes / 2 ** 30) * prices.gigabyteMonth;

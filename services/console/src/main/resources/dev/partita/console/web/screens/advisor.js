@@ -1,10 +1,12 @@
 // Access patterns with their cost, and advice on the data model.
 
-import { parameter, selectField } from '../ui/controls.js';
+import { h } from 'preact';
+import { action, parameter, selectField } from '../ui/controls.js';
 import { code, details, div, p, span, strong, summary } from '../ui/dom.js';
-import { counted, number, words } from '../ui/format.js';
-import { useApi, useLoad } from '../ui/hooks.js';
+import { bytes, counted, number, words } from '../ui/format.js';
+import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { card, empty, heading, listing, note } from '../ui/layout.js';
+import { TextDialog } from '../ui/result-actions.js';
 import { inspected, resource, useClearing, warning } from './inspector.js';
 
 const SHOWN_MAX = 200;
@@ -13,10 +15,12 @@ const DOLLARS = new Intl.NumberFormat('en-US', { style: 'currency', currency: 'U
 /**
  * @typedef {import('./inspector.js').Shape & {Requests: number, CacheHits: number,
  *   Errors: Record<string, number>, UnitsPerRequest: number, P50Milliseconds: number,
- *   P99Milliseconds: number, MonthlyDollars: number}} AccessPattern
+ *   P99Milliseconds: number, MonthlyDollars: number, VectorSearchBytesPerRequest?: number}} AccessPattern
  * @typedef {{Rule: string, Subject: string}} Finding
- * @typedef {{SilentNodes: string[], Untracked: number, Patterns: AccessPattern[],
- *   Advice: (Finding & {Evidence: string, Change: string})[],
+ * @typedef {Finding & {Evidence: string, Change: string, Status: string, Trial?: string,
+ *   MonthlySaving?: number, Remedy?: {Preparations: string[], Code: Record<string, string>}}} Advice
+ * @typedef {{SilentNodes: string[], Untracked: number, OtherAccounts: boolean, Patterns: AccessPattern[],
+ *   Advice: Advice[],
  *   Undecided: (Finding & {Reason: string})[]}} AdviceReport
  */
 
@@ -28,8 +32,30 @@ const rest = (rows) =>
 /** @param {Finding} finding */
 const rule = (finding) => words(finding.Rule.replaceAll('-', ' '));
 
-/** @param {AdviceReport} report */
-const advice = ({ Advice, Undecided }) =>
+/** @typedef {(title: string, text: string) => void} ShowCode */
+
+/** @param {Advice} finding @param {ShowCode} show */
+const findingView = ({ Subject, Evidence, Change, Trial, Remedy }, show) => [
+  code('', Subject),
+  p('', Evidence),
+  p('', strong('', Change)),
+  Remedy?.Preparations.map((step) => p('', strong('', 'First: '), step)),
+  Trial && p('note', Trial),
+  Remedy &&
+    div(
+      'row',
+      Object.entries(Remedy.Code).map(([name, text]) =>
+        action(name, () => show(name, text), { class: 'link' }),
+      ),
+    ),
+];
+
+/** @param {Advice} finding */
+const status = ({ Status }) =>
+  span(Status === 'proven' ? 'badge good' : 'badge', words(Status.replaceAll('-', ' ')));
+
+/** @param {AdviceReport} report @param {ShowCode} show */
+const advice = ({ Advice, Undecided }, show) =>
   card(
     'Advice',
     null,
@@ -37,14 +63,13 @@ const advice = ({ Advice, Undecided }) =>
       ? note('No advice for this traffic.')
       : listing(Advice.slice(0, SHOWN_MAX), [
           ['Rule', (each) => span('badge warning', rule(each)), 'narrow'],
+          ['Finding', (each) => findingView(each, show), 'wrapping'],
+          ['Remedy', status, 'narrow'],
           [
-            'Finding',
-            (each) => [
-              code('', each.Subject),
-              p('', each.Evidence),
-              p('', strong('', each.Change)),
-            ],
-            'wrapping',
+            'Saves a month',
+            ({ MonthlySaving }) =>
+              MonthlySaving === undefined ? '–' : DOLLARS.format(MonthlySaving),
+            'number',
           ],
         ]),
     rest(Advice),
@@ -62,8 +87,9 @@ const advice = ({ Advice, Undecided }) =>
   );
 
 /** @param {AccessPattern} pattern */
-const remarks = ({ CacheHits, Errors }) =>
+const remarks = ({ CacheHits, Errors, VectorSearchBytesPerRequest }) =>
   [
+    VectorSearchBytesPerRequest && `${bytes(VectorSearchBytesPerRequest)} charged each`,
     CacheHits > 0 && `${number(CacheHits)} from the cache`,
     ...Object.entries(Errors).map(([type, count]) => `${number(count)} ${type}`),
   ]
@@ -89,7 +115,14 @@ const patterns = (rows) =>
       ['Units each', (each) => number(each.UnitsPerRequest), 'number'],
       ['p50, ms', (each) => number(each.P50Milliseconds), 'number'],
       ['p99, ms', (each) => number(each.P99Milliseconds), 'number'],
-      ['A month', (each) => DOLLARS.format(each.MonthlyDollars), 'number'],
+      [
+        'A month',
+        (each) =>
+          each.VectorSearchBytesPerRequest === 0
+            ? 'Not estimated'
+            : DOLLARS.format(each.MonthlyDollars),
+        'number',
+      ],
     ]),
     rest(rows),
     note('Costs are on demand, at the prices of us-east-1.'),
@@ -99,22 +132,42 @@ const patterns = (rows) =>
 export function Advisor({ parameters }) {
   const api = useApi();
   const rate = parameter(parameters, 'rate', '1');
+  const suite = parameter(parameters, 'suite', 'false');
+  const { element, open, close } = useDialog();
   const report = useLoad(
-    () => api.admin('advice', { Rate: rate.value }),
-    [rate.value],
-    () => 5000,
+    () => api.admin('advice', { Rate: rate.value, Suite: suite.value }),
+    [rate.value, suite.value],
+    // A report on some traffic may read and copy tables.
+    (data) => (data.Patterns.length === 0 ? 5000 : 300_000),
   );
-  const clearing = useClearing(report.reload);
+  /** @type {ShowCode} */
+  const show = (title, text) => open(h(TextDialog, { title, text, close }));
+  const clearing = useClearing(report.reload, suite.value === 'true');
   const rates = [...new Set(['0.1', '1', '10', '100', '1000', '10000', rate.value])];
   return [
-    heading('Advisor', selectField('Requests a second of each', rate, rates), clearing.button),
+    heading(
+      'Advisor',
+      selectField('Report on', suite, [
+        ['false', api.account ? 'This account' : 'Each table'],
+        ['true', 'The test suite'],
+      ]),
+      selectField('Requests a second of each', rate, rates),
+      action('Refresh', report.reload),
+      clearing.button,
+    ),
     clearing.error,
     inspected(report, (data) => [
       data.Untracked > 0 &&
         warning('Some patterns found no room and are missing. Clear to restart.'),
       data.Patterns.length === 0
-        ? empty('No requests yet', 'Run your application or its tests against this server.')
-        : [advice(data), patterns(data.Patterns)],
+        ? empty(
+            'No requests yet',
+            data.OtherAccounts
+              ? 'Other accounts have had some. Report on the test suite to see them.'
+              : 'Run your application or its tests against this server.',
+          )
+        : [advice(data, show), patterns(data.Patterns)],
     ]),
+    element,
   ];
 }

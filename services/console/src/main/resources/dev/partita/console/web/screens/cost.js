@@ -3,11 +3,11 @@
 import { useState } from 'preact/hooks';
 import { rangeNamed, readMetrics, resourceDimensions, total } from '../api/metrics.js';
 import { store, stored } from '../api/storage.js';
-import { DEFAULT_PRICES, monthlyCost, storageCost } from '../data/cost.js';
+import { DEFAULT_PRICES, monthlyCost, storageCost, vectorCost } from '../data/cost.js';
 import { indexesOf } from '../data/schema.js';
 import { action, rangeField, textField } from '../ui/controls.js';
 import { div } from '../ui/dom.js';
-import { duration, number } from '../ui/format.js';
+import { bytes, duration, number } from '../ui/format.js';
 import { binder, useApi, useLoad } from '../ui/hooks.js';
 import { card, errorBox, figures, listing, loaded, note } from '../ui/layout.js';
 
@@ -18,6 +18,8 @@ const PRICE_FIELDS = [
   ['readUnitHour', 'Read unit per hour'],
   ['writeUnitHour', 'Write unit per hour'],
   ['gigabyteMonth', 'GB per month'],
+  ['gigabyteSearched', 'GB of vector searches'],
+  ['gigabyteIndexed', 'GB of vector writes'],
   ['utilizationPercent', 'Peak utilization in %'],
 ];
 
@@ -37,26 +39,57 @@ async function readUsage(api, table, range) {
     statistic: 'Sum',
     dimensions: resourceDimensions(table.TableName, index),
   }));
-  const { times, series } = await readMetrics(api, 'AWS/DynamoDB', metrics, range);
+  const vectors = (table.VectorIndexes ?? []).flatMap(({ IndexName: index }) =>
+    /** @type {const} */ (['Search', 'Write']).map((access) => ({ index, access })),
+  );
+  const vectorMetrics = vectors.map(({ index, access }) => ({
+    name: `Vector${access}RequestBytes`,
+    statistic: 'Sum',
+    dimensions: { TableName: table.TableName, VectorIndexName: index },
+  }));
+  const { times, series } = await readMetrics(
+    api,
+    'AWS/DynamoDB',
+    [...metrics, ...vectorMetrics],
+    range,
+  );
   const seconds = Math.max(60, Date.now() / 1000 - Math.max(times[0], table.CreationDateTime));
-  return rows.map((row, i) => {
+  const capacity = rows.map((row, i) => {
     const units = total(series[i]);
     const peak = Math.max(...series[i].map(Number)) / range.period;
     return { ...row, units, seconds, peakPerSecond: Math.max(peak, units / seconds) };
   });
+  return {
+    seconds,
+    capacity,
+    vectors: vectors.map((row, i) => ({
+      ...row,
+      seconds,
+      charged: total(series[rows.length + i]),
+    })),
+  };
 }
 
 /** @param {Table} table @param {Awaited<ReturnType<typeof readUsage>>} usage @param {typeof DEFAULT_PRICES} prices */
 function estimate(table, usage, prices) {
-  const rows = usage.map((row) => ({ ...row, ...monthlyCost(row, row.access, prices) }));
-  const size = indexesOf(table).reduce(
+  const vectors = usage.vectors.map((row) => ({ ...row, onDemand: vectorCost(row, prices) }));
+  // A table with a vector index must be on demand.
+  const mayProvision = vectors.length === 0;
+  const rows = usage.capacity.map((row) => ({ ...row, ...monthlyCost(row, row.access, prices) }));
+  const size = [...indexesOf(table), ...(table.VectorIndexes ?? [])].reduce(
     (sum, index) => sum + (index.IndexSizeBytes ?? 0),
     table.TableSizeBytes ?? 0,
   );
   return [
     figures([
-      ['On demand, per month', DOLLARS.format(total(rows.map((row) => row.onDemand)))],
-      ['Provisioned, per month', DOLLARS.format(total(rows.map((row) => row.provisioned)))],
+      [
+        'On demand, per month',
+        DOLLARS.format(total([...rows, ...vectors].map((row) => row.onDemand))),
+      ],
+      [
+        'Provisioned, per month',
+        mayProvision ? DOLLARS.format(total(rows.map((row) => row.provisioned))) : 'Not available',
+      ],
       ['Plus storage, per month', DOLLARS.format(storageCost(size, prices))],
     ]),
     listing(rows, [
@@ -64,13 +97,23 @@ function estimate(table, usage, prices) {
       ['Access', (row) => row.access],
       ['Units consumed', (row) => number(row.units), 'number'],
       ['Peak units/s', (row) => number(row.peakPerSecond), 'number'],
-      ['Units to provision', (row) => number(row.capacity), 'number'],
+      ['Units to provision', (row) => (mayProvision ? number(row.capacity) : '–'), 'number'],
       ['On demand', (row) => DOLLARS.format(row.onDemand), 'number'],
-      ['Provisioned', (row) => DOLLARS.format(row.provisioned), 'number'],
+      ['Provisioned', (row) => (mayProvision ? DOLLARS.format(row.provisioned) : '–'), 'number'],
     ]),
+    !mayProvision &&
+      listing(vectors, [
+        ['Vector index', (row) => row.index],
+        ['Access', (row) => row.access],
+        ['Bytes charged', (row) => bytes(row.charged), 'number'],
+        ['On demand', (row) => DOLLARS.format(row.onDemand), 'number'],
+      ]),
     note(
-      `Assumes that the traffic of the last ${duration(usage[0].seconds)} repeats for a month, with fixed capacity for its `,
-      'peak. Excludes the free tier, replication, streams, backups and data transfer.',
+      `Assumes that the traffic of the last ${duration(usage.seconds)} repeats for a month`,
+      mayProvision
+        ? ', with fixed capacity for its peak. '
+        : '. A table with a vector index must be on demand. ',
+      'Excludes the free tier, replication, streams, backups and data transfer.',
     ),
   ];
 }

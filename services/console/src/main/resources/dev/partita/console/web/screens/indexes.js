@@ -9,6 +9,7 @@ import { bytes, number, words } from '../ui/format.js';
 import { useApi, useDialog, useForm } from '../ui/hooks.js';
 import { badge, empty, listing } from '../ui/layout.js';
 import { href } from '../ui/route.js';
+import { CreateVectorIndex } from './create-vector-index.js';
 import {
   EMPTY_INDEX,
   indexFields,
@@ -17,7 +18,7 @@ import {
   throughputFields,
   throughputOf,
 } from './table-fields.js';
-import { vectorIndexList } from './vectors.js';
+import { VectorSearch, vectorIndexList } from './vectors.js';
 
 /** @param {{table: Table, update: (members: object) => Promise<void>, close: () => void}} properties */
 function CreateIndex({ table, update, close }) {
@@ -63,6 +64,7 @@ export function Indexes({ table, changed }) {
   return [
     div(
       'row end',
+      action('Create vector index', () => open(h(CreateVectorIndex, { table, update, close }))),
       action('Create index', () => open(h(CreateIndex, { table, update, close })), {
         class: 'primary',
       }),
@@ -99,7 +101,12 @@ export function Indexes({ table, changed }) {
             'narrow',
           ],
         ]),
-    vectors && vectorIndexList(vectors, (index) => open(remove(index, 'VectorIndexUpdates'))),
+    vectors &&
+      vectorIndexList(
+        vectors,
+        (index) => open(h(VectorSearch, { table, index, close })),
+        (index) => open(remove(index, 'VectorIndexUpdates')),
+      ),
     element,
   ];
 }

@@ -33,11 +33,11 @@ export const inspected = (loading, render) =>
       ]);
 
 /** The button that makes all nodes forget their requests, and its error. @param {() => void} done */
-export function useClearing(done) {
+export function useClearing(done, Suite = false) {
   const api = useApi();
   const { busy, error, run } = useAction();
   async function clear() {
-    await api.post('requests/clear', 'application/json', '{}');
+    await api.post('requests/clear', 'application/json', JSON.stringify({ Suite }));
     done();
   }
   return { button: action('Clear', () => run(clear), { disabled: busy }), error: errorBox(error) };

@@ -1,10 +1,11 @@
 // Queries and scans. The address holds the query and the page.
 
 import { h } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import { deleteItems } from '../data/edit.js';
 import { parametersOf, searchOf, startOf } from '../data/query.js';
 import { keyNames } from '../data/schema.js';
+import { typeOf } from '../data/values.js';
 import { action } from '../ui/controls.js';
 import { Confirmation } from '../ui/dialog.js';
 import { div } from '../ui/dom.js';
@@ -21,6 +22,7 @@ import { ItemEditor } from './item-editor.js';
 import { useSavedNotice } from './saved-notice.js';
 import { SearchForm } from './search-form.js';
 import { useSearch } from './search-progress.js';
+import { UploadItems } from './upload-items.js';
 import { SimilarItems } from './vectors.js';
 
 /** @typedef {import('../data/query.js').Read} Read */
@@ -38,10 +40,38 @@ async function* allPages(api, { operation, request }) {
   } while (ExclusiveStartKey);
 }
 
-/** @param {Page} page */
-function emptyPage(page) {
+const TYPES_MAX = 1000;
+
+/** The type of a filter on a value of each type. @type {Record<string, string | undefined>} */
+const FILTER_TYPES = { S: 'S', N: 'N', B: 'B', BOOL: 'BOOL', SS: 'S', NS: 'N', BS: 'B' };
+
+/** Remembers the types of the attributes, also after a search that finds nothing. @param {Page | undefined} page */
+function useTypes(page) {
+  const types = useRef(/** @type {Map<string, string>} */ (new Map())).current;
+  useMemo(() => {
+    for (const [name, value] of (page?.Items ?? []).flatMap((item) => Object.entries(item))) {
+      const type = FILTER_TYPES[typeOf(value)];
+      if (type && types.size < TYPES_MAX) types.set(name, type);
+    }
+  }, [page]);
+  return types;
+}
+
+/** @param {Read} read @param {Page} page @param {() => void} upload */
+function emptyPage({ operation, request }, page, upload) {
   if (page.LastEvaluatedKey)
     return empty('No matches so far', 'More items remain: continue with the next page.');
+  if (
+    operation === 'Scan' &&
+    !request.IndexName &&
+    !request.ExclusiveStartKey &&
+    !page.ScannedCount
+  )
+    return empty(
+      'No items',
+      'This table is empty. ',
+      action('Upload items', upload, { class: 'primary' }),
+    );
   return empty(
     'No items',
     page.ScannedCount
@@ -60,8 +90,9 @@ function emptyPage(page) {
  * @param {import('../ui/item-grid.js').Sorting} properties.sorting
  * @param {(item: Item) => void} properties.announce reports a saved item
  * @param {() => void} properties.refresh
+ * @param {() => void} properties.upload
  */
-function Result({ table, read, page, keys, timeToLive, sorting, announce, refresh }) {
+function Result({ table, read, page, keys, timeToLive, sorting, announce, refresh, upload }) {
   const api = useApi();
   const { element, open, close } = useDialog();
   const [chosen, select] = useState(/** @type {Item[]} */ ([]));
@@ -129,7 +160,7 @@ function Result({ table, read, page, keys, timeToLive, sorting, announce, refres
       action('Download', () => open(download())),
     ),
     items.length === 0
-      ? emptyPage(page)
+      ? emptyPage(read, page, upload)
       : itemGrid(items, keys, {
           verb: 'Edit',
           open: edit,
@@ -152,6 +183,8 @@ export function Items({ table, parameters, changed }) {
   const startKey = startOf(parameters);
   const [runs, setRuns] = useState(0);
   const { result, progress } = useSearch(table, search, startKey, [query, start, runs]);
+  const types = useTypes(result.data?.page);
+  const { element, open, close } = useDialog();
   const timeToLive = useTimeToLive(table);
   const notice = useSavedNotice(table, parameters);
   // The order lasts from page to page, but not to another search.
@@ -184,7 +217,7 @@ export function Items({ table, parameters, changed }) {
   const back = previous.get(`${query} ${start}`);
   const more = result.data?.page.LastEvaluatedKey;
   return [
-    h(SearchForm, { table, initial: search, run }),
+    h(SearchForm, { table, types, initial: search, run }),
     pager(
       ['First page', start, () => run(search)],
       ['Previous page', back, () => location.assign(back ?? '')],
@@ -208,9 +241,11 @@ export function Items({ table, parameters, changed }) {
           refresh,
           timeToLive: timeToLive.data,
           announce: notice.show,
+          upload: () => open(h(UploadItems, { table, changed: refresh, close })),
         }),
       ]),
     timeToLive.error && note(`Time to live is not shown as dates: ${timeToLive.error.message}`),
     notice.element,
+    element,
   ];
 }

@@ -2,16 +2,20 @@
 
 import { h } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { verbOf } from '../data/partiql.js';
-import { itemText } from '../data/values.js';
+import { targetOf, verbOf } from '../data/partiql.js';
+import { keyNames } from '../data/schema.js';
+import { attribute, itemText } from '../data/values.js';
 import { action } from '../ui/controls.js';
 import { div, span } from '../ui/dom.js';
 import { counted, number } from '../ui/format.js';
-import { useDialog } from '../ui/hooks.js';
+import { useApi, useDialog, useLoad } from '../ui/hooks.js';
 import { itemGrid } from '../ui/item-grid.js';
 import { empty, errorBox, note } from '../ui/layout.js';
 import { pager } from '../ui/pager.js';
 import { DownloadDialog, ResultBar, TextDialog } from '../ui/result-actions.js';
+import { timeToLiveOf } from '../ui/time-to-live.js';
+import { ItemEditor } from './item-editor.js';
+import { describe } from './partiql-names.js';
 
 const PAGE_SIZE = 100;
 
@@ -83,6 +87,12 @@ export function useExecution(api, seen) {
       void read({ request, items: [], requests: 0, units: 0, isReading: true });
     },
     resume: () => execution && read(execution),
+    /** @param {Item} item @param {Item} changed */
+    replace: (item, changed) =>
+      show(
+        (now) =>
+          now && { ...now, items: now.items.map((each) => (each === item ? changed : each)) },
+      ),
     cancel() {
       cancellation.current.abort();
       show((now) => now && { ...now, isReading: false, retried: undefined });
@@ -116,8 +126,43 @@ function progress({ items, requests, units, isReading, retried }, cancel, resume
   );
 }
 
+/**
+ * The items of a statement. Those that have their key can be edited.
+ *
+ * @param {{statement: string, items: Item[], replace: (item: Item, changed: Item) => void}} properties
+ */
+function Rows({ statement, items, replace }) {
+  const api = useApi();
+  const { element, open, close } = useDialog();
+  const name = targetOf(statement).table;
+  // A user who may not describe the table still sees the items.
+  const table = useLoad(() => describe(api, name), [name]).data;
+  const timeToLive = useLoad(() => timeToLiveOf(api, name), [name]).data;
+  const keys = (table ? keyNames(table) : []).filter((key) =>
+    items.every((item) => attribute(item, key)),
+  );
+  if (!table || keys.length < table.KeySchema.length || verbOf(statement) !== 'SELECT') {
+    /** @param {Item} item */
+    const view = (item) =>
+      open(h(TextDialog, { title: 'Item', text: itemText(item, false, keys), close }));
+    return [itemGrid(items, keys, { verb: 'View', open: view, timeToLive }), element];
+  }
+  const selectsAll = /^select\s*\*/i.test(statement);
+  /** @param {Item} item @returns {(changed: Item) => void} */
+  const saved = (item) => (changed) =>
+    replace(
+      item,
+      Object.fromEntries(
+        Object.entries(changed).filter(([each]) => selectsAll || attribute(item, each)),
+      ),
+    );
+  /** @param {Item} item */
+  const edit = (item) => open(h(ItemEditor, { table, item, saved: saved(item), close }));
+  return [itemGrid(items, keys, { verb: 'Edit', open: edit, timeToLive }), element];
+}
+
 /** @param {ReturnType<typeof useExecution>} properties */
-export function Result({ execution, cancel, resume, next }) {
+export function Result({ execution, cancel, resume, next, replace }) {
   const { element, open, close } = useDialog();
   if (!execution) return null;
   const { request, token, isReading, error } = execution;
@@ -141,11 +186,7 @@ export function Result({ execution, cancel, resume, next }) {
         ),
     ),
     items.length > 0
-      ? itemGrid(items, [], {
-          verb: 'View',
-          open: (item) =>
-            open(h(TextDialog, { title: 'Item', text: itemText(item, false, []), close })),
-        })
+      ? h(Rows, { statement: request.Statement, items, replace })
       : isSelect && !token && empty('No items', 'The statement has read to the end.'),
     isSelect && note('PartiQL does not report how many items a statement read.'),
     element,

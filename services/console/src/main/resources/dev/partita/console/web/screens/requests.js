@@ -17,7 +17,7 @@ const SHOWN_MAX = 200;
  * @typedef {import('./inspector.js').Shape & {Time: number, Expressions: string, Source: string,
  *   ItemsRead: number, ItemsReturned: number, ReadUnits: number, WriteUnits: number,
  *   Milliseconds: number, Error?: string, Message?: string, Body: string, BodyBytes: number,
- *   Node: string}} SeenRequest
+ *   Node: string, Key?: string, VectorSearchBytes?: number}} SeenRequest
  * @typedef {{Requests: SeenRequest[], SilentNodes: string[]}} RequestPage
  */
 
@@ -31,14 +31,21 @@ function body({ Body, BodyBytes }) {
 }
 
 /** @param {SeenRequest} request */
-const units = ({ ReadUnits, WriteUnits }) =>
-  [ReadUnits && `${number(ReadUnits)} read`, WriteUnits && `${number(WriteUnits)} write`]
+const units = ({ ReadUnits, WriteUnits, VectorSearchBytes }) =>
+  [
+    VectorSearchBytes && bytes(VectorSearchBytes),
+    ReadUnits && `${number(ReadUnits)} read`,
+    WriteUnits && `${number(WriteUnits)} write`,
+  ]
     .filter(Boolean)
     .join(', ') || '–';
 
 /** @param {SeenRequest} request */
 const items = ({ ItemsRead, ItemsReturned }) =>
   ItemsRead ? `${number(ItemsReturned)} of ${number(ItemsRead)}` : '–';
+
+/** @param {SeenRequest} request */
+const summary = ({ Key, Expressions }) => (Key ? `KEY ${Key} ${Expressions}`.trim() : Expressions);
 
 /** @param {{request: SeenRequest, close: () => void}} properties */
 const Details = ({ request, close }) =>
@@ -53,14 +60,14 @@ const Details = ({ request, close }) =>
       ['Body', bytes(request.BodyBytes)],
       ['Result', request.Error ? `${request.Error}: ${request.Message}` : 'Success'],
     ]),
-    request.Expressions && pre('', request.Expressions),
+    summary(request) && pre('', summary(request)),
     pre({ tabIndex: 0 }, body(request)),
     div('row end', action('Close', close)),
   );
 
 /** @param {SeenRequest} request */
 const searched = (request) =>
-  [request.Operation, resource(request), request.Expressions, request.Error, request.Body]
+  [request.Operation, resource(request), summary(request), request.Error, request.Body]
     .join(' ')
     .toLowerCase();
 
@@ -113,7 +120,7 @@ export function Requests() {
           [
             'Request',
             (request) => [
-              code('', shortened(request.Expressions || request.Body, 120)),
+              code('', shortened(summary(request) || request.Body, 120)),
               request.Error && div('', span('badge bad', request.Error)),
             ],
             'wrapping',

@@ -89,15 +89,23 @@ function keyRows(table, search, set) {
   ];
 }
 
-/** @param {Filter} filter @param {(filter: Filter) => void} change @param {() => void} remove */
-function filterRow(filter, change, remove) {
+/** @typedef {Map<string, string>} Types the type that each attribute had in the items shown */
+
+/** @param {Filter} filter @param {Types} types @param {(filter: Filter) => void} change @param {() => void} remove */
+function filterRow(filter, types, change, remove) {
   const bind = binder(filter, change);
+  /** @param {string} path */
+  const setPath = (path) => change({ ...filter, path, type: types.get(path) ?? filter.type });
   return div(
     'row fill',
-    textField('Attribute', bind('path'), {
-      required: true,
-      placeholder: 'name, map.name or list[0]',
-    }),
+    textField(
+      'Attribute',
+      { value: filter.path, set: setPath },
+      {
+        required: true,
+        placeholder: 'name, map.name or list[0]',
+      },
+    ),
     selectField('Operator', bind('op'), FILTER_OPERATORS),
     !UNARY_OPERATORS.includes(filter.op) && [
       selectField('Type', bind('type'), [
@@ -114,8 +122,8 @@ function filterRow(filter, change, remove) {
   );
 }
 
-/** @param {{table: Table, initial: Search, run: (search: Search) => void}} properties */
-export function SearchForm({ table, initial, run }) {
+/** @param {{table: Table, types: Types, initial: Search, run: (search: Search) => void}} properties */
+export function SearchForm({ table, types, initial, run }) {
   const { values, set, bind } = useForm(initial);
   // Follows the address without remounting, which would drop the focus.
   useLayoutEffect(() => set(initial), [JSON.stringify(initial)]);
@@ -146,6 +154,7 @@ export function SearchForm({ table, initial, run }) {
     filters.map((filter, i) =>
       filterRow(
         filter,
+        types,
         (changed) => setFilters(filters.with(i, changed)),
         () => setFilters(filters.toSpliced(i, 1)),
       ),

@@ -88,6 +88,24 @@ const moreKeyFields = (role, keys, set) => [
   ),
 ];
 
+/** @param {Binding} projection @param {Binding} included */
+export const projectionFields = (projection, included) => [
+  selectField('Projection', projection, [
+    ['ALL', 'All attributes'],
+    ['KEYS_ONLY', 'Keys only'],
+    ['INCLUDE', 'Keys and chosen attributes'],
+  ]),
+  projection.value === 'INCLUDE' &&
+    textField('Attributes, separated by commas', included, { required: true }),
+];
+
+/** @param {{projection: string, included: string}} values */
+export const projectionOf = ({ projection, included }) => ({
+  ProjectionType: projection,
+  NonKeyAttributes:
+    projection === 'INCLUDE' ? included.split(',').map((name) => name.trim()) : undefined,
+});
+
 /** @template {typeof EMPTY_INDEX} T @param {T} index @param {(index: T) => void} set @param {boolean} isLocal */
 export function indexFields(index, set, isLocal) {
   const bind = binder(index, set);
@@ -99,13 +117,7 @@ export function indexFields(index, set, isLocal) {
     ],
     keyFields('Index sort key', bind('sk'), bind('skType'), isLocal || index.moreSk.length > 0),
     !isLocal && moreKeyFields('sort', index.moreSk, (moreSk) => set({ ...index, moreSk })),
-    selectField('Projection', bind('projection'), [
-      ['ALL', 'All attributes'],
-      ['KEYS_ONLY', 'Keys only'],
-      ['INCLUDE', 'Keys and chosen attributes'],
-    ]),
-    index.projection === 'INCLUDE' &&
-      textField('Attributes, separated by commas', bind('included'), { required: true }),
+    projectionFields(bind('projection'), bind('included')),
   ];
 }
 
@@ -125,11 +137,5 @@ export const schemaOf = (values) => draftSchema(partitionKeyOf(values), sortKeyO
 export const indexOf = (values) => ({
   IndexName: values.name,
   KeySchema: schemaOf(values),
-  Projection: {
-    ProjectionType: values.projection,
-    NonKeyAttributes:
-      values.projection === 'INCLUDE'
-        ? values.included.split(',').map((name) => name.trim())
-        : undefined,
-  },
+  Projection: projectionOf(values),
 });

@@ -1,14 +1,15 @@
-// Lists a table's vector indexes, and finds the items that are most similar to a chosen one.
+// Lists a table's vector indexes, and finds the items that are most similar to an item or a vector.
 
 import { h } from 'preact';
-import { keyOf, keyText } from '../data/schema.js';
+import { useState } from 'preact/hooks';
+import { keyOf, keyText, keyType } from '../data/schema.js';
 import { attribute, plainLine } from '../data/values.js';
-import { action, selectField } from '../ui/controls.js';
+import { action, countField, selectField, submitting, textField } from '../ui/controls.js';
 import { Dialog } from '../ui/dialog.js';
-import { div, h2, span } from '../ui/dom.js';
+import { button, div, form, h2, span } from '../ui/dom.js';
 import { bytes, number, shortened, words } from '../ui/format.js';
-import { useApi, useForm, useLoad } from '../ui/hooks.js';
-import { badge, listing, loaded } from '../ui/layout.js';
+import { useAction, useApi, useForm, useLoad } from '../ui/hooks.js';
+import { badge, errorBox, listing, loaded, note } from '../ui/layout.js';
 
 /** @param {VectorIndex} index */
 const searchSchemaText = ({ SearchSchema = [] }) =>
@@ -16,8 +17,8 @@ const searchSchemaText = ({ SearchSchema = [] }) =>
     SearchSchemaElementType === 'HASH' ? `${AttributeName} (HASH)` : AttributeName,
   ).join(', ');
 
-/** @param {VectorIndex[]} indexes @param {(index: VectorIndex) => void} remove */
-export const vectorIndexList = (indexes, remove) => [
+/** @param {VectorIndex[]} indexes @param {(index: VectorIndex) => void} search @param {(index: VectorIndex) => void} remove */
+export const vectorIndexList = (indexes, search, remove) => [
   h2('', 'Vector indexes'),
   listing(indexes, [
     ['Name', (index) => span('name', index.IndexName)],
@@ -27,6 +28,7 @@ export const vectorIndexList = (indexes, remove) => [
     ['Search schema', searchSchemaText],
     ['Items', (index) => number(index.ItemCount), 'number'],
     ['Size', (index) => bytes(index.IndexSizeBytes), 'number'],
+    ['', (index) => action('Search', () => search(index), { class: 'link' }), 'narrow'],
     ['', (index) => action('Delete', () => remove(index), { class: 'link alert' }), 'narrow'],
   ]),
 ];
@@ -47,6 +49,92 @@ function searchNear(index, item) {
     ExpressionAttributeNames: { '#hash': hash.AttributeName },
     ExpressionAttributeValues: { ':hash': scope },
   };
+}
+
+/** @typedef {Responses['SearchVectors']['SearchResults']} Matches */
+
+/** @param {Table} table @param {Matches} matches */
+const matchList = (table, matches) =>
+  matches.length === 0
+    ? note('No item matches.')
+    : listing(matches, [
+        ['Score', ({ Score }) => Score.toPrecision(6), 'number'],
+        ['Key', ({ Item }) => shortened(keyText(table, Item), 60)],
+        ['Projected attributes', ({ Item }) => shortened(plainLine(Item), 120)],
+      ]);
+
+/** Numbers between commas or spaces, with or without brackets. @param {string} text */
+function vectorOf(text) {
+  const numbers = text.split(/[\s,[\]]+/).filter(Boolean);
+  const wrong = numbers.find((each) => !Number.isFinite(Number(each)));
+  if (wrong) throw new Error(`The vector contains ${shortened(wrong, 40)}, which is not a number.`);
+  return numbers.map((N) => ({ N }));
+}
+
+/** The members that compare attributes with the values that were entered. @param {Table} table @param {[name: string, text: string][]} entered */
+function conditionOf(table, entered) {
+  const given = entered.filter(([, text]) => text);
+  if (given.length === 0) return {};
+  return {
+    SearchConditionExpression: given.map((_, i) => `#n${i} = :v${i}`).join(' AND '),
+    ExpressionAttributeNames: Object.fromEntries(given.map(([name], i) => [`#n${i}`, name])),
+    ExpressionAttributeValues: Object.fromEntries(
+      given.map(([name, text], i) => [`:v${i}`, { [keyType(table, name)]: text }]),
+    ),
+  };
+}
+
+/** @param {{table: Table, index: VectorIndex, close: () => void}} properties */
+export function VectorSearch({ table, index, close }) {
+  const api = useApi();
+  const elements = index.SearchSchema ?? [];
+  const { values, bind } = useForm({ vector: '', count: '10' });
+  const [texts, setTexts] = useState(elements.map(() => ''));
+  const [matches, setMatches] = useState(/** @type {Matches | null} */ (null));
+  const { busy, error, run } = useAction();
+  async function search() {
+    setMatches(null);
+    const response = await api.call('SearchVectors', {
+      TableName: table.TableName,
+      IndexName: index.IndexName,
+      SearchVector: vectorOf(values.vector),
+      TopK: Number(values.count),
+      ...conditionOf(
+        table,
+        elements.map(({ AttributeName }, i) => [AttributeName, texts[i]]),
+      ),
+    });
+    setMatches(response.SearchResults);
+  }
+  return h(
+    Dialog,
+    { title: `Search ${index.IndexName}`, close, wide: true },
+    form(
+      { class: 'stack', onSubmit: submitting(() => run(search)) },
+      textField('Vector', bind('vector'), {
+        required: true,
+        placeholder: `${index.Dimensions} numbers, such as [0.1, -0.2]`,
+      }),
+      div(
+        'row fill',
+        elements.map(({ AttributeName, SearchSchemaElementType }, i) =>
+          textField(
+            `${AttributeName} equals`,
+            { value: texts[i], set: (text) => setTexts(texts.with(i, text)) },
+            SearchSchemaElementType === 'HASH' ? { required: true } : { placeholder: 'optional' },
+          ),
+        ),
+        countField('Results', bind('count'), { max: 100 }),
+      ),
+      errorBox(error),
+      matches && matchList(table, matches),
+      div(
+        'dialog-footer row end',
+        action('Close', close),
+        button({ class: 'primary', 'aria-busy': busy }, 'Run'),
+      ),
+    ),
+  );
 }
 
 /** @param {{table: Table, indexes: VectorIndex[], item: Item, close: () => void}} properties */
@@ -77,13 +165,7 @@ export function SimilarItems({ table, indexes, item, close }) {
         selectField('Vector index', bind('index'), names),
         selectField('Results', bind('count'), ['10', '25', '100']),
       ),
-      loaded(result, (matches) =>
-        listing(matches, [
-          ['Score', ({ Score }) => Score.toPrecision(6), 'number'],
-          ['Key', ({ Item }) => shortened(keyText(table, Item), 60)],
-          ['Projected attributes', ({ Item }) => shortened(plainLine(Item), 120)],
-        ]),
-      ),
+      loaded(result, (matches) => matchList(table, matches)),
       div('dialog-footer row end', action('Close', close)),
     ),
   );

@@ -16,20 +16,26 @@ import { expiryView } from './time-to-live.js';
 /** @typedef {import('../data/order.js').Sort} Sort */
 
 /** Strings that a browser would show like another string, or that look quoted already. */
-const AMBIGUOUS = /^[ "]| $| {2}|[^\S ]/;
+const AMBIGUOUS = /^[ "]| $| {2}/;
+
+/** Unusual spaces, and invisible characters that separate or reorder text. */
+const INVISIBLE = /[^\S ]|[\p{Bidi_Control}\u200b\u2060]/gu;
+
+/** @param {string} character */
+const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
 /** As JSON, with no-break spaces, which a browser does not collapse. @param {string} text */
-const quoted = (text) =>
-  JSON.stringify(text)
-    .replace(/[^\S ]/g, (space) => `\\u${space.charCodeAt(0).toString(16).padStart(4, '0')}`)
-    .replaceAll(' ', '\u00a0');
+const quoted = (text) => JSON.stringify(text).replace(INVISIBLE, escaped).replaceAll(' ', '\u00a0');
 
 /** A value, styled by its type. @param {Value | undefined} value */
 export function valueView(value, lengthMax = 100) {
   if (!value) return null;
   const type = typeOf(value);
   const text = valueText(value);
-  const shown = type === 'S' && AMBIGUOUS.test(text) ? quoted(text) : text;
+  const shown =
+    type === 'S' && (AMBIGUOUS.test(text) || text.search(INVISIBLE) >= 0)
+      ? quoted(text)
+      : text.replace(INVISIBLE, escaped);
   return span({ class: `value type-${type}`, title: type }, shortened(shown, lengthMax) || '""');
 }
 

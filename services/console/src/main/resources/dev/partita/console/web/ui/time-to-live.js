@@ -7,14 +7,17 @@ import { useApi, useLoad } from './hooks.js';
 /** The year 9999 in every time zone. Milliseconds, a frequent mistake, are larger. */
 const SECONDS_MAX = 253_400_000_000;
 
-/** Loads the name of the table's attribute, which is empty if there is none. @param {Table} table */
+/** The name of a table's attribute, which is empty if there is none. @param {Api} api @param {string} TableName */
+export async function timeToLiveOf(api, TableName) {
+  const { TimeToLiveDescription } = await api.call('DescribeTimeToLive', { TableName });
+  const { TimeToLiveStatus, AttributeName = '' } = TimeToLiveDescription;
+  return TimeToLiveStatus.startsWith('ENABL') ? AttributeName : '';
+}
+
+/** Loads that name. @param {Table} table */
 export function useTimeToLive({ TableName }) {
   const api = useApi();
-  return useLoad(async () => {
-    const { TimeToLiveDescription } = await api.call('DescribeTimeToLive', { TableName });
-    const { TimeToLiveStatus, AttributeName = '' } = TimeToLiveDescription;
-    return TimeToLiveStatus.startsWith('ENABL') ? AttributeName : '';
-  }, [TableName]);
+  return useLoad(() => timeToLiveOf(api, TableName), [TableName]);
 }
 
 /** @param {string} text */
