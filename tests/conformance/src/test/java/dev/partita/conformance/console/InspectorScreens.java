@@ -32,7 +32,8 @@ record InspectorScreens(Page page, RawClient client) {
             + "'}}");
     page.see("FILTER email = '" + MARKUP)
         .see("ValidationException")
-        .see("0 of 1").see("KEY id = 'a'")
+        .see("0 of 1")
+        .see("KEY id = 'a'")
         .inspect("requests");
     page.fill("Filter", "validation")
         .gone("PutItem")
@@ -47,8 +48,15 @@ record InspectorScreens(Page page, RawClient client) {
     page.go("/advisor").see("Add a global index with the partition key email").see("$1.64");
     page.fill("Requests a second of each", "100").see("$164.25").see("Too little traffic");
     page.see("Not tried: none of the recorded requests finds an item now");
-    send("Scan", "'FilterExpression':'email = :e','ExpressionAttributeValues':{':e':{'S':'ada@example.com'}}");
-    page.click("Refresh").see("Proven").see("Saves a month").click("Terraform").see("global_secondary_index");
+    send(
+        "Scan",
+        "'FilterExpression':'email ="
+            + " :e','ExpressionAttributeValues':{':e':{'S':'ada@example.com'}}");
+    page.click("Refresh")
+        .see("Proven")
+        .see("Saves a month")
+        .click("Terraform")
+        .see("global_secondary_index");
     page.screenshot("remedy").submit("Close").fill("Report on", "true").see("Proven");
     page.inspect("advisor").click("Clear").see("No requests yet");
   }

@@ -1,6 +1,5 @@
 package dev.partita.conformance.console;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.ServerProcess;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,33 +70,65 @@ class QueryScreensTest {
     create("Balances");
     page.go("/tables/Balances").see("This table is empty").inspect("empty-table");
     page.click("Upload items").see("Cancel").submit("Cancel");
-    page.call("UpdateTimeToLive", "{'TableName':'Balances','TimeToLiveSpecification':{'AttributeName':'ends','Enabled':true}}");
-    page.call("PutItem", "{'TableName':'Balances','Item':{'id':{'S':'one'},'balance':{'N':'1000'},"
-        + "'ends':{'N':'4118000000'},'a':{'S':'\\u202eabc'}}}");
+    page.call(
+        "UpdateTimeToLive",
+        "{'TableName':'Balances','TimeToLiveSpecification':{'AttributeName':'ends',"
+            + "'Enabled':true}}");
+    page.call(
+        "PutItem",
+        "{'TableName':'Balances','Item':{'id':{'S':'one'},'balance':{'N':'1000'},"
+            + "'ends':{'N':'4118000000'},'a':{'S':'\\u202eabc'}}}");
     page.click("Run").see("\"\\u202eabc\"").click("Add filter").fill("Attribute", "balance");
     assertEquals("N", page.value("Type"));
-    page.fill("Operator", ">").fill("Value", "990").click("Run").see("1 returned").inspect("typed-filter");
+    page.fill("Operator", ">")
+        .fill("Value", "990")
+        .click("Run")
+        .see("1 returned")
+        .inspect("typed-filter");
 
     page.go("/partiql").fill("Statement", "SELECT * FROM Balances").click("Run").see("2100-06-");
     page.click("Edit").click("Form").fill("Value of balance", "2345").submit("Save").see("2345");
-    assertEquals("id", page.inspect("partiql-edit").evaluate("document.querySelector('th .sort').innerText").asText());
+    assertEquals(
+        "id",
+        page.inspect("partiql-edit")
+            .evaluate("document.querySelector('th .sort').innerText")
+            .asText());
   }
 
   @Test
   void createsSearchesAndPricesAVectorIndex() {
     create("Sounds");
     for (String id : List.of("3", "5")) {
-      page.call("PutItem", "{'TableName':'Sounds','Item':{'id':{'S':'song-" + id + "'},'year':{'N':'" + id + "'},"
-         + "'e':{'L':[{'N':'" + id + "'},{'N':'4'}]}}}");
+      page.call(
+          "PutItem",
+          "{'TableName':'Sounds','Item':{'id':{'S':'song-"
+              + id
+              + "'},'year':{'N':'"
+              + id
+              + "'},"
+              + "'e':{'L':[{'N':'"
+              + id
+              + "'},{'N':'4'}]}}}");
     }
     page.go("/tables/Sounds/indexes").click("Create vector index").fill("Index name", "near");
     page.fill("Vector attribute", "e").fill("Dimensions", "2").fill("Distance", "EUCLIDEAN");
-    page.click("Add filter attribute").fill("Filter attribute 1", "year").fill("Filter attribute 1 type", "N");
+    page.click("Add filter attribute")
+        .fill("Filter attribute 1", "year")
+        .fill("Filter attribute 1 type", "N");
     page.screenshot("create-vector-index").submit("Create").see("e (2)");
-    Patience.await("the index is active",
-        () -> page.call("DescribeTable", "{'TableName':'Sounds'}").at("/Table/VectorIndexes/0/IndexStatus").asText().equals("ACTIVE"));
+    Patience.await(
+        "the index is active",
+        () ->
+            page.call("DescribeTable", "{'TableName':'Sounds'}")
+                .at("/Table/VectorIndexes/0/IndexStatus")
+                .asText()
+                .equals("ACTIVE"));
     page.click("Search").fill("Vector", "[0, x]").click("Run").see("x, which is not a number");
-    page.fill("Vector", "[0, 0]").click("Run").see("song-5").see("5.00000").inspect("vector-search");
+    page.fill("Vector", "[0, 0]")
+        .click("Run")
+        .see("song-5")
+        .see("5.00000")
+        .inspect("vector-search");
     page.fill("year equals", "5").click("Run").gone("song-3").see("song-5").submit("Close");
     page.click("Cost").see("Not available").see("2 KiB").inspect("vector-cost");
   }

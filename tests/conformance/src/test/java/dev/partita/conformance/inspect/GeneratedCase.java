@@ -180,24 +180,29 @@ final class GeneratedCase {
             "a = :a1 AND attribute_not_exists(c)",
             "c < :c1 AND a <> :a1");
     String kind = pick("Scan", "Scan", "Query", "Query", "ExecuteStatement");
-    if (kind.equals("ExecuteStatement")) {
-      String where =
-          filter
-              .replace("(:a1, :a2)", "[:a1, :a2]")
-              .replace("attribute_not_exists(c)", "c IS MISSING");
-      String statement =
-          "SELECT %s FROM %s WHERE %s"
-              .formatted(pick("*", "sk, b"), table.table(), where.replaceAll(":\\w+", "?"));
-      return _ ->
-          Map.entry(
-              kind,
-              "'Statement':'%s','Parameters':[%s]"
-                  .formatted(
-                      statement,
-                      placeholders(where)
-                          .map(name -> anyValue(name.substring(1, 2)))
-                          .collect(Collectors.joining(","))));
-    }
+    return kind.equals("ExecuteStatement") ? statement(filter) : request(kind, filter);
+  }
+
+  private IntFunction<Map.Entry<String, String>> statement(String filter) {
+    String where =
+        filter
+            .replace("(:a1, :a2)", "[:a1, :a2]")
+            .replace("attribute_not_exists(c)", "c IS MISSING");
+    String statement =
+        "SELECT %s FROM %s WHERE %s"
+            .formatted(pick("*", "sk, b"), table.table(), where.replaceAll(":\\w+", "?"));
+    return _ ->
+        Map.entry(
+            "ExecuteStatement",
+            "'Statement':'%s','Parameters':[%s]"
+                .formatted(
+                    statement,
+                    placeholders(where)
+                        .map(name -> anyValue(name.substring(1, 2)))
+                        .collect(Collectors.joining(","))));
+  }
+
+  private IntFunction<Map.Entry<String, String>> request(String kind, String filter) {
     boolean isQuery = kind.equals("Query");
     boolean readsIndex =
         hasIndex
