@@ -14,7 +14,7 @@ jobs:
       fail-fast: false
       matrix:
         # One job would not finish within GitHub's limit of six hours.
-        stages: [simulation, modules, server, faults, cluster, long upgrade]
+        stages: [simulation, modules, server, faults, cluster, long upgrade pods]
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:

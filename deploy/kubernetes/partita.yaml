@@ -165,15 +165,19 @@ spec:
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
+            readOnlyRootFilesystem: true
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: certificates, mountPath: /certificates, readOnly: true}
             - {name: java-config, mountPath: /java-config, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
       volumes:
         - name: certificates
           secret: {secretName: partita-certificates, defaultMode: 0440}
         - name: java-config
           configMap: {name: partita-java}
+        - name: tmp
+          emptyDir: {}
   volumeClaimTemplates:
     - metadata:
         name: data
