@@ -214,7 +214,9 @@ final class SearchVectors implements Operation<SearchRequest.Members> {
     long itemBytes = 0;
     double bytes = VectorQuery.baseBytes(request.vector().length);
     for (Match match : all.subList(0, Math.min(all.size(), request.topK()))) {
-      found.add(new AnswerMembers().addItem("Item", match.item()).add("Score", match.score()));
+      // AWS adds up in doubles, and limits the result to the range of a float.
+      double score = Math.clamp(match.score(), -Float.MAX_VALUE, Float.MAX_VALUE);
+      found.add(new AnswerMembers().addItem("Item", match.item()).add("Score", score));
       itemBytes += match.item().size();
       bytes += RESULT_BYTES + match.chargedBytes();
     }

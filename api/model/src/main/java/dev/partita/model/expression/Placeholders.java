@@ -39,7 +39,12 @@ final class Placeholders {
   }
 
   private static void checkName(String placeholder, String name) {
-    if (name.isEmpty() || name.length() > NAME_CHARS_MAX) {
+    if (name.isEmpty()) {
+      throw new ExpressionException(
+          "ExpressionAttributeNames contains invalid value: Empty attribute name for key "
+              + placeholder);
+    }
+    if (name.length() > NAME_CHARS_MAX) {
       throw new ExpressionException(
           "ExpressionAttributeNames contains invalid value: Attribute name must have 1 to "
               + NAME_CHARS_MAX

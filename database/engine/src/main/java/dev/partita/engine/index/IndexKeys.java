@@ -153,6 +153,9 @@ public final class IndexKeys {
 
   private static String typeMismatch(
       IndexDefinition index, KeyAttribute attribute, AttributeType actual) {
+    if (index.vector() != null) {
+      return VectorValues.typeMismatch(index, attribute.name(), attribute.type(), actual);
+    }
     return INVALID
         + "Type mismatch for Index Key "
         + attribute.name()

@@ -1,5 +1,6 @@
 package dev.partita.engine.index;
 
+import dev.partita.model.AttributeType;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.DecimalNumber;
 import dev.partita.model.Item;
@@ -9,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the vector and the filter attributes of an item that is written.
  *
- * <p>Source: answers of AWS, August 2026. The texts for a number out of range and for a filter
- * attribute of another type are Partita's.
+ * <p>Source: answers of AWS, August 2026.
  */
 final class VectorValues {
   private static final String INVALID = "One or more parameter values were invalid. ";
@@ -37,12 +37,18 @@ final class VectorValues {
     for (VectorSchema.SearchAttribute filter : schema.filters()) {
       AttributeValue value = changed(filter.name(), before, item);
       if (value != null && value.type() != filter.type()) {
-        return INVALID
-            + "Invalid type for parameter %s, Expected: %s, Actual: %s. IndexName: %s"
-                .formatted(filter.name(), filter.type(), value.type(), index.name());
+        return typeMismatch(index, filter.name(), filter.type(), value.type());
       }
     }
     return null;
+  }
+
+  /** The error for an attribute of the search schema. */
+  static String typeMismatch(
+      IndexDefinition index, String attribute, AttributeType expected, AttributeType actual) {
+    return INVALID
+        + "Attribute '%s' type mismatch. Expected: %s, Actual: %s. IndexName: %s"
+            .formatted(attribute, expected, actual, index.name());
   }
 
   private static @Nullable AttributeValue changed(String name, Item before, Item item) {
@@ -63,9 +69,9 @@ final class VectorValues {
             + " Actual: %s.".formatted(elements.get(i).type());
       }
       if (Float.isInfinite(number.toFloat())) {
-        return "Invalid value for parameter %s[%d], Value: %s is outside the range of a 32-bit"
+        return "Invalid value for parameter %s[%d], Value: %s is outside valid range"
                 .formatted(name, i, number.toBigDecimal())
-            + " floating point number.";
+            + " [-3.4028235E38, 3.4028235E38].";
       }
     }
     return "Invalid size for parameter %s, Expected: %d, Actual: %d"

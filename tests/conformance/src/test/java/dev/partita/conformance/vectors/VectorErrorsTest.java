@@ -107,12 +107,13 @@ class VectorErrorsTest {
             + " vector attribute must use the same dimensions.",
         next.request(index, plain(next, "other", "e", 4)));
     creationFails("Duplicate index name: all", next.request(index, index));
+    String count = "at 'SearchSchema' failed to satisfy constraint: Member must have ";
     creationFails(
-        "Number of HASH elements in SearchSchema exceeds the limit of 1",
+        "Value '2' " + count + "HASH count less than or equal to 1",
         next.request(
             index.toBuilder().searchSchema(element("a", "HASH"), element("b", "HASH")).build()));
     creationFails(
-        "Number of INLINE_FILTER elements in SearchSchema exceeds the limit of 18",
+        "Value '19' " + count + "INLINE_FILTER count less than or equal to 18",
         next.request(
             index.toBuilder()
                 .searchSchema(
@@ -278,12 +279,12 @@ class VectorErrorsTest {
         AttributeValue.fromNs(List.of("1", "2", "3")));
     writesFail(
         invalid
-            + "Invalid value for parameter e[2], Value: -3.5E+38 is outside the range of"
-            + " a 32-bit floating point number. IndexName: all",
+            + "Invalid value for parameter e[2], Value: -3.5E+38 is outside valid range"
+            + " [-3.4028235E38, 3.4028235E38]. IndexName: all",
         "e",
         AttributeValue.fromL(List.of(number(1), number(2), number("-3.5e38"))));
     writesFail(
-        invalid + "Invalid type for parameter color, Expected: S, Actual: N. IndexName: all",
+        invalid + "Attribute 'color' type mismatch. Expected: S, Actual: N. IndexName: all",
         "color",
         number(1));
     writesFail(
@@ -328,7 +329,7 @@ class VectorErrorsTest {
                     .keyConditionExpression("id = :v")
                     .expressionAttributeValues(Map.of(":v", number(1)))));
     invalid(
-        "Scan operation not supported on this index type.",
+        "Scan operation not supported on this index type",
         () -> sdk.scan(r -> r.tableName(table.name).indexName(ALL)));
     invalid(
         "Scan operation not supported on this index type",

@@ -115,6 +115,19 @@ class VectorSearchTest {
   }
 
   @Test
+  void aScoreIsLimitedToTheRangeOfAFloat() {
+    VectorTable table = table(2, VectorDistanceFunction.EUCLIDEAN).create(ALL);
+    table.put(Map.of("id", number(1), "e", list(3e38f, 0)));
+    var search = table.search(ALL, list(-3e38f, 0), 1).build();
+    double score =
+        Patience.awaitValue(
+                () -> "the item",
+                () -> table.sdk().searchVectors(search).searchResults().stream().findAny())
+            .score();
+    assertEquals(3.4028234663852886E38, score);
+  }
+
+  @Test
   void neighboursThatQuantizationCannotTellApartAreFound() {
     VectorTable table = table(4, VectorDistanceFunction.EUCLIDEAN).create(ALL);
     Random random = new Random(seed);

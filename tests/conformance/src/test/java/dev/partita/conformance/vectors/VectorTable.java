@@ -335,7 +335,8 @@ final class VectorTable {
       assertNotNull(cost, () -> result + " is repeated or does not match " + context);
       double tolerance =
           Math.abs(cost) * 1e-9 + (distance == VectorDistanceFunction.COSINE ? 1e-12 : 0);
-      assertEquals(cost, sign * result.score(), tolerance, context);
+      double limited = Math.clamp(cost, -Float.MAX_VALUE, Float.MAX_VALUE);
+      assertEquals(limited, sign * result.score(), tolerance, context);
       assertTrue(sign * result.score() >= previous, context);
       previous = sign * result.score();
       good += cost <= best.getLast() + tolerance ? 1 : 0;

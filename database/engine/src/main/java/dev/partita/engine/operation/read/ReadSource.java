@@ -37,15 +37,19 @@ public sealed interface ReadSource permits TableSource, IndexSource {
       return new TableSource(table);
     }
     Index index = table.index(indexName);
-    if (index instanceof VectorIndex) {
-      throw ApiException.validation(operation + " operation not supported on this index type.");
-    }
-    if (index == null || !index.isKnownToReaders()) {
+    boolean isVector = index instanceof VectorIndex;
+    if (index == null || !(isVector || index.isKnownToReaders())) {
       throw ApiException.validation("The table does not have the specified index: " + indexName);
     }
     if (consistent && !index.isConsistent()) {
       throw ApiException.validation(
           "Consistent reads are not supported on global secondary indexes");
+    }
+    if (isVector) {
+      // Only AWS's text for Query ends with a full stop.
+      String end = operation.equals("Query") ? "." : "";
+      throw ApiException.validation(
+          operation + " operation not supported on this index type" + end);
     }
     if (!index.servesReads()) {
       throw ApiException.validation(

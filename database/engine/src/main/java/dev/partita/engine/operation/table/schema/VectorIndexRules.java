@@ -20,8 +20,8 @@ import java.util.Map;
 /**
  * Which vector indexes a table may have.
  *
- * <p>Source: answers of AWS, August to November 2026. The texts about the elements of a search
- * schema, except for an undefined one, are Partita's.
+ * <p>Source: answers of AWS, August to November 2026. The text for too many filters follows that
+ * for two HASH elements.
  */
 final class VectorIndexRules {
   static final int INDEXES_MAX = 5;
@@ -85,7 +85,7 @@ final class VectorIndexRules {
       }
       boolean isHash = element.type() == SearchSchemaElement.Type.HASH;
       if (attributes.put(name, new SearchAttribute(name, type, isHash)) != null) {
-        throw ApiException.invalidValues("Duplicate attribute in SearchSchema: " + name);
+        throw ApiException.invalidValues("SearchSchema contains a duplicate AttributeName");
       }
     }
     VectorSchema schema =
@@ -103,8 +103,10 @@ final class VectorIndexRules {
   private static void checkCount(SearchSchemaElement.Type type, int count, int countMax) {
     if (count > countMax) {
       throw ApiException.invalidValues(
-          "Number of %s elements in SearchSchema exceeds the limit of %d"
-              .formatted(type, countMax));
+          "Value '%d' at 'SearchSchema' failed to satisfy constraint: Member must have %s count"
+                  .formatted(count, type)
+              + " less than or equal to "
+              + countMax);
     }
   }
 

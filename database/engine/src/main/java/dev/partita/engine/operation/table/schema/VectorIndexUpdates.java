@@ -30,7 +30,11 @@ public final class VectorIndexUpdates {
       throw ApiException.invalidValues("List of VectorIndexUpdates is empty");
     }
     for (VectorIndexUpdate update : of(request)) {
-      if ((update.create() == null) == (update.delete() == null)) {
+      if (update.create() != null && update.delete() != null) {
+        throw ApiException.invalidValues(
+            "Only one vector index action is allowed per VectorIndexUpdate object");
+      }
+      if (update.create() == null && update.delete() == null) {
         throw ApiException.invalidValues(
             "Exactly one of VectorIndexUpdate.Create, VectorIndexUpdate.Delete must be specified");
       }
