@@ -36,6 +36,11 @@ public record ObservedItem(
     return new ObservedItem(item, locked, sequence, term, deletionsBefore, deletionsAfter);
   }
 
+  ObservedItem sizeOnly() {
+    StoredItem size = item == null ? null : StoredItem.ofSize(item.size());
+    return new ObservedItem(size, locked, sequence, term, deletionsBefore, deletionsAfter);
+  }
+
   /**
    * Whether the item has not changed since an {@code earlier} read, and no transaction was
    * committed in between that had yet to write it: that would have changed the item by now, or

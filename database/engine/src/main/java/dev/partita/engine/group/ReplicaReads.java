@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * may have gone to another group meanwhile, and the leadership to another node.
  */
 public final class ReplicaReads {
+  private static final int SIZES_AT_ONCE = 10;
+
   private final KeyValueStore store;
   private final ReplicationLog log;
   private final Supplier<GroupLeader> leader;
@@ -302,9 +305,21 @@ public final class ReplicaReads {
   /**
    * Looks at items for a transaction.
    *
-   * @param isCharged whether this look pays for the one before as well
+   * @param withItems whether the items are wanted, and this look pays for the one before as well.
+   *     Otherwise only their sizes are kept, and few are in memory at a time
    */
-  List<ObservedItem> observe(List<PlacedKey> placed, boolean isCharged) {
+  List<ObservedItem> observe(List<PlacedKey> placed, boolean withItems) {
+    if (withItems) {
+      return observeAtOnce(placed, /* isCharged= */ true);
+    }
+    return placed.stream()
+        .gather(Gatherers.windowFixed(SIZES_AT_ONCE))
+        .flatMap(some -> observeAtOnce(some, /* isCharged= */ false).stream())
+        .map(ObservedItem::sizeOnly)
+        .toList();
+  }
+
+  private List<ObservedItem> observeAtOnce(List<PlacedKey> placed, boolean isCharged) {
     List<PartitionMeter> meters = admit(placed);
     GroupLeader observer = leader.get();
     GroupState state = observer.state;

@@ -26,6 +26,7 @@ import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.CancellationReason;
 import dev.partita.model.api.ConsumedCapacity;
 import dev.partita.model.api.ItemResponse;
+import dev.partita.model.api.ResponseMemory;
 import dev.partita.model.api.ReturnConsumedCapacity;
 import dev.partita.model.api.TransactGetItem;
 import dev.partita.model.api.TransactGetItemsRequest;
@@ -95,11 +96,12 @@ public final class TransactGetItems {
       Function<TransactGetItemsResponse, ApiResponse> answer,
       ApiCallback callback) {
     List<KeyedGet> placed = place(gets);
+    Reservation memory = new Reservation(new ResponseMemory(callback::reserve));
     reads.run(
         ReadFlow.items(placed.getFirst().table()),
         callback,
         steps -> {
-          Looks looks = new Looks(placed);
+          Looks looks = new Looks(placed, memory);
           return steps
               .each(() -> looks.next(steps))
               .thenApply(_ -> answer.apply(answer(placed, looks.found(), asked)));
@@ -134,15 +136,42 @@ public final class TransactGetItems {
     return placed;
   }
 
+  /** The memory for the items, which further looks and retries share. */
+  private static final class Reservation {
+    private final ResponseMemory memory;
+    private long reserved;
+
+    Reservation(ResponseMemory memory) {
+      this.memory = memory;
+    }
+
+    void cover(long bytes) {
+      if (bytes > reserved && !memory.grow(bytes - reserved)) {
+        throw new ApiException(ApiError.overloaded());
+      }
+      reserved = Math.max(reserved, bytes);
+    }
+  }
+
+  private static long bytes(ObservedItem[] items) {
+    long bytes = 0;
+    for (ObservedItem observed : items) {
+      bytes += StoredItem.sizeOf(observed.item());
+    }
+    return bytes;
+  }
+
   /** Looks at all items again and again, until all hold still between two looks. */
   private final class Looks {
     private final List<PlacedKey> keys = new ArrayList<>();
     private final Map<ReplicationGroupId, List<Integer>> byGroup = new LinkedHashMap<>();
+    private final Reservation memory;
     private ObservedItem[] now = {};
     private List<CancellationReason> reasons = List.of();
     private int count;
 
-    Looks(List<KeyedGet> gets) {
+    Looks(List<KeyedGet> gets, Reservation memory) {
+      this.memory = memory;
       for (KeyedGet get : gets) {
         PartitionPlacement placement = router.latest(get.table).partitionMap().placement(get.key);
         byGroup.computeIfAbsent(placement.group(), _ -> new ArrayList<>()).add(keys.size());
@@ -156,14 +185,20 @@ public final class TransactGetItems {
       }
       count++;
       ObservedItem[] earlier = now;
-      return look(steps, count > 1)
+      // Items that are too large together are not read: if they hold still, the request fails.
+      long bytes = bytes(earlier);
+      boolean withItems = count > 1 && !TransactionSize.isExceeded(bytes);
+      if (withItems) {
+        memory.cover(bytes);
+      }
+      return look(steps, withItems)
           .thenAccept(looked -> {
             reasons = earlier.length == 0 ? List.of() : conflicts(earlier, looked);
             now = looked;
           });
     }
 
-    /** The first look is for comparison only. */
+    /** The first look is for comparison and for the sizes only. */
     private CompletableFuture<ObservedItem[]> look(ReadSteps steps, boolean withItems) {
       ObservedItem[] observed = new ObservedItem[keys.size()];
       List<CompletableFuture<Void>> looks = new ArrayList<>(byGroup.size());
@@ -204,11 +239,7 @@ public final class TransactGetItems {
 
   private static TransactGetItemsResponse answer(
       List<KeyedGet> gets, ObservedItem[] items, @Nullable ReturnConsumedCapacity asked) {
-    long bytes = 0;
-    for (ObservedItem observed : items) {
-      bytes += StoredItem.sizeOf(observed.item());
-    }
-    if (TransactionSize.isExceeded(bytes)) {
+    if (TransactionSize.isExceeded(bytes(items))) {
       throw new ApiException(TransactionSize.readError());
     }
     List<ItemResponse> responses = new ArrayList<>(items.length);
