@@ -4,6 +4,7 @@ import dev.partita.server.setting.Settings;
 import dev.partita.storage.DiskSpace;
 import dev.partita.vector.VectorService;
 import dev.partita.vector.graph.GraphSettings;
+import dev.partita.vector.lucene.RecallPolicy;
 
 /** Connects vector search to a region. */
 final class VectorWiring {
@@ -18,7 +19,10 @@ final class VectorWiring {
                 region.directory().path().resolve("vectors"),
                 configuration.get(Settings.VECTOR_GRAPH_MIN),
                 configuration.memory().heapBytes() / basics.regionCount(),
-                () -> spareBytes(region.groups().diskSpace()))
+                () -> spareBytes(region.groups().diskSpace()),
+                RecallPolicy.of(
+                    configuration.get(Settings.VECTOR_CANDIDATES).intValue(),
+                    configuration.get(Settings.VECTOR_RECALL)))
             : null;
     return new VectorService(
         new VectorService.Host(
@@ -29,8 +33,7 @@ final class VectorWiring {
             basics.capacities(),
             basics.clock(),
             region.reads()::expectsShort),
-        graphs,
-        configuration.get(Settings.VECTOR_CANDIDATES).intValue());
+        graphs);
   }
 
   private static long spareBytes(DiskSpace disk) {

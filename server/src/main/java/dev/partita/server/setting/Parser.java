@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -36,6 +37,12 @@ public final class Parser<T> {
 
   /** Empty for {@code auto}. */
   static final Parser<OptionalInt> GROUPS = new Parser<>(Parser::groups);
+
+  /** 0 for {@code auto}. */
+  static final Parser<Long> CANDIDATES = new Parser<>(Parser::candidates);
+
+  /** Empty for {@code auto}. */
+  static final Parser<OptionalDouble> RECALL = new Parser<>(Parser::recall);
 
   /** Empty for none, so that a start loads none of their classes. */
   static final Parser<Optional<AwsHabits>> HABITS = new Parser<>(Parser::habits);
@@ -169,6 +176,20 @@ public final class Parser<T> {
     }
     String error = "is not a number of replication groups (1 to 999999, or auto)";
     return OptionalInt.of(Integer.parseInt(matching(text, "[1-9][0-9]{0,5}", error)));
+  }
+
+  private static long candidates(String text) {
+    String error = "is not a number from 1 to 9999, or auto";
+    return text.equalsIgnoreCase("auto")
+        ? 0
+        : Long.parseLong(matching(text, "[1-9][0-9]{0,3}", error));
+  }
+
+  private static OptionalDouble recall(String text) {
+    String error = "is not a recall from 0.5 to 0.999, or auto";
+    return text.equalsIgnoreCase("auto")
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(Double.parseDouble(matching(text, "0\\.[5-9][0-9]{0,2}", error)));
   }
 
   private static Optional<AwsHabits> habits(String text) {

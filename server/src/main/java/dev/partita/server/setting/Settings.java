@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
 /**
@@ -176,18 +177,21 @@ public final class Settings {
                   + " group where it has this many items");
 
   public static final Setting<Long> VECTOR_CANDIDATES =
-      define(
-              "vector-candidates",
-              Parser.number("[1-9][0-9]{0,3}", "is not a number from 1 to 9999"),
-              "40")
+      define("vector-candidates", Parser.CANDIDATES, "auto")
           .option(
               "N",
               "Candidates beyond TopK that a vector search takes from a graph. Default: {default}.")
           .reference(
-              "candidates beyond TopK that a [vector"
-                  + " search](../use/vectors.md#exact-and-approximate-search)"
-                  + " takes from a graph; more"
-                  + " raise the recall and the latency");
+              "candidates beyond TopK that a [vector search](../use/vectors.md"
+                  + "#exact-and-approximate-search) takes from a graph; more raise the recall and"
+                  + " the latency. `auto` is 40, and more where `vector-recall` needs them");
+
+  public static final Setting<OptionalDouble> VECTOR_RECALL =
+      define("vector-recall", Parser.RECALL, "auto")
+          .option("SHARE", "The recall for which graphs widen their searches. Default: 0.97.")
+          .reference(
+              "the recall, from 0.5 to 0.999, for which graphs widen their searches. `auto` is"
+                  + " 0.97, but no target if `vector-candidates` is a number");
 
   public static final Setting<String> AUTH =
       define("auth", Parser.text("(?i)open|warn|required|", "is not open, warn or required"), "")

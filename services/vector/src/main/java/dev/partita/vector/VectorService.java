@@ -50,11 +50,10 @@ public final class VectorService implements AutoCloseable {
    * Starts the service.
    *
    * @param settings null for a database without files, whose searches are all exact
-   * @param extraCandidates how many candidates beyond TopK a graph is asked for
    */
-  public VectorService(Host host, @Nullable GraphSettings settings, int extraCandidates) {
+  public VectorService(Host host, @Nullable GraphSettings settings) {
     graphs = settings == null ? null : startGraphs(host, settings);
-    ReplicaSearch replicas = new ReplicaSearch(graphs, host.capacities, extraCandidates);
+    ReplicaSearch replicas = new ReplicaSearch(graphs, host.capacities);
     operation = new SearchVectors(host.router, host.groups, host.reads, replicas, host.capacities);
     host.groups.searchWith((replica, query) -> searchForPeer(replicas, replica, query));
   }

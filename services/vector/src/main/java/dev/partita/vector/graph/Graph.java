@@ -16,9 +16,11 @@ import dev.partita.vector.lucene.GraphBudget;
 import dev.partita.vector.lucene.GraphChanges;
 import dev.partita.vector.lucene.GraphFiles;
 import dev.partita.vector.lucene.GraphView;
+import dev.partita.vector.lucene.RecallPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,6 +58,7 @@ public final class Graph {
   private final VectorIndex index;
   private final Path directory;
   private final GraphBudget budget;
+  private final RecallPolicy recall;
   private final Clock clock;
   private final PendingRows pending;
   private final Consumer<WriteSet> observer = this::applied;
@@ -95,7 +98,8 @@ public final class Graph {
    * The state of a graph, for operators.
    *
    * @param isReady whether searches use it
-   * @param isSettled whether it has no changes or merges left
+   * @param isSettled whether it has no changes, merges or measurements left
+   * @param recall empty until it has been measured
    */
   public record Status(
       String table,
@@ -104,7 +108,8 @@ public final class Graph {
       boolean isReady,
       boolean isSettled,
       long pendingRows,
-      long failures) {}
+      long failures,
+      OptionalDouble recall) {}
 
   Graph(
       ReplicationGroup group,
@@ -117,6 +122,7 @@ public final class Graph {
     this.index = index;
     this.directory = directory;
     this.budget = shared.budget();
+    this.recall = shared.recall();
     this.clock = shared.clock();
     this.pending = new PendingRows(shared.pendingBytes());
     this.retryNanos = clock.monotonicNanos();
@@ -174,7 +180,8 @@ public final class Graph {
   }
 
   Status status() {
-    boolean isReady = files != null && reconciled == version();
+    GraphFiles present = files;
+    boolean isReady = present != null && reconciled == version();
     long rows = (long) pending.waitingCount() + pending.bufferedCount();
     return new Status(
         tableName,
@@ -183,7 +190,8 @@ public final class Graph {
         isReady,
         isReady && isSettled && rows == 0,
         rows,
-        failures.get());
+        failures.get(),
+        present == null ? OptionalDouble.empty() : present.recall());
   }
 
   long bufferedKeyBytes() {
@@ -241,7 +249,7 @@ public final class Graph {
   private void open() throws IOException {
     missedChanges();
     try {
-      files = new GraphFiles(directory, index.schema(), budget);
+      files = new GraphFiles(directory, index.schema(), budget, recall);
     } catch (IOException | RuntimeException | InternalError failure) {
       if (!GraphFiles.isDamage(failure) && ++failedOpens < OPEN_ATTEMPTS) {
         throw failure;
@@ -249,7 +257,7 @@ public final class Graph {
       LOGGER.warn("{}: failed to open the graph, rebuilding it: {}", this, causes(failure));
       failures.incrementAndGet();
       Directories.deleteTree(directory);
-      files = new GraphFiles(directory, index.schema(), budget);
+      files = new GraphFiles(directory, index.schema(), budget, recall);
     }
     failedOpens = 0;
   }
@@ -279,15 +287,18 @@ public final class Graph {
     if (mustFlush || isWanted || (isQuiet && !isSettled)) {
       publish(present);
     }
+    // While rows keep arriving, only a graph that is being searched spends time on this.
+    boolean isMeasuring =
+        reconciliation == null && !isSettled && (!isBusy || wasSearched) && present.measureRecall();
     if (isQuiet && !isSettled) {
-      isSettled = !present.consolidate();
+      isSettled = !present.consolidate() && !isMeasuring;
     }
     if (now - committedNanos >= (isQuiet ? QUIET_COMMIT_NANOS : COMMIT_NANOS)) {
       present.commit();
       committedNanos = now;
       retryDelayMillis = isSettled ? 0 : retryDelayMillis;
     }
-    return isBusy;
+    return isBusy || isMeasuring;
   }
 
   private boolean reconcile(GraphFiles present, Reconciliation running) throws IOException {

@@ -1,5 +1,6 @@
 package dev.partita.vector.graph;
 
+import dev.partita.vector.lucene.RecallPolicy;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
@@ -11,7 +12,8 @@ import java.util.function.LongSupplier;
  * @param heapBytes of the region; graphs use at most about a quarter of it
  * @param spareBytes the free disk space beyond the reserve for writes
  */
-public record GraphSettings(Path directory, long rowsMin, long heapBytes, LongSupplier spareBytes) {
+public record GraphSettings(
+    Path directory, long rowsMin, long heapBytes, LongSupplier spareBytes, RecallPolicy recall) {
 
   long pendingBytes() {
     return heapBytes / 32;

@@ -14,6 +14,7 @@ import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.storage.Directories;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.vector.lucene.GraphBudget;
+import dev.partita.vector.lucene.RecallPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ public final class Graphs implements AutoCloseable {
   private volatile boolean isClosed;
 
   /** What all graphs use. */
-  record Shared(Clock clock, GraphBudget budget, AtomicLong pendingBytes) {}
+  record Shared(Clock clock, GraphBudget budget, RecallPolicy recall, AtomicLong pendingBytes) {}
 
   private record Place(int group, int indexNumber) {
     String directoryName() {
@@ -92,6 +93,7 @@ public final class Graphs implements AutoCloseable {
                 processors,
                 settings.spareBytes(),
                 pacer::pause),
+            settings.recall(),
             new AtomicLong(settings.pendingBytes()));
   }
 

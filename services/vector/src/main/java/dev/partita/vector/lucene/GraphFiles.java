@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.OptionalDouble;
 import java.util.logging.Level;
 import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.codecs.lucene104.Lucene104Codec;
@@ -44,13 +45,16 @@ public final class GraphFiles implements Closeable {
 
   private final RowDocuments documents;
   private final GraphBudget budget;
+  private final Beams beams;
   private final Directory directory;
   private final IndexWriter writer;
   private final ReaderManager readers;
 
   /** Opens or creates a graph. Verifies all checksums, and deletes what was never committed. */
-  public GraphFiles(Path path, VectorSchema schema, GraphBudget budget) throws IOException {
+  public GraphFiles(Path path, VectorSchema schema, GraphBudget budget, RecallPolicy recall)
+      throws IOException {
     this.documents = new RowDocuments(schema);
+    this.beams = new Beams(recall, documents.similarity(), budget.pause());
     this.budget = budget;
     this.directory = new MMapDirectory(path, NoLockFactory.INSTANCE);
     IndexWriter opened = null;
@@ -151,7 +155,22 @@ public final class GraphFiles implements Closeable {
 
   /** The graph as it was last published. Close it soon. */
   public GraphView view() throws IOException {
-    return new GraphView(readers.acquire(), documents);
+    return new GraphView(readers.acquire(), documents, beams);
+  }
+
+  /** Measures the recall of the published segments a little further; false if it is known. */
+  public boolean measureRecall() throws IOException {
+    DirectoryReader reader = readers.acquire();
+    try {
+      return beams.step(reader);
+    } finally {
+      readers.release(reader);
+    }
+  }
+
+  /** The measured recall; empty until it is known. */
+  public OptionalDouble recall() {
+    return beams.recall();
   }
 
   /** Discards what is not committed. Open views stay usable. */

@@ -2,7 +2,9 @@ package dev.partita.vector.lucene;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
@@ -24,7 +26,7 @@ public final class GraphSearch {
    * A walk through the graph takes about this many comparisons' time for each candidate, divided by
    * the share of rows that match. If fewer rows match, comparing them all is faster.
    */
-  private static final int WALK_COST = 14;
+  static final int WALK_COST = 14;
 
   private static final int BATCH = 16;
 
@@ -33,8 +35,8 @@ public final class GraphSearch {
   private final List<Segment> segments = new ArrayList<>();
   private long matches;
 
-  /** The rows of a segment that pass the filter. */
-  private record Segment(LeafReader reader, AcceptDocs accepted, int matches) {}
+  /** The rows of a segment that pass the filter, and the least beam width of a walk there. */
+  private record Segment(LeafReader reader, AcceptDocs accepted, int matches, int widthMin) {}
 
   /**
    * Candidates, the best first.
@@ -45,7 +47,11 @@ public final class GraphSearch {
   public record Found(List<Candidate> candidates, double frontier) {}
 
   GraphSearch(
-      DirectoryReader reader, RowDocuments documents, float[] vector, @Nullable Query filter)
+      DirectoryReader reader,
+      RowDocuments documents,
+      float[] vector,
+      @Nullable Query filter,
+      ToIntFunction<LeafReader> widthMin)
       throws IOException {
     code = documents.code(vector);
     function = documents.similarity();
@@ -54,7 +60,8 @@ public final class GraphSearch {
       AcceptDocs accepted = accepted(leaf, weight);
       int count = weight == null ? leaf.reader().numDocs() : accepted.cost();
       if (count > 0) {
-        segments.add(new Segment(leaf.reader(), accepted, count));
+        segments.add(
+            new Segment(leaf.reader(), accepted, count, widthMin.applyAsInt(leaf.reader())));
         matches += count;
       }
     }
@@ -107,19 +114,25 @@ public final class GraphSearch {
 
   private ScoreDoc[] nearest(Segment segment, int count) throws IOException {
     LeafReader reader = segment.reader;
-    if ((long) segment.matches * segment.matches > (long) WALK_COST * count * reader.maxDoc()
-        && !Copies.abound(reader)) {
-      TopKnnCollector collector = new TopKnnCollector(count, /* visitLimit= */ segment.matches / 2);
+    int width = Math.max(count, segment.widthMin);
+    if (walks(reader, segment.matches, width)) {
+      TopKnnCollector collector = new TopKnnCollector(width, /* visitLimit= */ segment.matches / 2);
       reader.searchNearestVectors(RowDocuments.CODE, code, collector, segment.accepted);
       // A walk gives up if the matches lie far from the query, or are not connected to its start.
-      if (!collector.earlyTerminated() && collector.numCollected() == count) {
-        ScoreDoc[] found = collector.topDocs().scoreDocs;
+      if (!collector.earlyTerminated() && collector.numCollected() == width) {
+        ScoreDoc[] found = Arrays.copyOf(collector.topDocs().scoreDocs, count);
         if (!Copies.crowd(found)) {
           return found;
         }
       }
     }
     return compareAll(segment, count);
+  }
+
+  /** Whether a walk of this width is reliable, and faster than comparing all matching rows. */
+  static boolean walks(LeafReader reader, int matches, int width) throws IOException {
+    return (long) matches * matches > (long) WALK_COST * width * reader.maxDoc()
+        && !Copies.abound(reader);
   }
 
   /** Every document has a code, so their numbers agree. */

@@ -19,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class GraphView implements Closeable {
   private final DirectoryReader reader;
   private final RowDocuments documents;
+  private final Beams beams;
 
   /** The documents that {@link #confirm} has found; null unless a comparison has begun. */
   private @Nullable FixedBitSet confirmed;
 
-  GraphView(DirectoryReader reader, RowDocuments documents) {
+  GraphView(DirectoryReader reader, RowDocuments documents, Beams beams) {
+    this.beams = beams;
     this.reader = reader;
     this.documents = documents;
   }
@@ -33,9 +35,19 @@ public final class GraphView implements Closeable {
    *
    * @param scope the key prefix of the HASH value, if the index has one
    */
-  public GraphSearch search(float[] vector, byte @Nullable [] scope, RowFilter filter)
+  public GraphSearch search(float[] vector, byte @Nullable [] scope, RowFilter filter, int topK)
       throws IOException {
-    return new GraphSearch(reader, documents, vector, documents.query(scope, filter));
+    return new GraphSearch(
+        reader,
+        documents,
+        vector,
+        documents.query(scope, filter),
+        segment -> beams.width(segment, topK));
+  }
+
+  /** How many candidates beyond TopK a search asks for at first. */
+  public int extraCandidates() {
+    return beams.extraCandidates();
   }
 
   /** From now on, remembers the rows that {@link GraphChanges#put} finds unchanged. */

@@ -33,17 +33,11 @@ public final class ReplicaSearch {
 
   private final @Nullable Graphs graphs;
   private final Capacities capacities;
-  private final int extraCandidates;
 
-  /**
-   * Searches with {@code graphs}, or always exactly if that is null.
-   *
-   * @param extraCandidates how many candidates beyond TopK a graph is asked for
-   */
-  public ReplicaSearch(@Nullable Graphs graphs, Capacities capacities, int extraCandidates) {
+  /** Searches with {@code graphs}, or always exactly if that is null. */
+  public ReplicaSearch(@Nullable Graphs graphs, Capacities capacities) {
     this.graphs = graphs;
     this.capacities = capacities;
-    this.extraCandidates = extraCandidates;
   }
 
   /** May read the disk, and fails as reads of a group do. */
@@ -115,8 +109,7 @@ public final class ReplicaSearch {
           return SearchResult.Refusal.BUILDING;
         }
       }
-      if (new Rescoring(query, snapshot.items(), best, reading.pending())
-          .run(view, extraCandidates)) {
+      if (new Rescoring(query, snapshot.items(), best, reading.pending()).run(view)) {
         return best.result(memory);
       }
       // The graph's best guess serves only where an exact scan would take too long.

@@ -43,12 +43,11 @@ final class Rescoring {
   /**
    * Offers candidates to the best rows.
    *
-   * @param extra how many candidates beyond TopK the graph is asked for at first
    * @return false if the estimates are too coarse to tell the best rows from the others
    */
-  boolean run(GraphView view, int extra) throws IOException {
-    GraphSearch search = view.search(query.vector(), query.scope(), query.filter());
-    int count = query.topK() + extra;
+  boolean run(GraphView view) throws IOException {
+    GraphSearch search = view.search(query.vector(), query.scope(), query.filter(), query.topK());
+    int count = query.topK() + view.extraCandidates();
     int ofSegment = query.topK() + SEGMENT_MARGIN;
     for (int round = 0; round <= WIDENINGS_MAX; round++) {
       GraphSearch.Found found = search.nearest(count, ofSegment);

@@ -31,7 +31,10 @@ class GraphFilesTest {
 
   private GraphFiles open() throws IOException {
     return new GraphFiles(
-        directory, SCHEMA, GraphBudget.of(16 << 20, 16 << 20, 1, spareBytes::get, () -> {}));
+        directory,
+        SCHEMA,
+        GraphBudget.of(16 << 20, 16 << 20, 1, spareBytes::get, () -> {}),
+        new RecallPolicy(40, 0));
   }
 
   private void addSegment(GraphFiles files, int rows) throws IOException {
