@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ApiHandler implements RequestHandler {
   private static final AsciiString HOST = AsciiString.cached("host");
   private static final AsciiString CONSOLE = AsciiString.cached("x-partita-console");
+  private static final AsciiString TOLERATE = AsciiString.cached("x-partita-tolerate-indexes");
   private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
   private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
 
@@ -42,7 +43,8 @@ final class ApiHandler implements RequestHandler {
             request.header(HttpRequest.TARGET),
             request.header(CONTENT_TYPE),
             authorization,
-            request.body()),
+            request.body(),
+            request.header(TOLERATE)),
         new ApiExchange(request, responder));
   }
 

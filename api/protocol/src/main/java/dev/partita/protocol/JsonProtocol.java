@@ -10,6 +10,7 @@ import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
 import dev.partita.model.api.OperationRequest;
+import dev.partita.model.api.PutItemRequest;
 import dev.partita.model.api.RequestContext;
 import dev.partita.protocol.binding.RequestBindings;
 import dev.partita.protocol.binding.TableNames;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -152,6 +154,9 @@ public final class JsonProtocol implements WireHandler {
     } else if (checked instanceof BatchWriteItemRequest batch) {
       checked = EncodedBatch.of(batch);
     }
+    if (request.toleratedIndexes() != null) {
+      checked = tolerating(checked, request.toleratedIndexes());
+    }
     RequestContext sent =
         members == null && names.arns().isEmpty()
             ? context
@@ -160,6 +165,17 @@ public final class JsonProtocol implements WireHandler {
       observation.bound(sent, checked);
     }
     database.execute(sent, checked, answer);
+  }
+
+  private static ApiRequest tolerating(ApiRequest request, String header) {
+    Set<String> indexes = Set.copyOf(List.of(header.strip().split(" *, *", -1)));
+    return switch (request) {
+      case PutItemRequest put -> put.tolerating(indexes);
+      case BatchWriteItemRequest batch -> batch.tolerating(indexes);
+      default ->
+          throw ApiException.validation(
+              "X-Partita-Tolerate-Indexes applies only to PutItem and BatchWriteItem");
+    };
   }
 
   /** AWS checks the JSON first, and returns no message for an operation that it does not know. */

@@ -107,7 +107,8 @@ public final class InspectedRequests {
               sent.returnValues(),
               INDEXES,
               sent.returnItemCollectionMetrics(),
-              sent.returnValuesOnConditionCheckFailure());
+              sent.returnValuesOnConditionCheckFailure(),
+              sent.toleratedIndexes());
       case UpdateItemRequest sent ->
           new UpdateItemRequest(
               sent.tableName(),
@@ -138,7 +139,10 @@ public final class InspectedRequests {
               sent.returnValuesOnConditionCheckFailure());
       case BatchWriteItemRequest sent ->
           new BatchWriteItemRequest(
-              sent.requestItems(), INDEXES, sent.returnItemCollectionMetrics());
+              sent.requestItems(),
+              INDEXES,
+              sent.returnItemCollectionMetrics(),
+              sent.toleratedIndexes());
       default -> request;
     };
   }

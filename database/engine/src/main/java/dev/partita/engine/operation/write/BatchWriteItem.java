@@ -56,7 +56,13 @@ public final class BatchWriteItem {
     request
         .requestItems()
         .forEach((name, writes) ->
-            plan(name, ServingTables.find(router, name), writes, content, members));
+            plan(
+                name,
+                ServingTables.find(router, name),
+                writes,
+                content,
+                request.toleratedIndexes(),
+                members));
     Batch batch = new Batch(request, members, callback);
     int index = 0;
     for (List<WriteRequest> writes : request.requestItems().values()) {
@@ -78,10 +84,11 @@ public final class BatchWriteItem {
       TableDescriptor table,
       List<WriteRequest> writes,
       AnswerContent content,
+      Set<String> tolerated,
       List<Member> members) {
     Set<Bytes> distinct = new HashSet<>();
     for (WriteRequest write : writes) {
-      PlannedWrite plan = plan(table, write, content);
+      PlannedWrite plan = plan(table, write, content, tolerated);
       distinct.add(Bytes.wrap(plan.key()));
       members.add(new Member(name, write, plan));
     }
@@ -91,12 +98,12 @@ public final class BatchWriteItem {
   }
 
   private static PlannedWrite plan(
-      TableDescriptor table, WriteRequest request, AnswerContent content) {
+      TableDescriptor table, WriteRequest request, AnswerContent content, Set<String> tolerated) {
     return switch (request) {
       case WriteRequest.Put(Item item) -> {
         // A batch reports a wrong key type with the schema error of Key parameters.
         byte[] key = ItemKeys.ofKey(table, ItemKeys.keyOf(table.keySchema(), item));
-        BoundWrite write = BoundWrite.put(item, null).answering(content);
+        BoundWrite write = BoundWrite.put(item, null, tolerated).answering(content);
         write.checkIndexes(table);
         write.checkSize();
         yield new PlannedWrite(table, key, write, write.write());
@@ -126,7 +133,9 @@ public final class BatchWriteItem {
       Member member = members.get(index);
       writer.send(
           member.plan,
-          table -> plan(table, member.request, member.plan.bound().content()),
+          table ->
+              plan(
+                  table, member.request, member.plan.bound().content(), request.toleratedIndexes()),
           new ItemWriter.Listener() {
             @Override
             public void applied(PlannedWrite write, Outcome.Applied applied) {

@@ -15,6 +15,7 @@ import dev.partita.model.api.ApiException;
 import dev.partita.model.expression.Condition;
 import dev.partita.model.expression.Update;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,23 +24,36 @@ import org.jspecify.annotations.Nullable;
  * @param keyOrItem the key attributes of the item, maybe among others
  * @param expressionBytes the memory that its expressions hold
  * @param content what the answer is made of
+ * @param toleratedIndexes those that do not refuse a put
  */
 public record BoundWrite(
-    Item keyOrItem, ItemWrite write, int expressionBytes, AnswerContent content) {
+    Item keyOrItem,
+    ItemWrite write,
+    int expressionBytes,
+    AnswerContent content,
+    Set<String> toleratedIndexes) {
   private static final String TOO_LARGE = "Item size has exceeded the maximum allowed size";
 
   private BoundWrite(Item keyOrItem, ItemWrite write, int expressionBytes) {
-    this(keyOrItem, write, expressionBytes, AnswerContent.SIZES);
+    this(keyOrItem, write, expressionBytes, AnswerContent.SIZES, Set.of());
   }
 
   /** The same write, whose answer is made of {@code asked}. */
   public BoundWrite answering(AnswerContent asked) {
-    return asked.equals(content) ? this : new BoundWrite(keyOrItem, write, expressionBytes, asked);
+    return asked.equals(content)
+        ? this
+        : new BoundWrite(keyOrItem, write, expressionBytes, asked, toleratedIndexes);
   }
 
   /** Puts a whole item. */
   public static BoundWrite put(Item item, @Nullable Condition condition) {
-    return new BoundWrite(item, new ItemWrite.Put(item, condition), 0);
+    return put(item, condition, Set.of());
+  }
+
+  /** Puts a whole item, which stays out of those of the named indexes that it does not fit. */
+  static BoundWrite put(Item item, @Nullable Condition condition, Set<String> toleratedIndexes) {
+    return new BoundWrite(
+        item, new ItemWrite.Put(item, condition), 0, AnswerContent.SIZES, toleratedIndexes);
   }
 
   /** Updates an item, or makes it. */
@@ -68,12 +82,28 @@ public record BoundWrite(
 
   /** Throws ApiException if the item that it puts does not fit an index of {@code table}. */
   void checkIndexes(TableDescriptor table) {
-    checkIndexes(table, keyOrItem);
+    if (toleratedIndexes.isEmpty()) {
+      checkIndexes(table, keyOrItem);
+      return;
+    }
+    // A local index is as old as its table, so no item can predate it.
+    List<IndexDefinition> checked =
+        table.derived().indexes().stream()
+            .filter(
+                index -> index instanceof LocalIndex || !toleratedIndexes.contains(index.name()))
+            .map(Index::definition)
+            .toList();
+    IndexKeys.check(checked, keyOrItem);
+    checkLocalRows(table, keyOrItem);
   }
 
   /** Throws ApiException if {@code item} does not fit an index of {@code table}. */
   public static void checkIndexes(TableDescriptor table, Item item) {
     IndexKeys.check(table.derived().indexDefinitions(), item);
+    checkLocalRows(table, item);
+  }
+
+  private static void checkLocalRows(TableDescriptor table, Item item) {
     for (Index index : table.derived().indexes()) {
       if (index instanceof LocalIndex(IndexDefinition local)
           && LocalRowSizes.isExceeded(local, table.keySchema(), item)) {

@@ -30,7 +30,7 @@ public final class PutItem {
                     request.expected(),
                     request.conditionalOperator()));
     BoundWrite write =
-        BoundWrite.put(request.item(), condition)
+        BoundWrite.put(request.item(), condition, request.toleratedIndexes())
             .answering(
                 AnswerContent.of(
                     request.returnValues(),
