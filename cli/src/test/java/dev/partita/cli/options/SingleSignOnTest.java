@@ -74,6 +74,31 @@ class SingleSignOnTest {
   }
 
   @Test
+  void signsWithTheKeysOfAwsLogin() throws Exception {
+    HttpServer portal = portal();
+    try {
+      String address = "http://127.0.0.1:" + portal.getAddress().getPort();
+      String session = "arn:aws:iam::000000000000:user/reader";
+      Path cache = Files.createDirectories(home.resolve(".aws/login/cache"));
+      Files.writeString(home.resolve(".aws/config"), "[profile sso]\nlogin_session = " + session);
+      String signedOut = export(address);
+      assertTrue(signedOut.contains("run aws login --profile sso"), signedOut);
+      byte[] name = MessageDigest.getInstance("SHA-256").digest(session.getBytes(UTF_8));
+      Files.writeString(
+          cache.resolve(HexFormat.of().formatHex(name) + ".json"),
+          """
+          {"accessToken":{"accessKeyId":"FROMLOGIN","secretAccessKey":"fake","sessionToken":"t",
+          "accountId":"000000000000","expiresAt":"2200-01-01T00:00:00Z"},"tokenType":"aws_sigv4",
+          "clientId":"client","refreshToken":"fake","dpopKey":"fake"}
+          """);
+      String signedIn = export(address);
+      assertTrue(signedIn.contains("Credential=FROMLOGIN/"), signedIn);
+    } finally {
+      portal.stop(0);
+    }
+  }
+
+  @Test
   void signsWithTheKeysOfTheSession() throws Exception {
     HttpServer portal = portal();
     try {

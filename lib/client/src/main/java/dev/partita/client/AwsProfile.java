@@ -69,14 +69,16 @@ public final class AwsProfile {
   /**
    * The profile's keys. They are renewed before they expire, and when the files change.
    *
-   * @param region for STS, if the profile assumes a role
+   * @param region for the service that issues keys, if the profile assumes a role or signs in
    */
   public Credentials credentials(String region) throws IOException {
-    if (setting("role_arn").isPresent()) {
+    boolean signsIn = setting("login_session").isPresent();
+    if (signsIn || setting("role_arn").isPresent()) {
       // Without a region, the SDK would ask the instance metadata service for one.
       System.getProperties().putIfAbsent("aws.region", region);
     }
     boolean sso = setting("sso_session").or(() -> setting("sso_start_url")).isPresent();
+    String login = sso ? "aws sso login" : signsIn ? "aws login" : "";
     return SdkCredentials.renewing(
         ProfileCredentialsProvider.builder().profileFile(files).profileName(profile.name()).build(),
         failed ->
@@ -84,7 +86,7 @@ public final class AwsProfile {
                 .formatted(
                     profile.name(),
                     failed.getMessage(),
-                    sso ? "; run aws sso login --profile " + profile.name() : ""));
+                    login.isEmpty() ? "" : "; run " + login + " --profile " + profile.name()));
   }
 
   /**
