@@ -2,6 +2,7 @@ package dev.partita.cli.migrate;
 
 import dev.partita.migrate.Migration;
 import dev.partita.migrate.control.Job;
+import dev.partita.migrate.state.MigrationState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,7 +17,11 @@ import picocli.CommandLine.Option;
     description =
         "Checks that the writers have stopped, drains and verifies,"
             + " and enables time to live on the target.",
-    footer = {"", "Exit code: 0 if the applications can switch to the target, otherwise 1."})
+    footer = {
+      "",
+      "Exit code: 0 if the applications can switch to the target, or if nothing would block a"
+          + " rehearsed cut-over; otherwise 1."
+    })
 final class FinishCommand extends MigrateSubcommand {
   @Option(names = "--state", paramLabel = "DIR", required = true, description = STATE_HELP)
   private @Nullable Path state;
@@ -34,13 +39,26 @@ final class FinishCommand extends MigrateSubcommand {
       description = "How long the source must be without writes. Default: 10.")
   private long quietSeconds = 10;
 
+  @Option(
+      names = "--dry-run",
+      description =
+          "Rehearses while the writers continue: reports what would block the cut-over and how"
+              + " long it would take, and changes nothing.")
+  private boolean isDryRun;
+
   FinishCommand(Map<String, String> environment, Consumer<Runnable> onStop) {
     super(environment, onStop);
   }
 
   @Override
   int run(Migration.Context context) throws IOException, InterruptedException {
+    long quiet = seconds("--quiet-period", quietSeconds);
     return migration(state, context)
-        .perform(Job.finish(reverses, seconds("--quiet-period", quietSeconds)));
+        .perform(isDryRun ? Job.rehearse(reverses, quiet) : Job.finish(reverses, quiet));
+  }
+
+  @Override
+  boolean runsUntilStopped(Migration.Context context) {
+    return reverses && !isDryRun && migration(state, context).is(MigrationState::isReversed);
   }
 }

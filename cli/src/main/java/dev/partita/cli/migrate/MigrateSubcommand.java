@@ -11,6 +11,7 @@ import dev.partita.migrate.Migration;
 import dev.partita.migrate.control.Report;
 import dev.partita.migrate.plan.SchemaReader;
 import dev.partita.migrate.remote.AwsHosts;
+import dev.partita.migrate.remote.Connector;
 import dev.partita.migrate.remote.CredentialChain;
 import dev.partita.migrate.remote.Tasks;
 import dev.partita.migrate.state.Side;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -48,9 +50,12 @@ abstract class MigrateSubcommand implements Callable<Integer> {
   /** Returns the exit code. */
   abstract int run(Migration.Context context) throws IOException, InterruptedException;
 
-  /** The exit code after SIGTERM or Ctrl-C. */
-  int stoppedExitCode(Migration.Context context) {
-    return 1;
+  /**
+   * Whether SIGTERM or Ctrl-C is the normal end of the command, with exit code 0. Otherwise it
+   * leaves the work undone, with exit code 1.
+   */
+  boolean runsUntilStopped(Migration.Context context) {
+    return false;
   }
 
   static Migration migration(@Nullable Path state, Migration.Context context) {
@@ -81,7 +86,7 @@ abstract class MigrateSubcommand implements Callable<Integer> {
     System.getProperties().putIfAbsent("http.maxConnections", "256");
     Report report = new Terminal(commandLine().getOut(), commandLine().getErr());
     Migration.Context context =
-        new Migration.Context(this::connect, MigrateSubcommand::newTable, report, Clock.SYSTEM);
+        new Migration.Context(new Connections(), MigrateSubcommand::newTable, report, Clock.SYSTEM);
     AtomicBoolean isStopped = new AtomicBoolean();
     Thread thread = Thread.currentThread();
     onStop.accept(() -> {
@@ -89,19 +94,36 @@ abstract class MigrateSubcommand implements Callable<Integer> {
       thread.interrupt();
     });
     try {
-      return run(context);
+      int exitCode = run(context);
+      return exitCode == 1 && isStopped.get() ? stopped(context) : exitCode;
     } catch (IOException | InterruptedException failed) {
       if (isStopped.get()) {
-        var _ = Thread.interrupted();
-        report.progress("partita migrate: this command was interrupted; it can be run again");
-        return stoppedExitCode(context);
+        return stopped(context);
       }
       report.progress("partita migrate: " + Tasks.explain(failed).getMessage());
       return 1;
     }
   }
 
-  private Endpoint connect(Side side) throws IOException {
+  private int stopped(Migration.Context context) {
+    var _ = Thread.interrupted();
+    context.report().progress("partita migrate: this command was interrupted; it can be run again");
+    return runsUntilStopped(context) ? 0 : 1;
+  }
+
+  private final class Connections implements Connector {
+    @Override
+    public Endpoint connect(Side side) throws IOException {
+      return endpoint(side);
+    }
+
+    @Override
+    public String serviceUrl(String service) {
+      return environment.getOrDefault("AWS_ENDPOINT_URL_" + service.toUpperCase(Locale.ROOT), "");
+    }
+  }
+
+  private Endpoint endpoint(Side side) throws IOException {
     try {
       String region =
           side.region().isEmpty() ? AwsHosts.region(URI.create(side.url())) : side.region();

@@ -81,6 +81,9 @@ final class SideOptions {
 
   private static String url(String text) {
     if (!text.isEmpty()) {
+      if (!text.matches("https?://.*")) {
+        throw new IllegalArgumentException("an endpoint begins with http:// or https://: " + text);
+      }
       var _ = new Endpoint(URI.create(text), "any", Optional.empty());
     }
     return text;

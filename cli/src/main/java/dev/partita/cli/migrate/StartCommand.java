@@ -2,6 +2,7 @@ package dev.partita.cli.migrate;
 
 import dev.partita.cli.text.Printable;
 import dev.partita.migrate.Migration;
+import dev.partita.migrate.export.ExportLocation;
 import dev.partita.migrate.plan.Request;
 import dev.partita.migrate.state.Pace;
 import dev.partita.migrate.state.Selection;
@@ -76,6 +77,14 @@ final class StartCommand extends MigrateSubcommand {
       description = "Concurrent requests, 1 to 64. Default: 16.")
   private @Nullable Long parallel;
 
+  @Option(
+      names = "--export",
+      paramLabel = "S3-URL",
+      description =
+          "Copies from an export to s3://BUCKET/PREFIX instead of a scan, which uses no read"
+              + " capacity. Needs point-in-time recovery.")
+  private String export = "";
+
   @Option(names = "--once", description = "Makes a single copy, without a stream.")
   private boolean once;
 
@@ -128,8 +137,8 @@ final class StartCommand extends MigrateSubcommand {
   }
 
   @Override
-  int stoppedExitCode(Migration.Context context) {
-    return state != null && !isDryRun && migration(state, context).follows() ? 0 : 1;
+  boolean runsUntilStopped(Migration.Context context) {
+    return !isDryRun && !once && !migration(state, context).is(stored -> stored.selection().once());
   }
 
   private Map<String, String> names() {
@@ -168,8 +177,12 @@ final class StartCommand extends MigrateSubcommand {
     require(hashed.isEmpty() == hashKey.isEmpty(), "--hash and --hash-key need each other");
     require(masks || !allowsUnseen, "--allow-unseen needs --drop or --hash");
     require(Collections.disjoint(dropped, hashed), "an attribute is both dropped and hashed");
+    if (!export.isEmpty()) {
+      require(sample == null && !masks, "--export excludes --sample, --drop and --hash");
+      var _ = ExportLocation.parse(export);
+    }
     if (!once) {
-      return Selection.LIVE;
+      return Selection.LIVE.from(export);
     }
     BigDecimal percent = sample == null ? BigDecimal.valueOf(100) : sample.stripTrailingZeros();
     require(
@@ -178,6 +191,10 @@ final class StartCommand extends MigrateSubcommand {
             && percent.scale() <= 2,
         "--sample must be 0.01 to 100, with at most two decimals");
     return Selection.ofCopy(
-        percent.movePointRight(2).longValueExact(), dropped, hashed, SideOptions.absolute(hashKey));
+            percent.movePointRight(2).longValueExact(),
+            dropped,
+            hashed,
+            SideOptions.absolute(hashKey))
+        .from(export);
   }
 }

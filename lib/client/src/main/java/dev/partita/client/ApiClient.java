@@ -33,6 +33,7 @@ public final class ApiClient {
   private final String keySource;
   private final Duration timeout;
   private final @Nullable Transport transport;
+  private final Map<String, String> moreHeaders;
 
   /** Carries requests instead of HTTP. */
   @FunctionalInterface
@@ -43,7 +44,7 @@ public final class ApiClient {
 
   /** A client for tables and items that uses {@code endpoint} only in messages. */
   public ApiClient(Endpoint endpoint, Transport transport) {
-    this(endpoint, Service.DYNAMODB, TIMEOUT, transport);
+    this(endpoint, Service.DYNAMODB, TIMEOUT, transport, Map.of());
   }
 
   /** A client for tables and items. */
@@ -57,17 +58,27 @@ public final class ApiClient {
    * @param timeout how long to wait for a response
    */
   public ApiClient(Endpoint endpoint, Service service, Duration timeout) {
-    this(endpoint, service, timeout, null);
+    this(endpoint, service, timeout, null, Map.of());
   }
 
   private ApiClient(
-      Endpoint endpoint, Service service, Duration timeout, @Nullable Transport transport) {
+      Endpoint endpoint,
+      Service service,
+      Duration timeout,
+      @Nullable Transport transport,
+      Map<String, String> moreHeaders) {
+    this.moreHeaders = moreHeaders;
     this.transport = transport;
     this.endpoint = endpoint;
     this.service = service;
     this.signer = RequestSigner.of(endpoint);
     this.keySource = endpoint.credentials().map(Credentials::source).orElse("");
     this.timeout = timeout;
+  }
+
+  /** A client that also sends this header over HTTP, unsigned. */
+  public ApiClient withHeader(String name, String value) {
+    return new ApiClient(endpoint, service, timeout, transport, Map.of(name, value));
   }
 
   /** Where the requests go. */
@@ -130,6 +141,7 @@ public final class ApiClient {
           .apply(url)
           .forEach(
               (name, values) -> values.forEach(value -> request.addRequestProperty(name, value)));
+      moreHeaders.forEach(request::addRequestProperty);
       try (OutputStream out = request.getOutputStream()) {
         out.write(body);
       }

@@ -10,6 +10,7 @@ import java.net.URL;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
@@ -62,6 +63,9 @@ public final class SignatureV4 {
     headers.put("host", usualPort ? url.getHost() : url.getHost() + ":" + url.getPort());
     headers.put("x-amz-date", time);
     credentials.sessionToken().ifPresent(token -> headers.put("x-amz-security-token", token));
+    if (service.equals("s3")) {
+      headers.put("x-amz-content-sha256", HexFormat.of().formatHex(Sha256.of(body)));
+    }
     String names = String.join(";", headers.keySet());
     SignatureV4 signer = new SignatureV4(credentials, time, region, service);
     String path = CanonicalTarget.path(bytewise(url.getPath()));

@@ -3,6 +3,8 @@ package dev.partita.migrate;
 import dev.partita.client.JsonTree;
 import dev.partita.migrate.control.Report;
 import dev.partita.migrate.follow.Follower;
+import dev.partita.migrate.follow.WriteWatch;
+import dev.partita.migrate.item.Expiry;
 import dev.partita.migrate.plan.Figures;
 import dev.partita.migrate.plan.Preflight;
 import dev.partita.migrate.plan.Probes;
@@ -22,6 +24,14 @@ import java.util.Objects;
 
 /** Checks that the source is no longer written and equals the target, and completes the target. */
 record Cutover(Leg leg, StateDirectory directory, Report report) {
+  static final String NOT_COPIED = "the copy is not complete; see partita migrate status";
+
+  /** How often a cut-over waits for the replay outside its verification. */
+  static final int DRAINS = 3;
+
+  /** The empty pages that each shard must return in a drain. */
+  private static final int EMPTY_PAGES = 100;
+
   private static final Duration FOREVER = Duration.ofDays(3_650);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
   private static final long POLL_MILLIS = 50;
@@ -34,11 +44,16 @@ record Cutover(Leg leg, StateDirectory directory, Report report) {
   MigrationState run(Duration quiet, boolean reverses) throws IOException, InterruptedException {
     Leg.Parts parts = leg.parts();
     if (!leg.isCopied()) {
-      throw new IOException("the copy is not complete; see partita migrate status");
+      throw new IOException(NOT_COPIED);
     }
-    checkTables(reverses);
+    for (TablePair pair : parts.state().tables()) {
+      checkTables(pair);
+      if (reverses) {
+        checkWayBack(pair);
+      }
+    }
     drain();
-    List<Long> writes = writes();
+    List<WriteWatch> writes = watchWrites();
     report.progress("checking for " + Figures.duration(quiet) + " that the writers have stopped");
     long start = parts.clock().monotonicNanos();
     while (parts.clock().monotonicNanos() - start < quiet.toNanos()) {
@@ -55,6 +70,7 @@ record Cutover(Leg leg, StateDirectory directory, Report report) {
               .formatted(parts.state().target().url()));
     }
     if (parts.state().isReversed()) {
+      seal(writes);
       return parts.state().finished();
     }
     List<TablePair> reversed = new ArrayList<>();
@@ -67,32 +83,44 @@ record Cutover(Leg leg, StateDirectory directory, Report report) {
       reversed.add(pair.reversed(target.streamArn()));
     }
     drain();
-    requireQuiet(writes);
+    seal(writes);
     return reverses ? parts.state().reversed(reversed) : parts.state().finished();
   }
 
-  private void checkTables(boolean reverses) throws IOException, InterruptedException {
+  /**
+   * Keeps the target as it was verified. An old change could still surface behind empty pages, and
+   * would take its item back in time.
+   */
+  private void seal(List<WriteWatch> writes) throws IOException {
+    leg.followers().forEach(Follower::hold);
+    requireQuiet(writes);
+  }
+
+  /** Requires that the target has the source's key and indexes, ready for use. */
+  void checkTables(TablePair pair) throws IOException, InterruptedException {
     Remote source = leg.parts().source();
     Remote target = leg.parts().target();
-    for (TablePair pair : leg.parts().state().tables()) {
-      TableShape table = source.require(source.client(), pair.source(), pair.sourceId());
-      TableShape copy = target.require(target.client(), pair.target(), pair.targetId());
-      Preflight.requireSchema(table, copy);
-      for (JsonTree index : copy.indexes()) {
-        if (index.get("IndexStatus").is("CREATING")) {
-          throw new IOException(
-              "the index %s of the target table %s is not ACTIVE yet; finish again when it is"
-                  .formatted(index.get("IndexName").text(), copy.name()));
-        }
-      }
-      if (reverses) {
-        new Probes(source).write(table);
+    TableShape table = source.require(source.client(), pair.source(), pair.sourceId());
+    TableShape copy = target.require(target.client(), pair.target(), pair.targetId());
+    Preflight.requireSchema(table, copy);
+    for (JsonTree index : copy.indexes()) {
+      if (index.get("IndexStatus").is("CREATING")) {
+        throw new IOException(
+            "the index %s of the target table %s is not ACTIVE yet; finish again when it is"
+                .formatted(index.get("IndexName").text(), copy.name()));
       }
     }
   }
 
+  /** Requires that the source may be written. */
+  void checkWayBack(TablePair pair) throws IOException, InterruptedException {
+    Remote source = leg.parts().source();
+    new Probes(source).write(source.require(source.client(), pair.source(), pair.sourceId()));
+  }
+
   private void drain() throws IOException, InterruptedException {
     long now = leg.parts().clock().monotonicNanos();
+    leg.followers().forEach(follower -> follower.readAhead(EMPTY_PAGES, now));
     for (TableMigration table : leg.tables()) {
       Follower follower = Objects.requireNonNull(table.follower());
       Tasks.runBeside(
@@ -102,14 +130,21 @@ record Cutover(Leg leg, StateDirectory directory, Report report) {
     }
   }
 
-  private List<Long> writes() {
-    return leg.followers().stream().map(Follower::writes).toList();
+  /** Begins to count the writes of each table, until the job ends. */
+  List<WriteWatch> watchWrites() throws IOException, InterruptedException {
+    Leg.Parts parts = leg.parts();
+    List<WriteWatch> watches = new ArrayList<>();
+    for (TableMigration table : leg.tables()) {
+      Expiry expiry = new Expiry(parts.source().expiryAttribute(table.pair().source()));
+      watches.add(new WriteWatch(expiry, parts.target(), table.pair().target()));
+      Objects.requireNonNull(table.follower()).watchWrites(watches.getLast());
+    }
+    return watches;
   }
 
-  private void requireQuiet(List<Long> before) throws IOException {
-    List<Long> now = writes();
-    for (int index = 0; index < now.size(); index++) {
-      if (!now.get(index).equals(before.get(index))) {
+  private void requireQuiet(List<WriteWatch> watches) throws IOException {
+    for (int index = 0; index < watches.size(); index++) {
+      if (watches.get(index).writes() > 0) {
         throw new IOException(
             "not finished: %s is still being written; stop its writers, then finish again"
                 .formatted(leg.tables().get(index).pair().source()));

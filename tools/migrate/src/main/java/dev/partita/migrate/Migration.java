@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,7 @@ public record Migration(StateDirectory directory, Context context) {
     Remote target = new Remote("target", request.to(), context.connector);
     Preflight.Result checks = new Preflight(request, source, target, context.schemas).run();
     if (!checks.tables().isEmpty()) {
-      PlanReport plan = new PlanReport(request, checks.tables(), target);
+      PlanReport plan = new PlanReport(request, checks.tables(), source, target);
       plan.summary().forEach(context.report::result);
       plan.policies().forEach(context.report::result);
       context.report.result(
@@ -115,7 +116,9 @@ public record Migration(StateDirectory directory, Context context) {
     if (refuse(checks, context.report)) {
       return null;
     }
-    new PlanReport(request, checks.tables(), target).summary().forEach(context.report::progress);
+    new PlanReport(request, checks.tables(), source, target)
+        .summary()
+        .forEach(context.report::progress);
     TableSetup setup = new TableSetup(source, target, context.report::progress);
     List<TablePair> pairs = new ArrayList<>();
     for (TablePlan table : checks.tables()) {
@@ -152,10 +155,10 @@ public record Migration(StateDirectory directory, Context context) {
     return Status.read(directory, stored(), context.clock.wallMillis());
   }
 
-  /** Whether the directory holds a migration that runs until it is stopped. */
-  public boolean follows() {
+  /** Whether the directory holds a migration whose state passes this test. */
+  public boolean is(Predicate<MigrationState> test) {
     try {
-      return stored().follows();
+      return test.test(stored());
     } catch (IOException none) {
       return false;
     }
@@ -186,7 +189,7 @@ public record Migration(StateDirectory directory, Context context) {
                 : directory.tryLock(StateDirectory.Lock.RUN)) {
       MigrationState state = stored();
       if (isDone(job, state)) {
-        if (runLock == null || state.isFinished()) {
+        if (runLock == null || state.isFinished() || job.rehearses()) {
           return 0;
         }
         jobLock.close();
@@ -202,7 +205,7 @@ public record Migration(StateDirectory directory, Context context) {
 
   /** Refuses a job that does not fit the state. Returns whether an earlier one did its work. */
   private boolean isDone(Job job, MigrationState state) throws IOException {
-    if (!job.finishes()) {
+    if (!job.finishes() && !job.rehearses()) {
       if (!state.selection().isWhole()) {
         throw new IOException(
             "a sampled or masked copy differs from its source and cannot be verified");

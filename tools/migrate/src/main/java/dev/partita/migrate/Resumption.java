@@ -27,7 +27,7 @@ final class Resumption {
     }
     if ((namesTables || !request.selection().equals(Selection.LIVE))
         && !request.selection().equals(stored.selection())) {
-      throw other("other values of --once, --sample, --drop, --hash or --hash-key");
+      throw other("other values of --once, --sample, --drop, --hash, --hash-key or --export");
     }
     MigrationState state =
         new MigrationState(

@@ -11,7 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/** A verification or a cut-over on a thread of its own. */
+/** A verification, a cut-over or its rehearsal on a thread of its own. */
 final class RunningJob {
   private final Report report;
   private final FutureTask<Outcome> task;
@@ -34,6 +34,9 @@ final class RunningJob {
   private static Outcome run(Job job, Leg leg, StateDirectory directory, Report report)
       throws IOException, InterruptedException {
     Duration time = Duration.ofSeconds(job.seconds());
+    if (job.rehearses()) {
+      return new Outcome(new Rehearsal(leg, directory, report).run(time, job.reverses()), null);
+    }
     if (job.finishes()) {
       return new Outcome(0, new Cutover(leg, directory, report).run(time, job.reverses()));
     }
@@ -57,9 +60,19 @@ final class RunningJob {
     throw Tasks.explain(task.exceptionNow());
   }
 
-  /** Interrupts the job and waits for its end. */
-  void cancel() throws InterruptedException {
+  /** Interrupts the job and waits for its end, also if this thread is interrupted. */
+  void cancel() {
     thread.interrupt();
-    thread.join();
+    boolean isInterrupted = false;
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException stopping) {
+        isInterrupted = true;
+      }
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

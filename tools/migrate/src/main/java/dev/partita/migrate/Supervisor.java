@@ -6,6 +6,7 @@ import dev.partita.migrate.control.Mailbox;
 import dev.partita.migrate.control.Report;
 import dev.partita.migrate.control.Status;
 import dev.partita.migrate.control.TableStatus;
+import dev.partita.migrate.follow.Follower;
 import dev.partita.migrate.plan.TableSetup;
 import dev.partita.migrate.state.MigrationState;
 import dev.partita.migrate.state.StateDirectory;
@@ -66,7 +67,7 @@ final class Supervisor {
       int exitCode = conclude(running);
       job = null;
       jobLock.close();
-      return own.reverses() ? follow() : exitCode;
+      return own.finishes() && own.reverses() ? follow() : exitCode;
     });
   }
 
@@ -160,9 +161,10 @@ final class Supervisor {
     }
   }
 
-  private void cancelJob() throws InterruptedException {
+  private void cancelJob() {
     if (job != null) {
       job.cancel();
+      leg.followers().forEach(Follower::release);
       job = null;
     }
   }
@@ -177,9 +179,12 @@ final class Supervisor {
         reverse = Leg.begin(context.parts(outcome.next()), directory);
       }
     } catch (IOException failed) {
+      leg.followers().forEach(Follower::release);
       throw new JobFailedException(failed);
     }
-    if (outcome.next() != null) {
+    if (outcome.next() == null) {
+      leg.followers().forEach(Follower::release);
+    } else {
       List<String> lines = switchTo(outcome.next(), reverse);
       lines.forEach(done.report()::result);
       if (done.report() instanceof Mailbox.Outbox) {

@@ -1,6 +1,8 @@
 package dev.partita.migrate;
 
 import dev.partita.migrate.control.TableStatus;
+import dev.partita.migrate.export.ExportCopy;
+import dev.partita.migrate.export.ExportLocation;
 import dev.partita.migrate.follow.Follower;
 import dev.partita.migrate.item.Change;
 import dev.partita.migrate.item.Masks;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Copies one table and then replays its changes. */
 final class TableMigration implements Closeable {
+  static final String LIMITED =
+      "limited by the read budget, which start raises with --read-share or --read-units";
+
   private static final Duration IDENTITY_INTERVAL = Duration.ofSeconds(10);
   private static final double UNLIMITED_UNITS = 1e9;
   private static final String COPY_FILE = "copy.json";
@@ -41,7 +47,10 @@ final class TableMigration implements Closeable {
   private final @Nullable Follower follower;
   private final CompletableFuture<Readers> readers = new CompletableFuture<>();
 
-  /** Null if there is nothing to copy. */
+  /** Null unless the copy is made from an export. */
+  private final @Nullable ExportCopy export;
+
+  /** Null if there is nothing to copy, and until an export is complete. */
   private volatile @Nullable ScanProgress copy;
 
   private volatile long copyStartNanos;
@@ -58,12 +67,21 @@ final class TableMigration implements Closeable {
     this.pair = pair;
     this.directory = directory;
     MigrationState state = parts.state();
+    boolean copies = !state.isReversed() && !state.isFinished();
+    String location = state.selection().export();
+    export =
+        copies && !location.isEmpty()
+            ? new ExportCopy(
+                parts.source(), ExportLocation.parse(location), directory, parts.clock())
+            : null;
     if (source != null) {
       Files.createDirectories(directory);
       if (state.follows()) {
         Follower.create(directory, parts.clock());
       }
-      if (!state.isReversed()) {
+      if (export != null) {
+        export.create();
+      } else if (copies) {
         ScanProgress.create(
             directory.resolve(COPY_FILE),
             source,
@@ -71,8 +89,11 @@ final class TableMigration implements Closeable {
             state.selection().sample());
       }
     }
-    if (!state.isReversed() && !state.isFinished()) {
-      copy = ScanProgress.open(directory.resolve(COPY_FILE), false);
+    if (copies) {
+      copy =
+          export == null
+              ? ScanProgress.open(directory.resolve(COPY_FILE), false)
+              : export.progress();
     }
     follower =
         state.follows()
@@ -91,7 +112,13 @@ final class TableMigration implements Closeable {
 
   boolean isCopied() {
     ScanProgress progress = copy;
-    return progress == null || progress.isDone();
+    return progress == null ? export == null : progress.isDone();
+  }
+
+  /** Whether reads of the source are waiting for their budget. */
+  boolean isLimited() {
+    long secondAgo = parts.clock().monotonicNanos() - TimeUnit.SECONDS.toNanos(1);
+    return readers.isDone() && readers.resultNow().source().hasWaitedSince(secondAgo);
   }
 
   /** Waits until both tables are described. */
@@ -115,7 +142,8 @@ final class TableMigration implements Closeable {
     readers.complete(
         new Readers(
             reader, new TableReader(parts.target(), target, UNLIMITED_UNITS, parts.permits())));
-    TableWriter writer = new TableWriter(parts.target(), target, parts.permits());
+    TableWriter writer =
+        new TableWriter(parts.target(), target, parts.permits(), this::requireSource);
     Tasks.runAll(
         List.of(
             this::watchIdentities,
@@ -133,15 +161,7 @@ final class TableMigration implements Closeable {
       return;
     }
     Masks masks = parts.masks();
-    // A cursor is an unmasked key.
-    boolean storesKeys = reader.table().keyNames().stream().noneMatch(masks::covers);
-    ScanProgress progress = ScanProgress.open(directory.resolve(COPY_FILE), storesKeys);
-    expectedItems = reader.table().items() * parts.state().selection().sample() / Selection.WHOLE;
-    copyStartItems = progress.items();
-    copyStartNanos = parts.clock().monotonicNanos();
-    copy = progress;
-    reader.scan(
-        progress,
+    TableReader.Handler<byte[]> handler =
         items -> {
           List<Change> puts = new ArrayList<>(items.size());
           for (byte[] item : items) {
@@ -152,7 +172,27 @@ final class TableMigration implements Closeable {
           } catch (TableWriter.RefusedItemException refused) {
             throw parts.state().selection().hashed().isEmpty() ? refused : refusedHashes(refused);
           }
-        });
+        };
+    if (export != null) {
+      ExportCopy.Manifest manifest = export.await(reader.table(), follower != null);
+      ScanProgress progress = Objects.requireNonNull(export.progress());
+      beginCopy(progress, manifest.items());
+      export.read(manifest, progress, parts.permits(), handler);
+      return;
+    }
+    // A cursor is an unmasked key.
+    boolean storesKeys = reader.table().keyNames().stream().noneMatch(masks::covers);
+    ScanProgress progress = ScanProgress.open(directory.resolve(COPY_FILE), storesKeys);
+    beginCopy(
+        progress, reader.table().items() * parts.state().selection().sample() / Selection.WHOLE);
+    reader.scan(progress, handler);
+  }
+
+  private void beginCopy(ScanProgress progress, long items) {
+    expectedItems = items;
+    copyStartItems = progress.items();
+    copyStartNanos = parts.clock().monotonicNanos();
+    copy = progress;
   }
 
   private static IOException refusedHashes(TableWriter.RefusedItemException refused) {
@@ -213,7 +253,8 @@ final class TableMigration implements Closeable {
             .problem()
             .or(parts.source()::problem)
             .or(() -> follower == null ? Optional.empty() : follower.problem())
-            .orElse(""));
+            .orElse(""),
+        isCopied ? "" : progress == null ? "waiting for the export" : isLimited() ? LIMITED : "");
   }
 
   @Override

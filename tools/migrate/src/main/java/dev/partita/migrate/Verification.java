@@ -73,9 +73,11 @@ record Verification(Leg leg, StateDirectory directory, Report report) {
         PROGRESS_INTERVAL,
         () -> {
           String problem = table.status().problem();
+          boolean isLimited = table.isLimited();
           report.progress(
               (name + ": " + counts(source, target))
                   + (source.isDone() && target.isDone() ? "; rechecking the differences" : "")
+                  + (isLimited ? "; " + TableMigration.LIMITED : "")
                   + (problem.isEmpty() ? "" : "; retrying " + problem));
         });
     report.result(

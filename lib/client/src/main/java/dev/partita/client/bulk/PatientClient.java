@@ -1,5 +1,6 @@
 package dev.partita.client.bulk;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.partita.base.RandomSource;
 import dev.partita.client.ApiAnswer;
 import dev.partita.client.ApiClient;
@@ -55,7 +56,7 @@ public final class PatientClient {
     Backoff backoff = new Backoff(PAUSE_FIRST, PAUSE_MAX, random);
     byte[] next = body;
     while (next.length > 0) {
-      JsonTree answer = send(operation, next, backoff, JsonTree::parse);
+      JsonTree answer = send(operation, next, backoff, PatientClient::object);
       byte[] left = rest.after(answer);
       if (left.length > 0) {
         if (left.length < next.length) {
@@ -86,16 +87,29 @@ public final class PatientClient {
 
   /** Sends one request and returns its response. */
   public JsonTree send(String operation, byte[] body) throws IOException, InterruptedException {
-    return send(operation, body, new Backoff(PAUSE_FIRST, PAUSE_MAX, random), JsonTree::parse);
+    return send(
+        operation, body, new Backoff(PAUSE_FIRST, PAUSE_MAX, random), PatientClient::object);
   }
 
-  /** Sends one request and returns the unparsed body of its response. */
-  public byte[] sendRaw(String operation, byte[] body) throws IOException, InterruptedException {
-    return send(operation, body, new Backoff(PAUSE_FIRST, PAUSE_MAX, random), raw -> raw);
+  /** Sends one request and returns what {@code parser} makes of its response. */
+  public <T> T send(String operation, byte[] body, Parser<T> parser)
+      throws IOException, InterruptedException {
+    return send(operation, body, new Backoff(PAUSE_FIRST, PAUSE_MAX, random), parser);
   }
 
-  private interface Parser<T> {
+  /** Reads the body of a successful response. */
+  @FunctionalInterface
+  public interface Parser<T> {
+    /** Throws {@link IOException} if the body is malformed, so that the request is retried. */
     T parse(byte[] body) throws IOException;
+  }
+
+  private static JsonTree object(byte[] body) throws IOException {
+    JsonTree answer = JsonTree.parse(body);
+    if (!(answer.value() instanceof Map<?, ?>)) {
+      throw new IOException("malformed response: not a JSON object");
+    }
+    return answer;
   }
 
   /** A response that cannot be parsed is retried too. */
@@ -108,13 +122,21 @@ public final class PatientClient {
           throw answer.error();
         }
         policy.succeeded();
-        return parser.parse(answer.body());
+        return parse(parser, answer.body());
       } catch (IOException failed) {
         if (!policy.allows(failed, backoff.attempts())) {
           throw failed;
         }
       }
       pause(backoff);
+    }
+  }
+
+  private static <T> T parse(Parser<T> parser, byte[] body) throws IOException {
+    try {
+      return parser.parse(body);
+    } catch (JsonProcessingException invalid) {
+      throw new IOException("malformed response: " + JsonTree.reason(invalid), invalid);
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.partita.conformance.migrate;
 
 import static dev.partita.conformance.migrate.Migrator.assertContains;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.client.ApiClient;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,6 +154,107 @@ class MigrationFaultsTest extends MigrationFixture {
     migrator.follow();
     migrator.awaitCurrent("LagMillis");
     source.assertEqual(table, target);
+  }
+
+  /** Adds a global index on the number x, and a vector index on two dimensions of w. */
+  private static void addIndexes(String table) {
+    for (String update :
+        List.of(
+            "'AttributeDefinitions':[{'AttributeName':'x','AttributeType':'N'}],"
+                + "'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'byX',"
+                + "'KeySchema':[{'AttributeName':'x','KeyType':'HASH'}],",
+            "'VectorIndexUpdates':[{'Create':{'IndexName':'near','Dimensions':2,"
+                + "'VectorAttribute':{'AttributeName':'w'},'DistanceFunction':'EUCLIDEAN',")) {
+      source.call(
+          "UpdateTable",
+          "{'TableName':'%s'," + update + "'Projection':{'ProjectionType':'ALL'}}}]}",
+          table);
+      Patience.await(
+          "the index is ACTIVE",
+          () -> !source.describe(table).json().matches(".*(CREAT|UPDAT)ING.*"));
+    }
+  }
+
+  private static void touch(Site site, String table, String p, String attribute) {
+    site.call(
+        "UpdateItem",
+        "{'TableName':'%s','Key':{"
+            + Site.key(p, 1)
+            + "},'UpdateExpression':'ADD %s :one',"
+            + "'ExpressionAttributeValues':{':one':{'N':'1'}}}",
+        table,
+        attribute);
+  }
+
+  @Test
+  void itemsThatPredateAnIndexArriveAndStayOutOfIt() throws Exception {
+    String table = filled("NEW_IMAGE", 10);
+    String vector = ",'w':{'L':[{'N':'1'},{'N':'2'}%s]}";
+    source.put(table, "fits", 1, ",'x':{'N':'1'}" + vector.formatted(""));
+    source.put(table, "text", 1, ",'x':{'S':'text'}");
+    source.put(table, "long", 1, vector.formatted(",{'N':'3'}"));
+    addIndexes(table);
+    migrator.follow(options(table));
+    touch(source, table, "text", "streamed");
+    migrator.awaitCurrent("LagMillis");
+    target.delete(table, "long", 1);
+    assertContains(migrator.run(0, "verify", "--repair", "--wait=600"), "1 repaired");
+    assertContains(migrator.run(0, "finish", "--dry-run", "--reverse"), "nothing would block");
+    migrator.run(0, "finish", "--reverse", "--quiet-period=1");
+    touch(target, table, "long", "echoed");
+    migrator.awaitCurrent("LagMillis");
+    source.assertEqual(table, target);
+    String search =
+        "{'TableName':'%s','IndexName':'near','TopK':9,'SearchVector':[{'N':'1'},{'N':'2'}]}";
+    assertEquals(
+        1, target.call("SearchVectors", search, table).get("SearchResults").elements().size());
+    assertEquals(
+        "1",
+        target.call("Scan", "{'TableName':'%s','IndexName':'byX'}", table).get("Count").text());
+    Exception plain =
+        assertThrows(
+            IllegalStateException.class, () -> target.put(table, "new", 1, ",'x':{'S':'text'}"));
+    assertContains(plain.getCause().getMessage(), "Type mismatch for Index Key x");
+  }
+
+  @Test
+  void aCopyCanBeMadeFromAnExport() throws Exception {
+    String table = filled("", 20);
+    source.put(table, "large", 1, ",'v':{'S':'" + "\\u0001".repeat(409_000) + "'}");
+    source.call(
+        "UpdateContinuousBackups",
+        "{'TableName':'%s','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}",
+        table);
+    Path objects = sourceData.resolve("objects");
+    Files.createDirectories(objects.resolve("lake"));
+    String[] options = options("--once", "--export=s3://lake/raw", table);
+    assertContains(migrator.run(1, "start", options), "set AWS_ENDPOINT_URL_S3");
+    DatedServer.Handler files =
+        (path, _, _) ->
+            Files.exists(objects.resolve(path.substring(1)))
+                ? new DatedServer.Response(
+                    200, Files.readAllBytes(objects.resolve(path.substring(1))))
+                : new DatedServer.Response(404, "<Code>NoSuchKey</Code>".getBytes(UTF_8));
+    try (DatedServer s3 = new DatedServer(System::currentTimeMillis, files)) {
+      migrator.environment.put("AWS_ENDPOINT_URL_S3", s3.address().toString());
+      assertContains(migrator.run(0, "start", options), "copy complete with 101 items");
+    }
+    source.assertEqual(table, target);
+  }
+
+  @Test
+  void stoppingStartHasTheSameExitCodeBeforeItHasBegun() throws Exception {
+    AtomicBoolean isAsked = new AtomicBoolean();
+    DatedServer.Handler failing =
+        (_, _, _) -> {
+          isAsked.set(true);
+          return new DatedServer.Response(500, new byte[0]);
+        };
+    try (DatedServer down = new DatedServer(System::currentTimeMillis, failing)) {
+      migrator.launch("start", Migrator.between(new Site(down.address()), target, "abc"));
+      Patience.await(migrator::log, isAsked::get);
+      migrator.terminate();
+    }
   }
 
   @Test

@@ -15,6 +15,7 @@ abstract class MigrationFixture {
   private static final List<ServerProcess> SERVERS = new ArrayList<>();
   static Site source;
   static Site target;
+  static Path sourceData;
 
   @TempDir Path directory;
   Migrator migrator;
@@ -24,6 +25,7 @@ abstract class MigrationFixture {
     for (String name : List.of("source", "target")) {
       SERVERS.add(ServerProcess.start(data.resolve(name), "--test-controls"));
     }
+    sourceData = data.resolve("source");
     source = new Site(SERVERS.getFirst().address());
     target = new Site(SERVERS.getLast().address());
   }

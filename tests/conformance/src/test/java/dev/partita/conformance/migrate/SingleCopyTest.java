@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,18 @@ class SingleCopyTest extends MigrationFixture {
     assertContains(migrator.run(1, "start", options(table)), "add --enable-stream");
     assertFalse(source.describe(table).get("LatestStreamArn").isThere());
     assertFalse(target.describe(table).isThere());
+  }
+
+  @Test
+  void aSlowPlanNamesTheOptionThatLiftsTheBudget() {
+    String table = "t-" + UUID.randomUUID();
+    source.create(
+        table, "", ",'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}");
+    source.put(table, "large", 1, ",'v':{'S':'" + "x".repeat(400_000) + "'}");
+    assertContains(
+        migrator.run(0, "start", options("--dry-run", "--once", table)),
+        "the read budget is the limit",
+        "--read-units");
   }
 
   @Test
@@ -58,13 +71,22 @@ class SingleCopyTest extends MigrationFixture {
   void wrongOptionsAreRefused() throws IOException {
     for (String wrong :
         List.of(
-            "--drop=v", "--parallel=0", "--read-share=101", "--from-streams=x", "a/b", "abc=abc")) {
+            "--export=lake",
+            "--export=s3://lake/../x",
+            "--drop=v",
+            "--parallel=0",
+            "--read-share=101",
+            "--from-streams=x",
+            "a/b",
+            "abc=abc")) {
       migrator.run(2, "start", options(wrong, "abc"));
     }
     for (String wrong :
         List.of("--hash=v", "--sample=0", "--sample=0.001", "--enable-stream", "--allow-unseen")) {
       migrator.run(2, "start", options("--once", wrong, "abc"));
     }
+    migrator.run(2, "start", options("--once", "--export=s3://lake", "--drop=v", "abc"));
+    assertContains(migrator.run(2, "start", "--to=127.0.0.1:8000"), "begins with http://");
     Files.writeString(Files.createDirectory(migrator.state).resolve("thesis.tex"), "");
     assertContains(migrator.run(1, "start", options("abc")), "has other files");
   }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param spoolLagMillis the age of the oldest change that the spool lacks; null if unknown
  * @param appliedChanges since the process started
  * @param problem why requests are being retried; empty if none is
+ * @param note what the copy is waiting for; may be empty
  */
 public record TableStatus(
     String source,
@@ -34,7 +35,8 @@ public record TableStatus(
     @Nullable Long spoolLagMillis,
     long backlogBytes,
     long appliedChanges,
-    String problem) {
+    String problem,
+    String note) {
   static final RecordCodec<TableStatus> CODEC =
       new RecordCodec<>(json ->
           new TableStatus(
@@ -49,7 +51,8 @@ public record TableStatus(
               json.optional("SpoolLagMillis", NUMBER, TableStatus::spoolLagMillis),
               json.member("BacklogBytes", NUMBER, TableStatus::backlogBytes),
               json.member("AppliedChanges", NUMBER, TableStatus::appliedChanges),
-              json.member("Problem", TEXT, TableStatus::problem)));
+              json.member("Problem", TEXT, TableStatus::problem),
+              json.member("Note", TEXT, TableStatus::note)));
 
   /** The figures that stay true when the process has ended. */
   TableStatus stopped() {
@@ -65,6 +68,7 @@ public record TableStatus(
         null,
         backlogBytes,
         appliedChanges,
+        "",
         "");
   }
 
@@ -78,11 +82,9 @@ public record TableStatus(
   public String text() {
     List<String> parts = new ArrayList<>();
     if (!isCopied) {
+      String of = " of about " + Figures.count((double) Math.max(items, expectedItems));
       parts.add(
-          "copied %s of about %s items"
-              .formatted(
-                  Figures.count((double) items),
-                  Figures.count((double) Math.max(items, expectedItems))));
+          "copied " + Figures.count((double) items) + (expectedItems > 0 ? of : "") + " items");
       parts.add(Figures.count((double) itemsPerSecond) + "/s");
       parts.add(
           secondsLeft == null
@@ -108,6 +110,7 @@ public record TableStatus(
     return (source.equals(target) ? source : source + " -> " + target)
         + ": "
         + String.join(", ", parts)
+        + (note.isEmpty() ? "" : "; " + note)
         + (problem.isEmpty() ? "" : "; retrying " + problem);
   }
 }

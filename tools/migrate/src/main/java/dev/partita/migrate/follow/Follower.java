@@ -155,9 +155,25 @@ public final class Follower implements Closeable {
     }
   }
 
-  /** The changes that this process has spooled, except those of time to live. */
-  public long writes() {
-    return capture.writes();
+  /** Shows all changes to this watch before they are spooled, until {@link #release}. */
+  public void watchWrites(WriteWatch watch) {
+    capture.watchWrites(watch);
+  }
+
+  /** Applies no change that is spooled from now on, until {@link #release}. */
+  public void hold() {
+    replay.hold(true);
+  }
+
+  /** Ends a watch and a hold. */
+  public void release() {
+    capture.watchWrites(null);
+    replay.hold(false);
+  }
+
+  /** Requires this many empty pages of each shard before changes up to now count as spooled. */
+  public void readAhead(int emptyPages, long nowNanos) {
+    capture.progress().readAhead(emptyPages, nowNanos);
   }
 
   /** The changes that this process has applied. */

@@ -32,6 +32,7 @@ final class Replay {
   private final AtomicLong applied = new AtomicLong();
   private volatile Map<Bytes, AtomicBoolean> watched = Map.of();
   private volatile long oldestMillis;
+  private volatile boolean isHeld;
 
   Replay(Spool spool, Permits permits) {
     this.spool = spool;
@@ -45,6 +46,8 @@ final class Replay {
       if (positions.applied() == positions.end()) {
         oldestMillis = 0;
         Thread.sleep(IDLE_MILLIS);
+      } else if (isHeld) {
+        Thread.sleep(IDLE_MILLIS);
       } else {
         Tasks.within(permits.pages(), () -> applyWindow(source, target));
       }
@@ -54,6 +57,10 @@ final class Replay {
   private void applyWindow(TableReader source, TableWriter target)
       throws IOException, InterruptedException {
     Spool.Window window = Objects.requireNonNull(spool.read(WINDOW_BYTES));
+    // Only now is it certain that the window has nothing that was spooled after the hold.
+    if (isHeld) {
+      return;
+    }
     oldestMillis = window.changedAtMillis();
     Map<Bytes, Entry> latest = new LinkedHashMap<>();
     for (Entry entry : window.entries()) {
@@ -69,7 +76,8 @@ final class Replay {
         apply(latest.values(), source, target);
         break;
       } catch (TableWriter.RefusedItemException refused) {
-        // The source may have a corrected version. Later entries still bring the item up to date.
+        // The image may be older than an index that the present item fits. Later entries still
+        // bring the item up to date.
         Entry before =
             latest.put(Digests.of(refused.key()), Entry.of(Entry.Kind.REFRESH, refused.key()));
         if (before == null || before.kind() == Entry.Kind.REFRESH) {
@@ -101,6 +109,10 @@ final class Replay {
     keys.forEach(key -> flags.put(key, new AtomicBoolean()));
     watched = flags;
     return key -> Objects.requireNonNull(flags.get(key)).get();
+  }
+
+  void hold(boolean holds) {
+    isHeld = holds;
   }
 
   long applied() {

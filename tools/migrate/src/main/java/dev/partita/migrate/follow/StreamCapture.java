@@ -28,7 +28,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Appends the records of a table's stream to a spool. */
@@ -46,7 +45,7 @@ final class StreamCapture {
   private final Clock clock;
   private final Path checkpoint;
   private final TriggerConsumer consumer;
-  private final AtomicLong writes = new AtomicLong();
+  private volatile @Nullable WriteWatch watch;
   private volatile @Nullable IOException failure;
 
   StreamCapture(Remote source, TablePair pair, Path checkpoint, Spool spool, Clock clock) {
@@ -98,18 +97,19 @@ final class StreamCapture {
 
   private DeliveryOutcome append(StreamBatch batch) throws InterruptedException {
     try {
-      List<Entry> entries = new ArrayList<>(batch.records().size());
-      long written = 0;
+      List<StreamEntries.Converted> changes = new ArrayList<>(batch.records().size());
       for (StreamRecord record : batch.records()) {
-        StreamEntries.Converted converted = StreamEntries.convert(record);
-        entries.add(converted.entry());
-        written += converted.isExpiry() ? 0 : 1;
+        changes.add(StreamEntries.convert(record));
       }
+      WriteWatch watching = watch;
+      if (watching != null) {
+        watching.observe(changes);
+      }
+      List<Entry> entries = changes.stream().map(StreamEntries.Converted::entry).toList();
       // By the local clock if possible, which the source's may differ from.
       OptionalLong lag = lagMillis();
       long createdMillis = batch.records().getFirst().createdAt().toEpochMilli();
       spool.append(entries, lag.isPresent() ? clock.wallMillis() - lag.getAsLong() : createdMillis);
-      writes.addAndGet(written);
       return new DeliveryOutcome.Delivered();
     } catch (IOException failed) {
       failure = failed;
@@ -129,7 +129,7 @@ final class StreamCapture {
         .findFirst();
   }
 
-  long writes() {
-    return writes.get();
+  void watchWrites(@Nullable WriteWatch next) {
+    watch = next;
   }
 }

@@ -14,14 +14,17 @@ import org.jspecify.annotations.Nullable;
 final class StreamEntries {
   private byte @Nullable [] key;
   private byte @Nullable [] image;
+  private byte @Nullable [] oldImage;
   private boolean isByService;
 
   /**
    * A converted record.
    *
-   * @param isExpiry whether time to live made the change, as opposed to a writer
+   * @param isByService whether the record says that time to live made the change
+   * @param oldImage of a deleted item, if the stream has old images
    */
-  record Converted(Entry entry, boolean isExpiry) {}
+  record Converted(
+      Entry entry, boolean isByService, byte @Nullable [] oldImage, long createdMillis) {}
 
   private StreamEntries() {}
 
@@ -45,12 +48,16 @@ final class StreamEntries {
       throw new IOException(
           "malformed response: stream record " + record.eventId() + " has no Keys");
     }
+    long millis = record.createdAt().toEpochMilli();
     if (record.eventName() == EventName.REMOVE) {
-      return new Converted(Entry.of(Entry.Kind.DELETE, key), parts.isByService);
+      return new Converted(
+          Entry.of(Entry.Kind.DELETE, key), parts.isByService, parts.oldImage, millis);
     }
     return new Converted(
         image == null ? Entry.of(Entry.Kind.REFRESH, key) : new Entry(Entry.Kind.PUT, key, image),
-        /* isExpiry= */ false);
+        /* isByService= */ false,
+        null,
+        millis);
   }
 
   private void read(String name, JsonParser parser, byte[] json) throws IOException {
@@ -58,6 +65,8 @@ final class StreamEntries {
       key = ItemJson.slice(parser, json);
     } else if (name.equals("NewImage") && parser.hasToken(JsonToken.START_OBJECT)) {
       image = ItemJson.slice(parser, json);
+    } else if (name.equals("OldImage") && parser.hasToken(JsonToken.START_OBJECT)) {
+      oldImage = ItemJson.slice(parser, json);
     } else {
       parser.skipChildren();
     }

@@ -17,6 +17,7 @@ record Estimate(TablePlan plan, double readBudget, double items, double bytes) {
   private static final double WRITE_UNIT = 0.625e-6;
   private static final double STREAM_REQUEST = 0.2e-6;
   private static final double TRANSFER_BYTE = 0.09e-9;
+  private static final double EXPORT_BYTE = 0.1e-9;
   private static final double POLLS_PER_DAY = 4 * 86_400;
 
   static Estimate of(TablePlan plan, Request request) {
@@ -52,6 +53,11 @@ record Estimate(TablePlan plan, double readBudget, double items, double bytes) {
   double scanDollars() {
     return (plan.source().provisioned("Read") > 0 ? 0 : readUnits() * READ_UNIT)
         + bytes * TRANSFER_BYTE;
+  }
+
+  /** As if the files were not compressed. */
+  double exportDollars() {
+    return bytes * (EXPORT_BYTE + TRANSFER_BYTE);
   }
 
   double streamDollarsPerDay() {

@@ -1,6 +1,8 @@
 package dev.partita.migrate.plan;
 
 import dev.partita.client.JsonTree;
+import dev.partita.migrate.export.ExportBucket;
+import dev.partita.migrate.export.ExportLocation;
 import dev.partita.migrate.item.ItemJson;
 import dev.partita.migrate.item.Masks;
 import dev.partita.migrate.remote.Remote;
@@ -88,14 +90,47 @@ public final class Preflight {
     } else if (!request.selection().once() && !request.enablesStreams()) {
       problems.add(name + " has no stream; add --enable-stream, or --once for a single copy");
     }
+    if (!request.selection().export().isEmpty()) {
+      checkExport(table);
+    }
     SourceSettings settings = new SourceSettings(source, table);
     SchemaReader.NewTable copy = settings.newTable(targetName, schemas);
     TableShape existing = target.find(target.client(), targetName);
     if (existing != null) {
       checkExisting(table, existing);
     }
+    List<String> echoes =
+        request.selection().once()
+            ? List.of()
+            : new Echoes(source, table).lines(!table.streamArn().isEmpty());
     return new TablePlan(
-        table, targetName, existing == null ? copy.request() : null, shards, copy.skipped());
+        table,
+        targetName,
+        existing == null ? copy.request() : null,
+        shards,
+        copy.skipped(),
+        echoes);
+  }
+
+  private void checkExport(TableShape table) throws IOException, InterruptedException {
+    JsonTree backups =
+        new Probes(source)
+            .require("DescribeContinuousBackups", table.name(), Map.of("TableName", table.name()))
+            .get("ContinuousBackupsDescription");
+    if (!backups
+        .get("PointInTimeRecoveryDescription")
+        .get("PointInTimeRecoveryStatus")
+        .is("ENABLED")) {
+      problems.add(
+          "an export of %s needs point-in-time recovery; enable it, or omit --export"
+              .formatted(table.name()));
+    }
+    try {
+      new ExportBucket(source, ExportLocation.parse(request.selection().export())).probe();
+    } catch (IOException failed) {
+      // The plan must still print the policy that would allow it.
+      problems.add(String.valueOf(failed.getMessage()));
+    }
   }
 
   private void checkExisting(TableShape table, TableShape existing)

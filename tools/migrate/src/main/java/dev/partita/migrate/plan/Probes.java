@@ -2,11 +2,8 @@ package dev.partita.migrate.plan;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.partita.base.RandomSource;
-import dev.partita.client.ApiClient;
 import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
-import dev.partita.client.Service;
 import dev.partita.client.bulk.PatientClient;
 import dev.partita.migrate.remote.Remote;
 import dev.partita.migrate.remote.TableShape;
@@ -24,6 +21,9 @@ import java.util.UUID;
 public final class Probes {
   private static final int SAMPLE_ITEMS = 100;
 
+  /** AWS allows ten DescribeStream calls a second, for all consumers together. */
+  private static final long PAGE_PAUSE_MILLIS = 250;
+
   private final Remote remote;
 
   /** Probes of this endpoint. */
@@ -38,6 +38,29 @@ public final class Probes {
       return remote.client().send(operation, new JsonTree(request));
     } catch (ApiException error) {
       throw remote.refusal(operation, table, error);
+    }
+  }
+
+  /** Checks the permission for an update, with a request that the table's state makes invalid. */
+  void permission(String operation, String table, Map<String, ?> request)
+      throws IOException, InterruptedException {
+    expect(remote.client(), operation, table, request);
+  }
+
+  /** Checks the permission to describe a stream that the table does not have yet. */
+  void futureStream(TableShape table) throws IOException, InterruptedException {
+    String arn = table.arn() + "/stream/2000-01-01T00:00:00.000";
+    expect(remote.streamsClient(), "DescribeStream", table.name(), Map.of("StreamArn", arn));
+  }
+
+  private void expect(PatientClient client, String operation, String table, Map<String, ?> request)
+      throws IOException, InterruptedException {
+    try {
+      client.send(operation, new JsonTree(request));
+    } catch (ApiException error) {
+      if (!error.type().matches("(Validation|ResourceNotFound|ResourceInUse)Exception")) {
+        throw remote.refusal(operation, table, error);
+      }
     }
   }
 
@@ -91,10 +114,7 @@ public final class Probes {
 
   /** Waits until a table's stream is enabled, reads from it, and counts its open shards. */
   public long stream(TableShape table) throws IOException, InterruptedException {
-    PatientClient client =
-        new PatientClient(
-            new ApiClient(remote.streams(), Service.STREAMS, ApiClient.TIMEOUT),
-            RandomSource.SYSTEM);
+    PatientClient client = remote.streamsClient();
     String operation = "DescribeStream";
     try {
       List<String> open = openShards(client, table.streamArn());
@@ -132,6 +152,7 @@ public final class Probes {
       Map<String, Object> request = new HashMap<>(Map.of("StreamArn", arn));
       JsonTree stream;
       do {
+        Thread.sleep(request.containsKey("ExclusiveStartShardId") ? PAGE_PAUSE_MILLIS : 0);
         stream = client.send("DescribeStream", new JsonTree(request)).get("StreamDescription");
         stream.get("Shards").elements().stream()
             .filter(

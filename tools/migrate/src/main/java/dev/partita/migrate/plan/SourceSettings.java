@@ -41,11 +41,7 @@ final class SourceSettings {
     if (optional("GetResourcePolicy", Map.of("ResourceArn", table.arn())).get("Policy").isThere()) {
       notCarried.add("the resource policy, which names the source's accounts");
     }
-    if (optional("DescribeKinesisStreamingDestination", byName)
-        .get("KinesisDataStreamDestinations")
-        .elements()
-        .stream()
-        .anyMatch(destination -> !destination.get("DestinationStatus").is("DISABLED"))) {
+    if (!destinations().isEmpty()) {
       notCarried.add("Kinesis destinations");
     }
     if (optional("DescribeContributorInsights", byName)
@@ -55,6 +51,17 @@ final class SourceSettings {
     }
     var _ = recovery();
     return new SchemaReader.NewTable(copy.request(), List.copyOf(notCarried));
+  }
+
+  /** The ARNs of the Kinesis streams that get the table's changes. */
+  List<String> destinations() throws IOException, InterruptedException {
+    return optional("DescribeKinesisStreamingDestination", Map.of("TableName", table.name()))
+        .get("KinesisDataStreamDestinations")
+        .elements()
+        .stream()
+        .filter(destination -> !destination.get("DestinationStatus").is("DISABLED"))
+        .map(destination -> destination.get("StreamArn").text())
+        .toList();
   }
 
   /** The specification of point-in-time recovery; empty if it is disabled. */

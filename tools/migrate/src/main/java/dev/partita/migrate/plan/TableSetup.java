@@ -40,7 +40,8 @@ public record TableSetup(Remote source, Remote target, Consumer<String> report) 
         copy.name(),
         copy.id(),
         follows ? table.streamArn() : "",
-        ownsStream);
+        ownsStream,
+        source.expiryAttribute(table.name()));
   }
 
   /**
@@ -60,13 +61,64 @@ public record TableSetup(Remote source, Remote target, Consumer<String> report) 
       warn(copy, "its stream stays " + copy.streamViewType() + "; the source's is " + viewType);
     }
     recover(table, copy);
-    String expiry = source.expiryAttribute(pair.source());
+    String expiry = expiry(pair, copy);
     if (!expiry.isEmpty() && !expiry.equals(target.expiryAttribute(pair.target()))) {
       Map<String, ?> setting = Map.of("Enabled", true, "AttributeName", expiry);
       update(target, "UpdateTimeToLive", copy, "TimeToLiveSpecification", setting);
       report.accept(copy.name() + ": enabled time to live on " + expiry);
     }
     return copy;
+  }
+
+  /** The source's time to live attribute, with a warning if it was disabled meanwhile. */
+  private String expiry(TablePair pair, TableShape copy) throws IOException, InterruptedException {
+    String expiry = source.expiryAttribute(pair.source());
+    if (expiry.isEmpty() && !pair.expiryAttribute().isEmpty()) {
+      warn(
+          copy,
+          "time to live on %s was disabled in the source during the migration, so finish does not"
+                  .formatted(pair.expiryAttribute())
+              + " enable it");
+    }
+    return expiry;
+  }
+
+  /** Throws if {@link #complete} could not enable or read the stream. Changes nothing. */
+  public void rehearseStream(TablePair pair, boolean needsStream)
+      throws IOException, InterruptedException {
+    TableShape copy = target.require(target.client(), pair.target(), pair.targetId());
+    Probes probes = new Probes(target);
+    if (copy.streamArn().isEmpty() && (needsStream || !pair.ownsStream())) {
+      Map<String, ?> off = Map.of("StreamEnabled", false);
+      probes.permission(
+          "UpdateTable", copy.name(), Map.of("TableName", copy.name(), "StreamSpecification", off));
+    }
+    if (needsStream && copy.streamArn().isEmpty()) {
+      probes.futureStream(copy);
+    } else if (needsStream) {
+      probes.stream(copy);
+    }
+  }
+
+  /** Throws if {@link #complete} could not enable time to live. Changes nothing. */
+  public void rehearseExpiry(TablePair pair) throws IOException, InterruptedException {
+    TableShape copy = target.require(target.client(), pair.target(), pair.targetId());
+    String expiry = expiry(pair, copy);
+    String present = target.expiryAttribute(copy.name());
+    if (expiry.isEmpty() || expiry.equals(present)) {
+      return;
+    }
+    if (!present.isEmpty()) {
+      throw new IOException(
+          "the target table %s has time to live on %s instead of %s; disable it"
+              .formatted(copy.name(), present, expiry));
+    }
+    Map<String, ?> off = Map.of("Enabled", false, "AttributeName", expiry);
+    new Probes(target)
+        .permission(
+            "UpdateTimeToLive",
+            copy.name(),
+            Map.of("TableName", copy.name(), "TimeToLiveSpecification", off));
   }
 
   /** A server without an object store has no recovery, which must not block the cut-over. */

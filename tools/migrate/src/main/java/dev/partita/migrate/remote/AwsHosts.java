@@ -2,6 +2,7 @@ package dev.partita.migrate.remote;
 
 import java.net.URI;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,6 +33,16 @@ public final class AwsHosts {
     }
     String prefix = host.group(3).equals("api.aws") ? "streams-" : "streams.";
     return URI.create(address.getScheme() + "://" + prefix + host.group());
+  }
+
+  /** The address of another service in the region of a regional endpoint without FIPS. */
+  static Optional<URI> service(URI address, String service) {
+    Matcher host = REGIONAL.matcher(host(address));
+    if (!host.matches() || host.group(1) != null) {
+      return Optional.empty();
+    }
+    String domain = host.group(3).equals("api.aws") ? "amazonaws.com" : host.group(3);
+    return Optional.of(URI.create("https://%s.%s.%s".formatted(service, host.group(2), domain)));
   }
 
   private static String host(URI address) {

@@ -9,4 +9,9 @@ import java.io.IOException;
 public interface Connector {
   /** Throws an exception with a message for the user if the side's settings are unusable. */
   Endpoint connect(Side side) throws IOException;
+
+  /** The URL that the user has set for another service of AWS, such as {@code s3}, or empty. */
+  default String serviceUrl(String service) {
+    return "";
+  }
 }

@@ -1,6 +1,7 @@
 package dev.partita.migrate.remote;
 
 import dev.partita.base.Clock;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,6 +22,7 @@ final class ReadPacer {
   private double balance;
   private long refilledNanos;
   private long slowedNanos;
+  private OptionalLong limitedNanos = OptionalLong.empty();
 
   /** A pacer for {@code budget} units per second. */
   ReadPacer(double budget, Clock clock) {
@@ -46,11 +48,19 @@ final class ReadPacer {
     balance = Math.min(rate / 2, balance + rate * seconds);
     rate = Math.min(budget, rate + budget * seconds / RECOVERY_SECONDS);
     if (balance < 0) {
+      if (rate >= budget) {
+        limitedNanos = OptionalLong.of(now);
+      }
       // Not for long: an estimate may be refunded meanwhile.
       return 1 + (long) (Math.min(-balance / rate, 0.1) * NANOS_PER_SECOND);
     }
     balance -= units;
     return 0;
+  }
+
+  /** Whether the budget, as opposed to throttling, has delayed a request since this time. */
+  synchronized boolean hasWaitedSince(long nanos) {
+    return limitedNanos.isPresent() && limitedNanos.getAsLong() - nanos >= 0;
   }
 
   /** Replaces an estimate by the real cost. */

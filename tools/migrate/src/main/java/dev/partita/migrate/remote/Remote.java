@@ -6,6 +6,8 @@ import dev.partita.client.ApiException;
 import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
+import dev.partita.client.Service;
+import dev.partita.client.bulk.LimitedRetries;
 import dev.partita.client.bulk.PatientClient;
 import dev.partita.client.bulk.RetryPolicy;
 import dev.partita.client.bulk.Tables;
@@ -13,6 +15,7 @@ import dev.partita.migrate.state.Side;
 import dev.partita.migrate.state.StateDirectory;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,7 @@ public final class Remote {
   private final Endpoint endpoint;
   private final Endpoint streams;
   private final ApiClient api;
+  private final Connector connector;
   private final PatientClient limited;
   private volatile Optional<String> problem = Optional.empty();
 
@@ -46,7 +50,53 @@ public final class Remote {
             : URI.create(side.streamsUrl());
     streams = new Endpoint(address, endpoint.region(), endpoint.credentials(), endpoint.trust());
     api = new ApiClient(endpoint);
-    limited = new PatientClient(api, RandomSource.SYSTEM);
+    this.connector = connector;
+    limited = limited(api);
+  }
+
+  private PatientClient limited(ApiClient client) {
+    RetryPolicy usual = new LimitedRetries();
+    return new PatientClient(
+        client,
+        RandomSource.SYSTEM,
+        new RetryPolicy() {
+          @Override
+          public boolean allows(IOException failure, int retries) {
+            return usual.allows(failure, retries)
+                || (mayRenew(failure) && retries < 2 * QUIET_RETRIES_MAX);
+          }
+
+          @Override
+          public void succeeded() {
+            usual.succeeded();
+          }
+        });
+  }
+
+  /** Whether the keys have expired, and their source may have new ones. */
+  private boolean mayRenew(IOException failure) {
+    return failure instanceof ApiException error
+        && error.type().startsWith("ExpiredToken")
+        && endpoint.credentials().flatMap(Credentials::renewal).isPresent();
+  }
+
+  /** Another service of AWS with the same keys; empty if its address is unknown. */
+  public Optional<Endpoint> service(String name) throws IOException {
+    String url = connector.serviceUrl(name);
+    try {
+      return (url.isEmpty()
+              ? AwsHosts.service(endpoint.address(), name)
+              : Optional.of(URI.create(url)))
+          .map(address ->
+              new Endpoint(address, endpoint.region(), endpoint.credentials(), endpoint.trust()));
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException("the URL of " + name + " is invalid: " + invalid.getMessage(), invalid);
+    }
+  }
+
+  /** Like {@link #client}, for the Streams API. */
+  public PatientClient streamsClient() {
+    return limited(new ApiClient(streams, Service.STREAMS, ApiClient.TIMEOUT));
   }
 
   /** "source" or "target". */
@@ -69,7 +119,7 @@ public final class Remote {
     return limited;
   }
 
-  /** A client that retries only throttled requests. */
+  /** A client that does not retry failures of the server. */
   public PatientClient hastyClient() {
     return new PatientClient(
         api,
@@ -77,8 +127,9 @@ public final class Remote {
         new RetryPolicy() {
           @Override
           public boolean allows(IOException failure, int retries) {
-            return failure instanceof ApiException error
-                && error.isThrottling()
+            return (!(failure instanceof ApiException error)
+                    || error.isThrottling()
+                    || mayRenew(failure))
                 && retries < 2 * QUIET_RETRIES_MAX;
           }
 
@@ -98,34 +149,44 @@ public final class Remote {
 
   /** A client that outlasts outages, throttling and the renewal of expired keys. */
   public PatientClient persistentClient(Runnable onThrottle) {
-    boolean renewsKeys = endpoint.credentials().flatMap(Credentials::renewal).isPresent();
-    return new PatientClient(
-        api,
-        RandomSource.SYSTEM,
-        new RetryPolicy() {
-          @Override
-          public boolean allows(IOException failure, int retries) {
-            boolean isThrottled = failure instanceof ApiException error && error.isThrottling();
-            if (failure instanceof ApiException error
-                && !error.isTransient()
-                && !(renewsKeys && error.type().equals("ExpiredTokenException"))) {
-              return false;
-            }
-            if (isThrottled) {
-              onThrottle.run();
-            }
-            if (!Thread.currentThread().isInterrupted()
-                && (!isThrottled || retries > QUIET_RETRIES_MAX)) {
-              problem = Optional.of("the " + role + ": " + failure.getMessage());
-            }
-            return true;
-          }
+    return new PatientClient(api, RandomSource.SYSTEM, persistentPolicy(onThrottle));
+  }
 
-          @Override
-          public void succeeded() {
-            problem = Optional.empty();
-          }
-        });
+  /**
+   * A persistent client whose puts Partita accepts although they do not fit these indexes. Other
+   * servers ignore the header.
+   */
+  PatientClient tolerantClient(List<String> indexes) {
+    return new PatientClient(
+        api.withHeader("X-Partita-Tolerate-Indexes", String.join(",", indexes)),
+        RandomSource.SYSTEM,
+        persistentPolicy(() -> {}));
+  }
+
+  /** The retries of {@link #persistentClient}. */
+  public RetryPolicy persistentPolicy(Runnable onThrottle) {
+    return new RetryPolicy() {
+      @Override
+      public boolean allows(IOException failure, int retries) {
+        boolean isThrottled = failure instanceof ApiException error && error.isThrottling();
+        if (failure instanceof ApiException error && !error.isTransient() && !mayRenew(failure)) {
+          return false;
+        }
+        if (isThrottled) {
+          onThrottle.run();
+        }
+        if (!Thread.currentThread().isInterrupted()
+            && (!isThrottled || retries > QUIET_RETRIES_MAX)) {
+          problem = Optional.of("the " + role + ": " + failure.getMessage());
+        }
+        return true;
+      }
+
+      @Override
+      public void succeeded() {
+        problem = Optional.empty();
+      }
+    };
   }
 
   /** Why requests are being retried; empty if the last one succeeded. */

@@ -36,7 +36,7 @@ public final class ScanProgress {
    *
    * @param key the last evaluated key in JSON; empty at the beginning
    */
-  record Cursor(long segment, String key, long items) {
+  public record Cursor(long segment, String key, long items) {
     private static final RecordCodec<Cursor> CODEC =
         new RecordCodec<>(json ->
             new Cursor(
@@ -85,6 +85,11 @@ public final class ScanProgress {
     new StateFile<>(file, Position.CODEC).write(beginning(table, parallel, sample));
   }
 
+  /** Stores the beginning of a copy that has this many parts. */
+  public static void create(Path file, long parts) throws IOException, InterruptedException {
+    new StateFile<>(file, Position.CODEC).write(new Position(parts, parts, 0, 0, List.of()));
+  }
+
   /**
    * Continues a stored scan.
    *
@@ -107,12 +112,13 @@ public final class ScanProgress {
     return new Position(total * factor, wanted * factor, 0, 0, List.of());
   }
 
-  long total() {
+  /** The number of segments. */
+  public long total() {
     return total;
   }
 
   /** The next segment to read; null if all are taken. */
-  synchronized @Nullable Cursor claim() {
+  public synchronized @Nullable Cursor claim() {
     if (!resumable.isEmpty()) {
       return open.get(resumable.removeFirst());
     }
@@ -125,7 +131,7 @@ public final class ScanProgress {
   }
 
   /** Records a processed page. An empty key ends the segment. */
-  synchronized void advance(Cursor cursor) throws IOException, InterruptedException {
+  public synchronized void advance(Cursor cursor) throws IOException, InterruptedException {
     if (cursor.key.isEmpty()) {
       open.remove(Long.toString(cursor.segment));
       finishedItems += cursor.items;

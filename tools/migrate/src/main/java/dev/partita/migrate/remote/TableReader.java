@@ -16,9 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a table with strong consistency, within a budget of read units. Thread-safe. */
 public final class TableReader {
@@ -45,7 +43,8 @@ public final class TableReader {
 
   /** The members that responses of Scan and BatchGetItem have. */
   private static final class Response {
-    @Nullable List<byte[]> items;
+    List<byte[]> items = List.of();
+    boolean hasItems;
     String lastKey = "";
     JsonTree unprocessed = new JsonTree(null);
     double units;
@@ -63,6 +62,11 @@ public final class TableReader {
   /** The table as it was described at the start. */
   public TableShape table() {
     return table;
+  }
+
+  /** Whether the budget has delayed a request since this monotonic time. */
+  public boolean hasWaitedSince(long nanos) {
+    return pacer.hasWaitedSince(nanos);
   }
 
   /** Reads the remaining segments of a scan. */
@@ -94,9 +98,6 @@ public final class TableReader {
     try {
       Response response = send("Scan", request, estimate);
       List<byte[]> items = response.items;
-      if (items == null) {
-        throw new IOException("malformed response: Scan returned no Items");
-      }
       if (!items.isEmpty()) {
         // Units are rounded up, which would keep a small page from ever growing.
         double bytes = items.stream().mapToDouble(item -> item.length).sum();
@@ -137,7 +138,7 @@ public final class TableReader {
               "ReturnConsumedCapacity",
               "TOTAL");
       Response response = send("BatchGetItem", new JsonTree(request).json(), left.size());
-      for (byte[] item : Objects.requireNonNullElse(response.items, List.<byte[]>of())) {
+      for (byte[] item : response.items) {
         JsonTree key = ItemJson.key(JsonTree.parse(item), table.keyNames());
         changes.put(Digests.of(key), Change.put(item));
       }
@@ -151,16 +152,22 @@ public final class TableReader {
 
   private Response send(String operation, String request, double estimate)
       throws IOException, InterruptedException {
-    byte[] body;
+    Response response;
     try {
-      body = client.sendRaw(operation, request.getBytes(UTF_8));
+      response = client.send(operation, request.getBytes(UTF_8), TableReader::parse);
     } catch (ApiException error) {
       throw remote.refusal(operation, table.name(), error);
     }
+    pacer.settle(estimate, response.units);
+    return response;
+  }
+
+  private static Response parse(byte[] body) throws IOException {
     Response response = new Response();
     ItemJson.read(
         body,
         (name, parser) -> {
+          response.hasItems |= name.equals("Items") || name.equals("Responses");
           switch (name) {
             case "Items" -> response.items = ItemJson.slices(parser, body);
             case "Responses" ->
@@ -175,10 +182,13 @@ public final class TableReader {
             default -> parser.skipChildren();
           }
         });
+    if (!response.hasItems) {
+      // It would pass for the end of a segment, or for deleted items.
+      throw new IOException("malformed response: it has no items");
+    }
     if (response.units <= 0) {
       response.units = Math.ceil(body.length / UNIT_BYTES);
     }
-    pacer.settle(estimate, response.units);
     return response;
   }
 

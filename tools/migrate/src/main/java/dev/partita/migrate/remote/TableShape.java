@@ -91,6 +91,24 @@ public record TableShape(JsonTree description) {
         .toList();
   }
 
+  /** The names of the indexes, sorted. */
+  public List<String> indexNames() {
+    return indexes().stream().map(index -> index.get("IndexName").text()).sorted().toList();
+  }
+
+  /** The ARN of the KMS key; empty if AWS owns the key. */
+  public String kmsKey() {
+    return description.get("SSEDescription").get("KMSMasterKeyArn").text();
+  }
+
+  /** The regions of the other replicas of a global table. */
+  public List<String> otherRegions(String own) {
+    return description.get("Replicas").elements().stream()
+        .map(replica -> replica.get("RegionName").text())
+        .filter(region -> !region.equals(own))
+        .toList();
+  }
+
   /** Whether this global table has a replica in a region. */
   public boolean hasReplicaIn(String region) {
     return description.get("Replicas").elements().stream()

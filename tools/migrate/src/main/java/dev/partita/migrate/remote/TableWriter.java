@@ -2,22 +2,32 @@ package dev.partita.migrate.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.partita.base.Bytes;
 import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
 import dev.partita.client.bulk.ItemBatch;
 import dev.partita.client.bulk.PatientClient;
 import dev.partita.migrate.item.Change;
+import dev.partita.migrate.item.Digests;
 import dev.partita.migrate.item.ItemJson;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Writes to a table in concurrent batches. Thread-safe. */
+/**
+ * Writes to a table in concurrent batches. Thread-safe.
+ *
+ * <p>An item that is older than an index need not fit it, although a put of that item is refused.
+ * Partita accepts it for the indexes that a request names, which are those of the source. Other
+ * servers accept an update of such an item that leaves the unfitting attributes unchanged.
+ */
 public final class TableWriter {
   private static final Set<String> ITEM_ERRORS =
       Set.of(
@@ -28,7 +38,16 @@ public final class TableWriter {
   private final Remote remote;
   private final TableShape table;
   private final Permits permits;
-  private final PatientClient client;
+  private final Original original;
+  private volatile PatientClient client;
+  private volatile List<String> tolerated = List.of();
+
+  /** Describes the table that the items come from. */
+  @FunctionalInterface
+  public interface Original {
+    /** The present description. */
+    TableShape describe() throws IOException, InterruptedException;
+  }
 
   /** The table does not accept an item. */
   public static final class RefusedItemException extends IOException {
@@ -39,7 +58,9 @@ public final class TableWriter {
 
     private RefusedItemException(String refusal, String key, ApiException error) {
       super(
-          refusal + "; correct or delete the item in the source, then run the command again",
+          refusal
+              + "; if an index of the target is the cause, delete it there, run the command again, and"
+              + " add the index before finish",
           error);
       this.key = key;
       this.refusal = refusal;
@@ -57,7 +78,8 @@ public final class TableWriter {
   }
 
   /** A writer for this table. */
-  public TableWriter(Remote remote, TableShape table, Permits permits) {
+  public TableWriter(Remote remote, TableShape table, Permits permits, Original original) {
+    this.original = original;
     this.remote = remote;
     this.table = table;
     this.permits = permits;
@@ -87,15 +109,28 @@ public final class TableWriter {
   }
 
   private void write(ItemBatch<Change> batch) throws IOException, InterruptedException {
+    PatientClient used = client;
     try {
-      client.sendAll("BatchWriteItem", batch.request(table.name()), ItemBatch::rest);
+      used.sendAll("BatchWriteItem", batch.request(table.name()), ItemBatch::rest);
     } catch (ApiException error) {
       if (!ITEM_ERRORS.contains(error.type())) {
         throw remote.refusal("BatchWriteItem", table.name(), error);
       }
+      tolerate(original.describe().indexNames());
+      if (!client.equals(used)) {
+        write(batch);
+        return;
+      }
       for (Change change : batch.lines()) {
         writeAlone(change);
       }
+    }
+  }
+
+  private synchronized void tolerate(List<String> indexes) {
+    if (!indexes.equals(tolerated)) {
+      tolerated = indexes;
+      client = remote.tolerantClient(indexes);
     }
   }
 
@@ -108,11 +143,71 @@ public final class TableWriter {
         throw remote.refusal(operation, table.name(), error);
       }
       JsonTree key = ItemJson.key(JsonTree.parse(change.item()), table.keyNames());
+      if (!change.isDeleted()
+          && !tolerated.isEmpty()
+          && update(key, JsonTree.parse(change.item()))) {
+        return;
+      }
       throw new RefusedItemException(
           "the target refused the item %s of %s: %s"
               .formatted(key.json(), table.name(), error.getMessage()),
           key.json(),
           error);
     }
+  }
+
+  /** Turns the present item into this one, and returns whether the table has accepted that. */
+  private boolean update(JsonTree key, JsonTree item) throws IOException, InterruptedException {
+    String operation = "GetItem";
+    try {
+      Map<String, ?> get = Map.of("TableName", table.name(), "Key", key, "ConsistentRead", true);
+      JsonTree present = client.send(operation, new JsonTree(get)).get("Item");
+      if (!present.isThere()) {
+        return false;
+      }
+      // Unlike an expression, the legacy members have no limit on the number of attributes.
+      Map<String, Object> updates = updates(present, item);
+      String keyName = table.keyNames().getFirst();
+      Map<String, ?> exists = Map.of(keyName, Map.of("Value", key.get(keyName)));
+      operation = "UpdateItem";
+      if (!updates.isEmpty()) {
+        client.send(
+            operation,
+            new JsonTree(
+                Map.of(
+                    "TableName",
+                    table.name(),
+                    "Key",
+                    key,
+                    "AttributeUpdates",
+                    updates,
+                    "Expected",
+                    exists)));
+      }
+      return true;
+    } catch (ApiException error) {
+      if (ITEM_ERRORS.contains(error.type()) || error.type().startsWith("ConditionalCheck")) {
+        return false;
+      }
+      throw remote.refusal(operation, table.name(), error);
+    }
+  }
+
+  private static Map<String, Object> updates(JsonTree from, JsonTree to) throws IOException {
+    Map<String, Object> updates = new LinkedHashMap<>();
+    from.members().keySet().forEach(name -> updates.put(name, Map.of("Action", "DELETE")));
+    for (Map.Entry<String, JsonTree> attribute : to.members().entrySet()) {
+      JsonTree before = from.get(attribute.getKey());
+      if (before.isThere() && digest(before).equals(digest(attribute.getValue()))) {
+        updates.remove(attribute.getKey());
+      } else {
+        updates.put(attribute.getKey(), Map.of("Action", "PUT", "Value", attribute.getValue()));
+      }
+    }
+    return updates;
+  }
+
+  private static Bytes digest(JsonTree value) throws IOException {
+    return Digests.of(new JsonTree(Map.of("", value)));
   }
 }

@@ -22,6 +22,7 @@ import java.util.List;
  * @param sample in hundredths of a percent
  * @param hashKeyFile empty if nothing is hashed
  * @param hashKeyId identifies the content of that file
+ * @param export the S3 location of an export that replaces the scan; empty for a scan
  */
 public record Selection(
     boolean once,
@@ -29,12 +30,14 @@ public record Selection(
     List<String> dropped,
     List<String> hashed,
     String hashKeyFile,
-    String hashKeyId) {
+    String hashKeyId,
+    String export) {
   /** The sample that has all items. */
   public static final long WHOLE = 10_000;
 
   /** Everything, followed. */
-  public static final Selection LIVE = new Selection(false, WHOLE, List.of(), List.of(), "", "");
+  public static final Selection LIVE =
+      new Selection(false, WHOLE, List.of(), List.of(), "", "", "");
 
   private static final int KEY_BYTES_MIN = 16;
   private static final int KEY_BYTES_MAX = 4_096;
@@ -47,14 +50,20 @@ public record Selection(
               json.member("Drop", JsonType.listOf(TEXT), Selection::dropped),
               json.member("Hash", JsonType.listOf(TEXT), Selection::hashed),
               json.member("HashKeyFile", TEXT, Selection::hashKeyFile),
-              json.member("HashKeyId", TEXT, Selection::hashKeyId)));
+              json.member("HashKeyId", TEXT, Selection::hashKeyId),
+              json.member("Export", TEXT, Selection::export)));
 
   /** A single copy; {@code hashKeyFile} is empty if nothing is hashed. */
   public static Selection ofCopy(
       long sample, List<String> dropped, List<String> hashed, String hashKeyFile)
       throws IOException {
     String id = hashKeyFile.isEmpty() ? "" : id(key(hashKeyFile));
-    return new Selection(true, sample, dropped, hashed, hashKeyFile, id);
+    return new Selection(true, sample, dropped, hashed, hashKeyFile, id, "");
+  }
+
+  /** The same items, copied from an export to this location. */
+  public Selection from(String exportLocation) {
+    return new Selection(once, sample, dropped, hashed, hashKeyFile, hashKeyId, exportLocation);
   }
 
   /** Whether the target is meant to equal the source. */

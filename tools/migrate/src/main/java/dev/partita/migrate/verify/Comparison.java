@@ -5,6 +5,7 @@ import dev.partita.base.Clock;
 import dev.partita.client.JsonTree;
 import dev.partita.migrate.follow.Follower;
 import dev.partita.migrate.item.Digests;
+import dev.partita.migrate.item.Expiry;
 import dev.partita.migrate.item.ItemJson;
 import dev.partita.migrate.remote.ScanProgress;
 import dev.partita.migrate.remote.TableReader;
@@ -33,12 +34,20 @@ public record Comparison(
     Clock clock) {
   private static final long BUCKET_BYTES_MAX = 4 << 20;
 
-  /** Time to live ignores older times. */
-  private static final Duration EXPIRY_AGE_MAX = Duration.ofDays(5 * 365);
+  /** The empty pages that a shard must return before a missing change is called lost. */
+  private static final int EMPTY_PAGES = 1_000;
 
-  /** Waits until the target has all changes made so far; false if that takes too long. */
-  boolean catchUp() throws InterruptedException {
-    return follower == null || follower.awaitApplied(clock.monotonicNanos(), patience);
+  /**
+   * Waits until the target has all changes made so far; false if that takes too long.
+   *
+   * @param isThorough whether to look for changes behind a long run of empty pages
+   */
+  boolean catchUp(boolean isThorough) throws InterruptedException {
+    long now = clock.monotonicNanos();
+    if (follower != null && isThorough) {
+      follower.readAhead(EMPTY_PAGES, now);
+    }
+    return follower == null || follower.awaitApplied(now, patience);
   }
 
   /** Scans both tables and adds the keys that differ. Deletes {@code scratch} afterwards. */
@@ -72,11 +81,6 @@ public record Comparison(
 
   /** The two sides delete an expired item at different times, so it counts as absent. */
   boolean hasExpired(JsonTree item) {
-    JsonTree expiry = item.get(expiryAttribute).get("N");
-    if (expiryAttribute.isEmpty() || !expiry.isThere()) {
-      return false;
-    }
-    double age = (double) clock.wallMillis() / 1_000 - Double.parseDouble(expiry.text());
-    return age > 0 && age < (double) EXPIRY_AGE_MAX.toSeconds();
+    return new Expiry(expiryAttribute).hasExpired(item, clock.wallMillis());
   }
 }

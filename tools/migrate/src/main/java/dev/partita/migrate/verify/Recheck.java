@@ -31,6 +31,7 @@ final class Recheck {
   private final Differences differences;
   private final Map<Bytes, Suspect> suspects = new LinkedHashMap<>();
   private boolean isBehind;
+  private boolean hasReadAhead;
 
   /**
    * An item as read from one side.
@@ -80,7 +81,11 @@ final class Recheck {
     Predicate<Bytes> wasReplayed =
         follower == null ? _ -> false : follower.watch(suspects.keySet());
     Map<Bytes, Seen> source = read(comparison.source());
-    isBehind = isBehind || !comparison.catchUp();
+    // Once, before the first key can be called diverged: the scans were made before this.
+    boolean readsAhead =
+        !hasReadAhead && suspects.values().stream().anyMatch(suspect -> suspect.confirmations > 0);
+    hasReadAhead |= readsAhead;
+    isBehind = isBehind || !comparison.catchUp(readsAhead);
     Map<Bytes, Seen> target = read(comparison.target());
     List<byte[]> refreshed = new ArrayList<>();
     for (Bytes digest : List.copyOf(suspects.keySet())) {

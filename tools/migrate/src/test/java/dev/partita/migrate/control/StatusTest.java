@@ -20,7 +20,7 @@ class StatusTest {
 
   private static Status status(boolean isCopied, Long lagMillis, Long spoolLagMillis) {
     TableStatus table =
-        new TableStatus("a", "a", isCopied, 1, 1, 0, null, lagMillis, spoolLagMillis, 0, 0, "");
+        new TableStatus("a", "a", isCopied, 1, 1, 0, null, lagMillis, spoolLagMillis, 0, 0, "", "");
     return Status.of(LIVE, List.of(table), "", 0);
   }
 

@@ -36,7 +36,8 @@ class FollowerTest {
             "abc",
             "2",
             "arn:aws:dynamodb:us-east-1:000000000000:table/abc/stream/1",
-            false);
+            false,
+            "");
     try (Follower follower =
         new Follower(directory, true, source, pair, Permits.of(1), Clock.SYSTEM)) {
       String message = assertThrows(IOException.class, follower::capture).getMessage();

@@ -1,0 +1,256 @@
+package dev.partita.migrate.export;
+
+import dev.partita.base.Clock;
+import dev.partita.client.ApiException;
+import dev.partita.client.JsonTree;
+import dev.partita.migrate.remote.Permits;
+import dev.partita.migrate.remote.Remote;
+import dev.partita.migrate.remote.ScanProgress;
+import dev.partita.migrate.remote.TableReader;
+import dev.partita.migrate.remote.TableShape;
+import dev.partita.migrate.remote.Tasks;
+import dev.partita.migrate.state.StateDirectory;
+import dev.partita.migrate.state.StateFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Exports one table and reads the export's files. Every step can be resumed. */
+public final class ExportCopy {
+  /**
+   * An export may lack the writes of the minute before its time (AWS's developer guide, on how
+   * exports work), so the spool must begin more than that before it.
+   */
+  private static final Duration OVERLAP = Duration.ofMinutes(2);
+
+  private static final long POLL_MILLIS_FIRST = 100;
+  private static final long POLL_MILLIS_MAX = 10_000;
+
+  /** Limits the disk space of downloads. */
+  private static final int FILES_AT_ONCE = 4;
+
+  /** The key of a cursor within a file, whose position is its number of items. */
+  private static final String BEGUN = "begun";
+
+  private final Remote source;
+  private final ExportLocation location;
+  private final Clock clock;
+  private final Path directory;
+  private final StateFile<ExportJob> file;
+
+  /**
+   * A completed export.
+   *
+   * @param files the lines of its manifest
+   */
+  public record Manifest(List<JsonTree> files, long items) {}
+
+  /** An export whose state is in this directory. */
+  public ExportCopy(Remote source, ExportLocation location, Path directory, Clock clock) {
+    this.source = source;
+    this.location = location;
+    this.clock = clock;
+    this.directory = directory;
+    file = new StateFile<>(directory.resolve("export.json"), ExportJob.CODEC);
+  }
+
+  /** Stores the beginning. */
+  public void create() throws IOException, InterruptedException {
+    file.write(ExportJob.unstarted(0));
+  }
+
+  /** The progress of the files, each a segment; null until the export is complete. */
+  public @Nullable ScanProgress progress() throws IOException {
+    return file.read().isLoading() ? ScanProgress.open(progressFile(), true) : null;
+  }
+
+  private Path progressFile() {
+    return directory.resolve("export-files.json");
+  }
+
+  /**
+   * Starts the export if necessary, and waits until it is complete.
+   *
+   * @param isSpooled whether changes are being spooled, which the export must overlap
+   */
+  public Manifest await(TableShape table, boolean isSpooled)
+      throws IOException, InterruptedException {
+    ExportJob job = file.read();
+    if (job.notBeforeMillis() == 0) {
+      job = ExportJob.unstarted(clock.wallMillis() + (isSpooled ? OVERLAP.toMillis() : 0));
+      file.write(job);
+    }
+    if (job.arn().isEmpty()) {
+      while (clock.wallMillis() < job.notBeforeMillis()) {
+        Thread.sleep(POLL_MILLIS_FIRST);
+      }
+      job = job.started(start(table, job.token()));
+      file.write(job);
+    }
+    Manifest manifest = manifest(awaitCompletion(table, job));
+    if (!job.isLoading()) {
+      ScanProgress.create(progressFile(), manifest.files().size());
+      file.write(job.loading());
+    }
+    return manifest;
+  }
+
+  private String start(TableShape table, String token) throws IOException, InterruptedException {
+    Map<String, Object> request = new HashMap<>();
+    request.put("TableArn", table.arn());
+    request.put("S3Bucket", location.bucket());
+    request.put("ExportFormat", "DYNAMODB_JSON");
+    request.put("ClientToken", token);
+    if (!location.prefix().isEmpty()) {
+      request.put("S3Prefix", location.prefix());
+    }
+    return send("ExportTableToPointInTime", table, request).get("ExportArn").text();
+  }
+
+  private JsonTree awaitCompletion(TableShape table, ExportJob job)
+      throws IOException, InterruptedException {
+    for (long pause = POLL_MILLIS_FIRST; ; pause = Math.min(2 * pause, POLL_MILLIS_MAX)) {
+      JsonTree export = send("DescribeExport", table, Map.of("ExportArn", job.arn()));
+      if (export.get("ExportStatus").is("FAILED") && !job.isLoading()) {
+        file.write(ExportJob.unstarted(job.notBeforeMillis()));
+        throw new IOException(
+            "the export of %s failed: %s: %s; correct this, then run the command again"
+                .formatted(
+                    table.name(),
+                    export.get("FailureCode").text(),
+                    export.get("FailureMessage").text()));
+      }
+      if (!export.get("ExportStatus").is("IN_PROGRESS")) {
+        if (!export.get("TableId").is(table.id())) {
+          throw new IOException(job.arn() + " is of another table; " + StateDirectory.START_OVER);
+        }
+        return export;
+      }
+      Thread.sleep(pause);
+    }
+  }
+
+  private JsonTree send(String operation, TableShape table, Map<String, ?> request)
+      throws IOException, InterruptedException {
+    try {
+      return source
+          .persistentClient(() -> {})
+          .send(operation, new JsonTree(request))
+          .get("ExportDescription");
+    } catch (ApiException error) {
+      throw source.refusal(operation, table.name(), error);
+    }
+  }
+
+  private Manifest manifest(JsonTree export) throws IOException, InterruptedException {
+    ExportBucket bucket = new ExportBucket(source, location);
+    String summaryKey = export.get("ExportManifest").text();
+    String key = summaryKey.replaceFirst("manifest-summary\\.json$", "manifest-files.json");
+    List<JsonTree> files = parse(bucket, key);
+    long items = files.stream().mapToLong(ExportCopy::items).sum();
+    if (!export.get("ItemCount").is(Long.toString(items))) {
+      throw new IOException(
+          "%s lists %d items, but the export has %s; run the command again, or %s"
+              .formatted(
+                  bucket.url(key),
+                  items,
+                  export.get("ItemCount").text(),
+                  StateDirectory.START_OVER));
+    }
+    return new Manifest(files, items);
+  }
+
+  private static List<JsonTree> parse(ExportBucket bucket, String key)
+      throws IOException, InterruptedException {
+    byte[] content = bucket.manifest(key);
+    try {
+      return JsonTree.parseAll(content);
+    } catch (IOException invalid) {
+      throw new IOException(bucket.url(key) + " is damaged; run the command again", invalid);
+    }
+  }
+
+  private static long items(JsonTree file) {
+    return file.get("itemCount").number().longValue();
+  }
+
+  /** Passes the items of the remaining files to the handler. */
+  public void read(
+      Manifest manifest,
+      ScanProgress progress,
+      Permits permits,
+      TableReader.Handler<byte[]> handler)
+      throws IOException, InterruptedException {
+    if (progress.total() != manifest.files().size()) {
+      throw new IOException("the manifest of the export has changed; " + StateDirectory.START_OVER);
+    }
+    ExportBucket bucket = new ExportBucket(source, location);
+    Path downloads = directory.resolve("downloads");
+    StateDirectory.delete(downloads);
+    Files.createDirectories(downloads);
+    Tasks.Task worker =
+        () -> {
+          for (var cursor = progress.claim(); cursor != null; cursor = progress.claim()) {
+            JsonTree entry = manifest.files().get((int) cursor.segment());
+            String key = entry.get("dataFileS3Key").text();
+            Path local = downloads.resolve(cursor.segment() + ".json.gz");
+            bucket.download(key, entry.get("md5Checksum").text(), local);
+            long items = load(local, bucket.url(key), cursor, progress, permits, handler);
+            if (items != items(entry)) {
+              throw new IOException(
+                  "%s has %d items instead of %d; %s"
+                      .formatted(bucket.url(key), items, items(entry), StateDirectory.START_OVER));
+            }
+            progress.advance(new ScanProgress.Cursor(cursor.segment(), "", items));
+            Files.delete(local);
+          }
+        };
+    Tasks.runAll(Collections.nCopies(Math.min(FILES_AT_ONCE, permits.parallel()), worker));
+  }
+
+  /** Returns the number of items in the file. */
+  private static long load(
+      Path local,
+      String url,
+      ScanProgress.Cursor from,
+      ScanProgress progress,
+      Permits permits,
+      TableReader.Handler<byte[]> handler)
+      throws IOException, InterruptedException {
+    try (InputStream compressed = Files.newInputStream(local);
+        ExportLines lines = new ExportLines(new GZIPInputStream(compressed, 64 << 10))) {
+      for (long items = 0; ; ) {
+        permits.pages().acquire();
+        try {
+          List<byte[]> page = page(lines, url);
+          if (page.isEmpty()) {
+            return items;
+          }
+          items += page.size();
+          if (items > from.items()) {
+            handler.accept(page);
+            progress.advance(new ScanProgress.Cursor(from.segment(), BEGUN, items));
+          }
+        } finally {
+          permits.pages().release();
+        }
+      }
+    }
+  }
+
+  private static List<byte[]> page(ExportLines lines, String url) throws IOException {
+    try {
+      return lines.page();
+    } catch (IOException invalid) {
+      throw new IOException("failed to read " + url + ": " + invalid.getMessage(), invalid);
+    }
+  }
+}
