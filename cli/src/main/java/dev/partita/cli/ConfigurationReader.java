@@ -51,7 +51,7 @@ final class ConfigurationReader {
   private final Duration transitionDelay;
   private final List<String> errors = new ArrayList<>();
   private Map<Setting<?>, Value> values = Map.of();
-  private @Nullable Path initDirectory;
+  private InitSources init = new InitSources(List.of(), Map.of(), Map.of());
 
   /**
    * Creates a reader.
@@ -114,7 +114,10 @@ final class ConfigurationReader {
   }
 
   private void combine(NodeConfiguration.Builder builder, @Nullable Path data) {
-    initDirectory = file(Settings.INIT);
+    init = new InitSources(get(Settings.INIT), get(Settings.PARAMETER), get(Settings.TABLE_NAME));
+    if (init.paths().isEmpty() && !(init.parameters().isEmpty() && init.tableNames().isEmpty())) {
+      errors.add("--parameter and --table-name need --init");
+    }
     OptionalInt groups = get(Settings.REPLICATION_GROUPS);
     Long memoryBytes = given(Settings.MEMORY);
     if (memoryBytes != null) {
@@ -161,9 +164,13 @@ final class ConfigurationReader {
     }
   }
 
-  /** The setting {@code init}, after {@link #read}; null if it is not set. */
-  @Nullable Path initDirectory() {
-    return initDirectory;
+  /** What to initialize the server from, and the values for its templates. */
+  record InitSources(
+      List<Path> paths, Map<String, String> parameters, Map<String, String> tableNames) {}
+
+  /** Valid after {@link #read}. */
+  InitSources init() {
+    return init;
   }
 
   /** The warnings of {@link #read}. */

@@ -132,7 +132,7 @@ final class SettingValues {
     String error = "";
     try {
       text = inFile == null ? literal.text : inFile.text();
-      text = setting.parser().isPath() ? withHome(text) : text;
+      text = setting.parser().isPath() ? eachWithHome(text) : text;
     } catch (FileValue.AmbiguousException e) {
       text = null;
       error = "'" + (inFile == null ? literal.text : inFile.raw()) + "' " + e.getMessage();
@@ -149,6 +149,14 @@ final class SettingValues {
       return byDefault(setting);
     }
     return new Value(literal.source, literal.name, text);
+  }
+
+  private String eachWithHome(String lines) throws FileValue.AmbiguousException {
+    List<String> paths = new ArrayList<>();
+    for (String line : lines.split("\n", -1)) {
+      paths.add(withHome(line));
+    }
+    return String.join("\n", paths);
   }
 
   private String withHome(String path) throws FileValue.AmbiguousException {

@@ -54,7 +54,10 @@ record StartArguments(Map<StartOption, String> values, List<String> remarks) {
         }
         value = words.get(next++);
       }
-      if (values.put(option, value) != null) {
+      Setting<?> setting = option.setting();
+      if (setting != null && setting.parser().isList()) {
+        values.merge(option, value, (earlier, later) -> earlier + "\n" + later);
+      } else if (values.put(option, value) != null) {
         errors.add(name + " is given twice");
       }
       if (!option.remark().isEmpty()) {

@@ -61,7 +61,7 @@ final class StartCommand {
    */
   int run(List<String> words) {
     NodeConfiguration configuration;
-    Path init;
+    ConfigurationReader.InitSources init;
     try {
       StartArguments arguments = StartArguments.parse(words);
       if (arguments.has(StartOption.HELP)) {
@@ -72,7 +72,7 @@ final class StartCommand {
       }
       ConfigurationReader reader = reader(arguments);
       configuration = reader.read();
-      init = reader.initDirectory();
+      init = reader.init();
       report(reader.warnings());
       warnOfVariables();
       report(arguments.remarks());
@@ -86,11 +86,17 @@ final class StartCommand {
     try {
       return serve(
           configuration,
-          init == null
+          init.paths().isEmpty()
               ? null
-              : InitDirectory.read(init, configuration.region(), configuration.accountId()));
+              : InitDirectory.read(
+                  init.paths(),
+                  configuration.region(),
+                  configuration.accountId(),
+                  init.parameters(),
+                  init.tableNames()));
     } catch (IOException e) {
-      report("failed to initialize from " + init + ": " + e.getMessage());
+      String paths = String.join(", ", init.paths().stream().map(Path::toString).toList());
+      report("failed to initialize from " + paths + ": " + e.getMessage());
       return 1;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.client.ApiClient;
+import dev.partita.client.Endpoint;
+import dev.partita.client.JsonTree;
 import dev.partita.server.Node;
 import dev.partita.server.NodeConfiguration;
 import java.io.IOException;
@@ -13,7 +16,9 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,9 +43,7 @@ class StartInitTest {
   }
 
   private int start(Path directory) {
-    String[] words = {"start", "--port", "0", "--in-memory", "--init", directory.toString()};
-    return new PartitaCommand(RunningServer.STARTER, Map.of(), stop::complete)
-        .run(words, new PrintWriter(out, true), new PrintWriter(err, true));
+    return run("start", "--port", "0", "--in-memory", "--init", directory.toString());
   }
 
   private static int status(String url) throws IOException {
@@ -70,6 +73,65 @@ class StartInitTest {
       stop.get().run();
     }
     assertEquals(0, exit.get());
+  }
+
+  private int run(String... words) {
+    return new PartitaCommand(RunningServer.STARTER, Map.of(), stop::complete)
+        .run(words, new PrintWriter(out, true), new PrintWriter(err, true));
+  }
+
+  @Test
+  void severalSourcesFillTheDatabaseOfEachKey(@TempDir Path other) throws Exception {
+    Path template =
+        Files.writeString(
+            other.resolve("template.yaml"),
+            """
+            Parameters: {Stage: {Type: String}}
+            Resources:
+              First: {Type: AWS::Serverless::SimpleTable}
+              Second: {Type: AWS::Serverless::SimpleTable}
+              Third: {Type: AWS::Serverless::SimpleTable, Properties: {TableName: !Ref Stage}}
+            """);
+    String[] words = {
+      "start",
+      "--port=0",
+      "--dynamodb-local",
+      "-inMemory",
+      "--init=" + init,
+      "--init=" + template,
+      "--table-name=First=one",
+      "--table-name=Second=two",
+      "--parameter=Stage=three"
+    };
+    CompletableFuture<Integer> exit =
+        CompletableFuture.supplyAsync(() -> run(words), Thread.ofPlatform()::start);
+    while (!out.toString().matches("(?s).*\nready \\S+\n")) {
+      assertFalse(exit.isDone(), err::toString);
+      Thread.sleep(10);
+    }
+    String printed = out.toString();
+    URI url = URI.create(printed.substring(printed.lastIndexOf(' ')).strip());
+    try {
+      ApiClient client = new ApiClient(new Endpoint(url, "local-env", Optional.empty()));
+      assertEquals(
+          List.of("drinks", "one", "three", "two"),
+          client.call("ListTables", "{}").get("TableNames").elements().stream()
+              .map(JsonTree::text)
+              .toList());
+    } finally {
+      stop.get().run();
+    }
+    assertEquals(0, exit.get());
+  }
+
+  @Test
+  void namesAndParametersAreChecked() {
+    assertEquals(2, run("start", "--table-name=First=one"));
+    assertEquals(2, run("start", "--init=" + init, "--table-name=one"));
+    assertEquals(2, run("start", "--init=" + init, "--parameter=a=1", "--parameter=a=2"));
+    for (String error : List.of("need --init", "'one' is not NAME=VALUE", "'a' is given twice")) {
+      assertTrue(err.toString().contains(error), err::toString);
+    }
   }
 
   @Test

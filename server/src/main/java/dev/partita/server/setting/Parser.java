@@ -5,6 +5,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,6 +30,11 @@ public final class Parser<T> {
   static final Parser<String> PATH_TEXT = new Parser<>(Function.identity(), /* isPath= */ true);
 
   static final Parser<Optional<Path>> FILE = path("is not a file name");
+  static final Parser<List<Path>> FILES = new Parser<>(Parser::files, /* isPath= */ true);
+
+  /** One {@code NAME=VALUE} on each line. */
+  static final Parser<Map<String, String>> ASSIGNMENTS = new Parser<>(Parser::assignments);
+
   static final Parser<Boolean> BOOLEAN =
       oneOf(Map.of("true", true, "false", false), "is neither true nor false");
   static final Parser<Duration> SECONDS = seconds("[0-9]{1,9}", "is not a number of seconds");
@@ -76,6 +82,11 @@ public final class Parser<T> {
   /** Whether the value is a port number. */
   public boolean isPort() {
     return equals(PORT);
+  }
+
+  /** Whether the value has one element on each line, so that its option may be repeated. */
+  public boolean isList() {
+    return equals(FILES) || equals(ASSIGNMENTS);
   }
 
   /** Whether {@code text} is an origin as browsers write it, or *. */
@@ -131,6 +142,24 @@ public final class Parser<T> {
       }
       return bytes;
     });
+  }
+
+  private static List<Path> files(String text) {
+    return text.lines().flatMap(line -> FILE.parse(line).stream()).toList();
+  }
+
+  private static Map<String, String> assignments(String text) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String line : text.lines().toList()) {
+      int equals = line.indexOf('=');
+      if (equals < 1) {
+        throw invalid(line, "is not NAME=VALUE");
+      }
+      if (values.put(line.substring(0, equals), line.substring(equals + 1)) != null) {
+        throw invalid(line.substring(0, equals), "is given twice");
+      }
+    }
+    return values;
   }
 
   private static long bytes(String text) {

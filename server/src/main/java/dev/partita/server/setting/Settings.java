@@ -55,14 +55,31 @@ public final class Settings {
           .flag("Keep data only while the server runs.", "-inMemory")
           .reference("discard all data when the server stops; excludes `data`");
 
-  public static final Setting<Optional<Path>> INIT =
-      define("init", Parser.FILE, "")
+  public static final Setting<List<Path>> INIT =
+      define("init", Parser.FILES, "")
           .combined()
-          .option("DIR", "Create and fill missing tables from the schemas and items in DIR.")
+          .option(
+              "PATH",
+              "Create and fill missing tables from a directory of schemas and items, a template or cdk.out. Repeatable.")
           .reference(
-              "a directory of [schemas and items](commands.md#init-directory) from which"
+              "a directory of [schemas and items](commands.md#init-directory), a template or a"
+                  + " CDK cloud assembly, from which"
                   + " missing tables are created and filled. Until that is done, `partita health`,"
-                  + " `GET /` and the readiness probe fail");
+                  + " `GET /` and the readiness probe fail. Repeatable");
+
+  public static final Setting<Map<String, String>> TABLE_NAME =
+      define("table-name", Parser.ASSIGNMENTS, "")
+          .combined()
+          .option("RESOURCE=NAME", "Names a table of a template in --init. Repeatable.")
+          .reference(
+              "`RESOURCE=NAME` names a table of a [template](../use/templates.md) in `init`."
+                  + " Repeatable");
+
+  public static final Setting<Map<String, String>> PARAMETER =
+      define("parameter", Parser.ASSIGNMENTS, "")
+          .combined()
+          .option("NAME=VALUE", "A parameter of the templates in --init. Repeatable.")
+          .reference("`NAME=VALUE` sets a parameter of the templates in `init`. Repeatable");
 
   public static final Setting<Durability> DURABILITY =
       define(
