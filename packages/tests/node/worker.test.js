@@ -7,7 +7,7 @@ const os = require("node:os");
 const path = require("node:path");
 const { after, before, test } = require("node:test");
 const { start } = require("partita");
-const { init } = require("./orders.js");
+const { call, init } = require("./orders.js");
 const { commandOf, directoryOf, node } = require("./tools.js");
 
 const home = fs.mkdtempSync(path.join(os.homedir(), "worker-"));
@@ -75,4 +75,18 @@ test("the accounts of exited workers make room for new ones", async (t) => {
   }, /limit of 64 accounts/);
   await enter();
   await assert.rejects(partita.fork(), /limit of 64 accounts/);
+});
+
+test("a template gives the worker its tables and variables", async (t) => {
+  const lib = path.join(directoryOf("partita"), "lib");
+  const { startRun } = require(path.join(lib, "run.js"));
+  await assert.rejects(startRun({ triggers: true }, __dirname), /triggers needs a template/);
+  await assert.rejects(startRun({ templates: "a" }, __dirname), /unknown setting templates/);
+  const options = ["--table-name", "Orders=named", "--parameter=Stage=test", "--region", "eu-west-1"];
+  const { run, stop } = await startRun({ template: "../template.yaml", options }, __dirname);
+  t.after(stop);
+  const account = await require(path.join(lib, "worker.js")).enter(run);
+  const { TABLE_ARN, STAGE, DISPUTED, AWS_REGION, AWS_ENDPOINT_URL_DYNAMODB } = process.env;
+  assert.deepEqual([STAGE, DISPUTED, AWS_REGION, AWS_ENDPOINT_URL_DYNAMODB], ["test", undefined, "eu-west-1", run.endpoint]);
+  assert.equal((await call(account, "DescribeTable", { TableName: "named" })).Table.TableArn, TABLE_ARN);
 });

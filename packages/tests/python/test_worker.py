@@ -105,3 +105,23 @@ def test_a_setting_without_effect_is_refused(tmp_path):
     result = python(tmp_path, {}, "-m", "pytest")
     assert result.returncode == pytest.ExitCode.USAGE_ERROR
     assert "partita_template needs partita_worker" in result.stdout
+
+
+def test_a_template_gives_the_worker_its_tables_and_variables(tmp_path):
+    (tmp_path / "pytest.ini").write_text(
+        f"[pytest]\npartita_worker = true\npartita_template = {TABLES.parent / 'template.yaml'}\n"
+        "partita_options = --table-name Orders=named --parameter=Stage=test --region eu-west-1\n"
+    )
+    (tmp_path / "test_variables.py").write_text(
+        """
+import os, boto3
+
+def test_variables(partita_worker):
+    names = "STAGE", "DISPUTED", "AWS_REGION", "AWS_ENDPOINT_URL_DYNAMODB"
+    assert [os.environ.get(name) for name in names] == ["test", None, "eu-west-1", partita_worker.endpoint]
+    table = boto3.client("dynamodb", **partita_worker.client_options).describe_table(TableName="named")
+    assert table["Table"]["TableArn"] == os.environ["TABLE_ARN"]
+"""
+    )
+    result = python(tmp_path, {}, "-m", "pytest")
+    assert "1 passed" in result.stdout, result.stdout
