@@ -31,8 +31,8 @@ public final class DynamoDbLocal {
             400,
             "application/x-amz-json-1.0",
             "{\"__type\":\"com.amazonaws.dynamodb.v20120810#MissingAuthenticationToken\","
-                + "\"message\":\"Request must contain either a valid (registered) AWS access key ID or"
-                + " X.509 certificate.\"}")
+                + "\"message\":\"Request must contain either a valid (registered) AWS access key"
+                + " ID or X.509 certificate.\"}")
         .endingConnection();
   }
 }

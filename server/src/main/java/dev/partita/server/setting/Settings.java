@@ -60,7 +60,8 @@ public final class Settings {
           .combined()
           .option(
               "PATH",
-              "Create and fill missing tables from a directory of schemas and items, a template or cdk.out. Repeatable.")
+              "Create and fill missing tables from a directory of schemas and items, a template"
+                  + " or cdk.out. Repeatable.")
           .reference(
               "a directory of [schemas and items](commands.md#init-directory), a template or a"
                   + " CDK cloud assembly, from which"
