@@ -187,6 +187,7 @@ class TemplateTriggersTest {
     assertRefused(valid.replace("CodeUri: src", "CodeUri: s3://a/b"), "in a local directory");
     assertRefused(
         valid.replace("!GetAtt Orders.StreamArn", "!ImportValue x"), "EventSourceArn depends on x");
+    assertRefused(valid.replace("Type: DynamoDB", "Type: dynamodb"), "must have the Type DynamoDB");
     assertRefused(valid.replace("TRIM_HORIZON", "AT_TIMESTAMP"), "StartingPosition must be");
   }
 
@@ -210,7 +211,7 @@ class TemplateTriggersTest {
                       maximumRetryAttempts: 0
                       functionResponseType: ReportBatchItemFailures
                       filterPatterns: [{a: [5, '5', {exists: false}]}]
-                  - stream: {type: dynamodb, arn: !GetAtt T.StreamArn, filterPatterns: '${self:custom.paid}'}
+                  - stream: {arn: !GetAtt T.StreamArn, filterPatterns: '${self:custom.paid}'}
             resources: {Resources: {T: {Type: AWS::DynamoDB::Table}}}
             """);
     List<MappingSettings> mappings =

@@ -39,7 +39,7 @@ class OrdinaryFilesTest extends TransferFixture {
     Path model =
         write(
             "dynamodb_data_model.json",
-            "{'tables':[%s,%s],'items':{'albums':%s,'bands':%s},'access_patterns':[{'pattern':'1'}]}"
+            "{'tables':[%s,%s],'items':{'albums':%s,'bands':%s},'access_patterns':[{'id':'1'}]}"
                 .formatted(
                     SCHEMA.formatted("albums", ""),
                     SCHEMA.formatted("bands", ""),
@@ -75,6 +75,10 @@ class OrdinaryFilesTest extends TransferFixture {
       imports(1, "dances", file, "--columns", columns);
       assertPrinted("--columns");
       assertPrinted("nothing was imported");
+    }
+    for (String heading : List.of("Dances,,", "ID,Released,Speed")) {
+      imports(0, "dances", write("titled.csv", heading + "\na,1,b"), "--columns", "id,year,tempo");
+      assertPrinted("warning: line 1 looks like a title or header");
     }
     imports(1, "dances", write("dances.json", "{'id':'a'}"), "--columns", "id");
     assertPrinted("--columns is for CSV");

@@ -41,7 +41,10 @@ class ProjectsTest extends TransferFixture {
         Second:
           Type: AWS::CloudFormation::Stack
           Properties: {TemplateURL: ./child.yaml, Parameters: {Prefix: second}}
-        Never: {Type: AWS::CloudFormation::Stack, Condition: No, Properties: {TemplateURL: child.yaml}}
+        Never:
+          Type: AWS::CloudFormation::Stack
+          Condition: No
+          Properties: {TemplateURL: child.yaml}
         Remote: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: https://example.com/t}}
       Conditions: {No: !Equals [a, b]}
       """;

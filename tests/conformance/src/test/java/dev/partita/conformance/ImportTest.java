@@ -59,6 +59,21 @@ class ImportTest {
   }
 
   @Test
+  void csvHasVectorsAsListsOfNumbers() throws IOException {
+    jobs.write(table, "a;1;[3, 4]");
+    String index =
+        "'VectorIndexes':[{'IndexName':'near','VectorAttribute':{'AttributeName':'note'},"
+            + "'Dimensions':2,'DistanceFunction':'EUCLIDEAN',"
+            + "'Projection':{'ProjectionType':'ALL'}}],";
+    String request = CSV.replace("@T", table).replace("'BillingMode'", index + "'BillingMode'");
+    JsonTree started = jobs.call("ImportTable", request).get("ImportTableDescription");
+    assertEquals("COMPLETED 1 1 0", outcome(jobs.awaitImport(started.get("ImportArn").text())));
+    assertEquals(
+        Set.of(json("{'p':{'S':'a'},'g':{'N':'1'},'note':{'L':[{'N':'3'},{'N':'4'}]}}")),
+        jobs.items(table));
+  }
+
+  @Test
   void invalidRecordsAreCountedAndTheOthersKept() throws IOException {
     jobs.write(table + "/a", records(0, 4) + "{'Item':{'q':{'S':'a'}}}" + records(4, 9));
     jobs.write(table + ".b", records(10, 15) + "{broken\n" + records(15, 19));

@@ -86,7 +86,8 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
     }
     if (candidates.isEmpty() || (candidates.size() > 1 && names.size() > 1)) {
       throw new MalformedFileException(
-          "%s splits the first row into the %d fields of --columns; check them, or give --delimiter: %s"
+          ("%s splits the first row into the %d fields of --columns; check them, or give"
+                  + " --delimiter: %s")
               .formatted(
                   candidates.isEmpty() ? "no delimiter" : "more than one delimiter",
                   names.size(),

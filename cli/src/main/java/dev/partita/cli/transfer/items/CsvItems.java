@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads items from CSV as spreadsheets and the AWS console save it. */
@@ -93,6 +94,14 @@ final class CsvItems {
         records.sink().note("skipped a repeated header in " + position.text());
         continue;
       }
+      if (!given.isEmpty() && position.record() == 1 && isHeading(row, given)) {
+        records
+            .sink()
+            .note(
+                "warning: "
+                    + position.text()
+                    + " looks like a title or header, but with --columns every row is an item");
+      }
       records.sink().willParse(row.stream().mapToLong(String::length).sum());
       JsonTree item;
       try {
@@ -105,6 +114,13 @@ final class CsvItems {
       totals.add(row, position);
     }
     totals.finish();
+  }
+
+  private static boolean isHeading(List<String> row, List<String> names) {
+    List<String> filled = row.stream().map(String::strip).filter(cell -> !cell.isEmpty()).toList();
+    Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    known.addAll(names);
+    return (filled.size() == 1 && row.size() > 2) || filled.stream().anyMatch(known::contains);
   }
 
   private static List<String> next(CsvRows rows, long linesAbove) throws IOException {

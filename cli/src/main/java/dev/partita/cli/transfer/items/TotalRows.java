@@ -13,7 +13,8 @@ final class TotalRows {
   private static final Pattern LABEL =
       Pattern.compile(
           "(?iU)((grand|sub)[ -]?)?(totals?|sum|summe|gesamt(summe|ergebnis)?|totale|totaal|suma"
-              + "|somme|\u5408\u8A08|\u5408\u8BA1|\u0438\u0442\u043E\u0433\u043E)( general| g\u00E9n\u00E9ral)? ?:?");
+              + "|somme|\u5408\u8A08|\u5408\u8BA1|\u0438\u0442\u043E\u0433\u043E)"
+              + "( general| g\u00E9n\u00E9ral)? ?:?");
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,30}+([.,][0-9]{1,30}+)?+");
 
   private final ItemSink sink;

@@ -104,6 +104,10 @@ final class Functions {
       if (map("an event", event).get("Type").is("DynamoDB")) {
         Map<String, JsonTree> members = map("an event", event.get("Properties")).members();
         add(draft, new JsonTree(members.remove("Stream")), members);
+      } else if (table(event.get("Properties").get("Stream")) != null) {
+        throw new IOException(
+            "an event with a table's stream must have the Type DynamoDB, not "
+                + event.get("Type").json());
       }
     }
     return draft;

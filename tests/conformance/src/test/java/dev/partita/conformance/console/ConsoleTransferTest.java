@@ -155,6 +155,23 @@ class ConsoleTransferTest {
   }
 
   @Test
+  void uploadsVectorsFromCsvWithoutAHeader() {
+    create(
+        "Songs",
+        """
+        {'TableName':'Songs','BillingMode':'PAY_PER_REQUEST',%s,
+         'VectorIndexes':[{'IndexName':'near','VectorAttribute':{'AttributeName':'sound'},
+           'Dimensions':2,'DistanceFunction':'EUCLIDEAN','Projection':{'ProjectionType':'ALL'}}]}
+        """
+            .formatted(KEY));
+    page.go("/tables/Songs/transfer").click("Upload items");
+    choose("songs.csv", "1,\"[0.25, 0.5]\"\n2,\"[3, 4]\"\n").see("without a header");
+    page.fill("CSV columns, if there is no header", "id,sound").see("2 items to write");
+    page.click("Upload").see("Wrote 2 of 2 records");
+    assertEquals(2, count("Songs"));
+  }
+
+  @Test
   void previewsCsvAndReportsWhatIsLeftOut() {
     create("Prices");
     String csv = "id;name;price\n1;<b>Café</b>;1,5\n2;Tea;x\n3;Pot;2\n3;Pan;3\n;Keyless;4\n";
