@@ -76,25 +76,23 @@ final class PeerAddresses {
    * wait 6 s for them to end, unless its thread is interrupted.
    */
   void disconnect() {
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Object id : List.copyOf(entries.keySet())) {
-        threads.execute(() -> {
-          Thread.currentThread().interrupt();
-          proxies.resetProxy((RaftPeerId) id);
-        });
-      }
-    }
+    resetAll(() -> Thread.currentThread().interrupt());
   }
 
   /** Replaces all connections. Calls that are running have a few seconds to finish. */
   void reconnect() {
-    closer.execute(() -> {
-      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-        for (Object id : List.copyOf(entries.keySet())) {
-          threads.execute(() -> proxies.resetProxy((RaftPeerId) id));
-        }
+    closer.execute(() -> resetAll(() -> {}));
+  }
+
+  private void resetAll(Runnable beforeEach) {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Object id : List.copyOf(entries.keySet())) {
+        threads.execute(() -> {
+          beforeEach.run();
+          proxies.resetProxy((RaftPeerId) id);
+        });
       }
-    });
+    }
   }
 
   private String addressOf(Object entry) {

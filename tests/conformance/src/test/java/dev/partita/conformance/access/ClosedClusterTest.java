@@ -85,6 +85,16 @@ class ClosedClusterTest {
         });
   }
 
+  /** A replaced disk does not bring back the file that the operator has moved away. */
+  private void replaceDisk(AwsCredentials key) throws IOException {
+    nodes.removeLast().close();
+    Directories.empty(directory.resolve("n2"));
+    nodes.add(start(2, null));
+    awaitEverywhere(key, 200);
+    Patience.await("the stored mode", () -> Files.exists(directory.resolve("n2/ACCESS")));
+    assertFalse(Files.exists(directory.resolve("n2/administrator.credentials")));
+  }
+
   @Test
   void theModeAndRevocationsHoldOnEveryNode() throws IOException {
     IntStream.range(0, NODES)
@@ -142,14 +152,7 @@ class ClosedClusterTest {
     Files.writeString(directory.resolve("n2/access.key"), "truncat");
     nodes.add(start(2, null));
     awaitEverywhere(key, 200);
-
-    // A replaced disk does not bring back the file that the operator has moved away.
-    nodes.removeLast().close();
-    Directories.empty(directory.resolve("n2"));
-    nodes.add(start(2, null));
-    awaitEverywhere(key, 200);
-    Patience.await("the stored mode", () -> Files.exists(directory.resolve("n2/ACCESS")));
-    assertFalse(Files.exists(directory.resolve("n2/administrator.credentials")));
+    replaceDisk(key);
 
     nodes.removeLast().close();
     nodes.removeLast().close();

@@ -261,10 +261,7 @@ final class Faults {
         "cut between two",
         (node, _) -> {
           int other = (node + 1) % cluster.nodes().size();
-          return apply(
-              network,
-              List.of(
-                  new Rule(node, other, Treatment.LOST), new Rule(other, node, Treatment.LOST)));
+          return apply(network, LinkFaults.LINK.rules(cluster, node, other));
         });
     byName.put(
         "lossy network", (node, _) -> apply(network, network.both(node, Treatment.SOME_LOST)));
