@@ -69,11 +69,12 @@ record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> prepar
   private String summary(Verdict.Passed passed) {
     int runs = passed.runs().size();
     return text(
-            "%s returned the same on a copy of %s %,d items, for %,.1f read units instead"
+            "%s returned the same on a copy of %s (%,d item%s), for %,.1f read units instead"
                 + " of %,.1f.",
             runs == 1 ? "The recorded request" : runs + " recorded requests",
-            passed.isSampled() ? "a sample of" : "all",
+            passed.isSampled() ? "a sample" : "the table",
             passed.copiedItems(),
+            passed.copiedItems() == 1 ? "" : "s",
             passed.unitsAfter(),
             passed.unitsBefore())
         + (remedy.target().isMissing()

@@ -68,11 +68,15 @@ const advice = ({ Advice, Undecided }, show) =>
           [
             'Saves a month',
             ({ MonthlySaving }) =>
-              MonthlySaving === undefined ? '–' : DOLLARS.format(MonthlySaving),
+              MonthlySaving === undefined
+                ? '–'
+                : [DOLLARS.format(MonthlySaving), MonthlySaving < 0 && div('note', 'at this size')],
             'number',
           ],
         ]),
     rest(Advice),
+    Advice.some((each) => each.Remedy) &&
+      note('A saving includes the storage of a new index, and its writes at the same rate.'),
     Undecided.length > 0 &&
       details(
         '',

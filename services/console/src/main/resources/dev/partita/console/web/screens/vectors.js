@@ -108,7 +108,7 @@ export function VectorSearch({ table, index, close }) {
   }
   return h(
     Dialog,
-    { title: `Search ${index.IndexName}`, close, wide: true },
+    { title: `Search index ${index.IndexName}`, close, wide: true },
     form(
       { class: 'stack', onSubmit: submitting(() => run(search)) },
       textField('Vector', bind('vector'), {
