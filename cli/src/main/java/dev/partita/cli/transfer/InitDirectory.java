@@ -19,6 +19,7 @@ import dev.partita.itemfile.TextReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -379,10 +380,11 @@ public final class InitDirectory {
               .formatted(table, writeUnits));
     }
     report.accept("table " + table + " filled: " + fill(client, table, out));
-    client.send(
-        "UntagResource",
+    JsonTree untag =
         new JsonTree(
-            Map.of("ResourceArn", described.get("TableArn"), "TagKeys", List.of(UNFINISHED_TAG))));
+            Map.of("ResourceArn", described.get("TableArn"), "TagKeys", List.of(UNFINISHED_TAG)));
+    // Its response has no body, which the usual parser rejects.
+    client.send("UntagResource", untag.json().getBytes(StandardCharsets.UTF_8), body -> body);
   }
 
   /** The keys, key types and index names of a table's description or CreateTable request. */
