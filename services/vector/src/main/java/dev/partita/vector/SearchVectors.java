@@ -98,11 +98,7 @@ final class SearchVectors implements Operation<SearchRequest.Members> {
     reads.run(
         ReadFlow.scan(table),
         callback,
-        _ ->
-            search(
-                request,
-                index(router.latest(table), request.indexName()),
-                new ResponseMemory(callback::reserve)));
+        _ -> search(request, index(router.latest(table), request.indexName()), callback));
   }
 
   private static VectorIndex index(TableDescriptor table, String name) {
@@ -118,7 +114,8 @@ final class SearchVectors implements Operation<SearchRequest.Members> {
   }
 
   private CompletableFuture<ApiResponse> search(
-      SearchRequest request, VectorIndex index, ResponseMemory memory) {
+      SearchRequest request, VectorIndex index, ApiCallback callback) {
+    ResponseMemory memory = new ResponseMemory(callback::reserve);
     List<CompletableFuture<SearchResult>> results = new ArrayList<>();
     List<Runnable> local = new ArrayList<>();
     queries(request, index)
@@ -133,7 +130,11 @@ final class SearchVectors implements Operation<SearchRequest.Members> {
     local.forEach(Runnable::run); // While the other nodes work.
     return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
         .thenApply(_ ->
-            response(request, index, results.stream().map(CompletableFuture::resultNow).toList()));
+            response(
+                request,
+                index,
+                results.stream().map(CompletableFuture::resultNow).toList(),
+                callback));
   }
 
   /** The leader's graph may be complete while that of a new replica is not. */
@@ -197,7 +198,7 @@ final class SearchVectors implements Operation<SearchRequest.Members> {
   }
 
   private ApiResponse response(
-      SearchRequest request, VectorIndex index, List<SearchResult> results) {
+      SearchRequest request, VectorIndex index, List<SearchResult> results, ApiCallback callback) {
     List<Match> all = new ArrayList<>();
     for (SearchResult result : results) {
       switch (result) {
@@ -225,15 +226,17 @@ final class SearchVectors implements Operation<SearchRequest.Members> {
     }
     return new AnswerMembers()
         .addStructures("SearchResults", found)
-        .add("ConsumedCapacity", charge(request, index, bytes));
+        .add("ConsumedCapacity", charge(request, index, bytes, callback));
   }
 
-  private @Nullable AnswerMembers charge(SearchRequest request, VectorIndex index, double bytes) {
+  private @Nullable AnswerMembers charge(
+      SearchRequest request, VectorIndex index, double bytes, ApiCallback callback) {
     double charged = Math.max(VectorSchema.CHARGED_BYTES_MIN, Math.rint(bytes));
     VectorUse use = capacities.resource(index.number()).vectorUse();
     if (use != null) {
       use.add(Throttle.Access.READ, charged);
     }
+    callback.searched(charged);
     return ConsumedCapacities.isAsked(request.returnConsumedCapacity())
         ? new AnswerMembers()
             .add("VectorSearchRequestBytes", charged)

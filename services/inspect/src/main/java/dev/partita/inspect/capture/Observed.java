@@ -92,9 +92,6 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
 
   @Override
   public void completed(ApiResponse response) {
-    if (searchedBytes == 0) {
-      searchedBytes = ReportedCapacity.searchedBytes(response);
-    }
     record(Result.of(response, scanned), null);
     callback.completed(ReportedCapacity.restrict(response, asked));
   }

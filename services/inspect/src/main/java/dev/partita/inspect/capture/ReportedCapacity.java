@@ -1,7 +1,6 @@
 package dev.partita.inspect.capture;
 
 import dev.partita.engine.operation.ConsumedCapacities;
-import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.BatchExecuteStatementRequest;
@@ -84,17 +83,6 @@ final class ReportedCapacity {
           Objects.requireNonNullElse(full.consumedCapacity(), List.of());
       default -> List.of();
     };
-  }
-
-  /** What a vector search was charged, if its response says so; otherwise 0. */
-  static long searchedBytes(ApiResponse response) {
-    return response instanceof AnswerMembers members
-            && members.values().get("ConsumedCapacity")
-                instanceof AnswerMembers.Value.Structure capacity
-            && capacity.members().values().get("VectorSearchRequestBytes")
-                instanceof AnswerMembers.Value.Fraction bytes
-        ? (long) bytes.number()
-        : 0;
   }
 
   private static List<ConsumedCapacity> list(@Nullable ConsumedCapacity one) {

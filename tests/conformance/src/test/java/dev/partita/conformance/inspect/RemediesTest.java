@@ -315,7 +315,8 @@ class RemediesTest {
         "the index has all items",
         () -> table.call("SearchVectors", search).get("SearchResults").size() == 3);
     clear();
-    table.call("SearchVectors", search);
+    assertFalse(
+        table.call("SearchVectors", search.replace("TOTAL", "NONE")).has("ConsumedCapacity"));
     JsonNode response =
         table.call(
             "SearchVectors",
@@ -334,6 +335,7 @@ class RemediesTest {
         .forEach(each ->
             dollars.put(each.get("Pattern").asText(), each.get("MonthlyDollars").asDouble()));
     assertEquals(Set.of("TOP ?", "TOP ? WHERE g = ?"), dollars.keySet());
+    assertTrue(dollars.get("TOP ?") > 0);
     assertEquals(
         1_000 * 730 * 3_600.0 * bytes / (1 << 30) * 0.002, dollars.get("TOP ? WHERE g = ?"), 0.01);
   }
