@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Every request from a page of another origin is refused. A POST also needs a content type or
  *       a header that a page may only send after a preflight, and preflights are refused.
  *   <li>Pages of the server itself, which are the console, may set test controls, clear the
- *       inspector and convert uploads. Their other POSTs are refused too.
+ *       inspector, convert uploads, and fork and reset accounts. Their other POSTs are refused too.
  *   <li>The Host header must name this machine or the address that the server listens on. Otherwise
  *       a page could make its own name point to this machine (DNS rebinding).
  * </ul>
@@ -32,7 +32,11 @@ public final class AdminAccess {
   private static final String JSON = "application/json";
   private static final String TEST_CONTROLS = "/_partita/test-controls/";
   private static final Set<String> CONSOLE_PATHS =
-      Set.of("/_partita/requests/clear", "/_partita/convert");
+      Set.of(
+          "/_partita/requests/clear",
+          "/_partita/convert",
+          "/_partita/accounts/fork",
+          "/_partita/accounts/reset");
 
   private final String listenHost;
   private final boolean everyAddress;

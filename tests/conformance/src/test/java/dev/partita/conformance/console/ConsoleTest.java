@@ -321,6 +321,11 @@ class ConsoleTest {
       page.see("No tables yet").inspect("accounts");
       assertEquals(fork, page.value("Account"));
       page.fill("Account", "000000000000").see("Shared");
+      page.click("Fork");
+      Patience.await("the fork is selected", () -> !page.value("Account").equals("000000000000"));
+      String copy = page.see("Shared").value("Account");
+      page.fill("Account", "000000000000").click("Reset").screenshot("reset");
+      page.submit("Reset account").see("No tables yet").go("/tables?account=" + copy).see("Shared");
       page.go("/tables?account=222222222222").see("there is no account 222222222222");
       assertFalse(admin.getFromAdmin("accounts").text().contains("222222222222"));
       accounts.terminate();

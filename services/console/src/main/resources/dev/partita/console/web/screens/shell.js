@@ -101,6 +101,7 @@ export function Shell({ session, signOut }) {
   const { credentials } = session;
   const region = route.parameters.get('region') || session.region;
   const account = session.account && (route.parameters.get('account') || session.account);
+  const [resets, setResets] = useState(0);
   const api = useMemo(() => new Api(region, credentials, account), [region, credentials, account]);
   // Fails if the controls are off or the user may not see them.
   const controls = useLoad(() => testControls(api), [api]);
@@ -118,7 +119,12 @@ export function Shell({ session, signOut }) {
       '',
       a({ class: 'brand', href: href(['tables']) }, img({ src: 'icon.svg', alt: '' }), 'Partita'),
       regionField(region, session.regions, route.path),
-      account && h(AccountField, { value: account, path: route.path }),
+      account &&
+        h(AccountField, {
+          value: account,
+          path: route.path,
+          wasReset: () => setResets(resets + 1),
+        }),
       nav(
         { 'aria-label': 'Main' },
         listed.map(([path, title]) =>
@@ -135,7 +141,7 @@ export function Shell({ session, signOut }) {
         ? h(
             ApiContext.Provider,
             { value: api },
-            h(Screen, { key: `${region}/${account}/${section}/${table}`, ...route }),
+            h(Screen, { key: `${region}/${account}/${resets}/${section}/${table}`, ...route }),
           )
         : errorBox(new Error(`Invalid region name: ${region}`)),
     ),
