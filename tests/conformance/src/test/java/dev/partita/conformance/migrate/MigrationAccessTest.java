@@ -70,6 +70,10 @@ class MigrationAccessTest {
         Files.writeString(keys, json(reader));
         migrator.awaitCurrent("LagMillis");
         assertContains(migrator.run(1, "finish", "--reverse"), "the source refused BatchWriteItem");
+        assertContains(
+            migrator.run(1, "finish", "--reverse", "--dry-run"),
+            "would block: the source refused BatchWriteItem",
+            "would block: the target refused DescribeStream");
         attach(site, administrator, "reader", policies.get(2));
         attach(site, administrator, "writer", policies.get(3));
         migrator.run(0, "finish", "--reverse", "--quiet-period=1");

@@ -5,7 +5,6 @@ import dev.partita.client.ApiException;
 import dev.partita.client.Backoff;
 import dev.partita.client.Download;
 import dev.partita.client.Endpoint;
-import dev.partita.client.bulk.LimitedRetries;
 import dev.partita.client.bulk.RetryPolicy;
 import dev.partita.migrate.remote.Remote;
 import dev.partita.migrate.state.StateDirectory;
@@ -29,6 +28,7 @@ public final class ExportBucket {
 
   private final ExportLocation location;
   private final Download s3;
+  private final RetryPolicy limited;
   private final RetryPolicy persistent;
 
   /** The bucket at this location, in the source's region. */
@@ -41,13 +41,14 @@ public final class ExportBucket {
     }
     this.location = location;
     s3 = new Download(endpoint.get(), "s3");
+    limited = source.limitedPolicy();
     persistent = source.persistentPolicy(() -> {});
   }
 
   /** Checks that the bucket exists and may be read, by asking for an absent object. */
   public void probe() throws IOException, InterruptedException {
     try {
-      retry(location.folder() + UUID.randomUUID(), new LimitedRetries(), _ -> true);
+      retry(location.folder() + UUID.randomUUID(), limited, _ -> true);
     } catch (IOException failed) {
       if (!(failed.getCause() instanceof ApiException error && error.type().equals("NoSuchKey"))) {
         throw failed;

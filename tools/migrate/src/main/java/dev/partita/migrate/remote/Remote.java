@@ -55,22 +55,24 @@ public final class Remote {
   }
 
   private PatientClient limited(ApiClient client) {
-    RetryPolicy usual = new LimitedRetries();
-    return new PatientClient(
-        client,
-        RandomSource.SYSTEM,
-        new RetryPolicy() {
-          @Override
-          public boolean allows(IOException failure, int retries) {
-            return usual.allows(failure, retries)
-                || (mayRenew(failure) && retries < 2 * QUIET_RETRIES_MAX);
-          }
+    return new PatientClient(client, RandomSource.SYSTEM, limitedPolicy());
+  }
 
-          @Override
-          public void succeeded() {
-            usual.succeeded();
-          }
-        });
+  /** The retries of {@link #client}. */
+  public RetryPolicy limitedPolicy() {
+    RetryPolicy usual = new LimitedRetries();
+    return new RetryPolicy() {
+      @Override
+      public boolean allows(IOException failure, int retries) {
+        return usual.allows(failure, retries)
+            || (mayRenew(failure) && retries < 2 * QUIET_RETRIES_MAX);
+      }
+
+      @Override
+      public void succeeded() {
+        usual.succeeded();
+      }
+    };
   }
 
   /** Whether the keys have expired, and their source may have new ones. */
