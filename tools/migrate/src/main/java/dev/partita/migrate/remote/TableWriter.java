@@ -59,8 +59,8 @@ public final class TableWriter {
     private RefusedItemException(String refusal, String key, ApiException error) {
       super(
           refusal
-              + "; if an index of the target is the cause, delete it there, run the command again, and"
-              + " add the index before finish",
+              + "; if an index of the target is the cause, delete it there, run the command"
+              + " again, and add the index before finish",
           error);
       this.key = key;
       this.refusal = refusal;
