@@ -35,7 +35,12 @@ public record BoundWrite(
   private static final String TOO_LARGE = "Item size has exceeded the maximum allowed size";
 
   private BoundWrite(Item keyOrItem, ItemWrite write, int expressionBytes) {
-    this(keyOrItem, write, expressionBytes, AnswerContent.SIZES, Set.of());
+    this(keyOrItem, write, expressionBytes, AnswerContent.SIZES);
+  }
+
+  /** A write that every index may refuse. */
+  public BoundWrite(Item keyOrItem, ItemWrite write, int expressionBytes, AnswerContent content) {
+    this(keyOrItem, write, expressionBytes, content, Set.of());
   }
 
   /** The same write, whose answer is made of {@code asked}. */
