@@ -132,6 +132,11 @@ final class Drain {
     if (!await(() -> hasEnded || stuck != null || isRoundComplete(), deadlineNanos)) {
       return Optional.of("timed out" + (failure == null ? "" : "; the last failure: " + failure));
     }
+    if (hasEnded && broken == null) {
+      // A table of the same name has another stream, which nobody reads.
+      return Optional.of(
+          "the stream was disabled or its table deleted, so later changes are not delivered");
+    }
     return Optional.ofNullable(broken == null ? stuck : broken);
   }
 

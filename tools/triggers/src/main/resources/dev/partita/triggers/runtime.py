@@ -5,9 +5,11 @@ import importlib
 import json
 import logging
 import os
+import select
 import signal
 import socket
 import sys
+import threading
 import time
 import traceback
 from typing import Any, Callable
@@ -60,12 +62,22 @@ def failure(error: Exception) -> str:
     return "-" + " ".join(f"{type(error).__name__}: {error}"[:1000].split())
 
 
+def exit_with(connection: socket.socket) -> None:
+    """Ends a busy handler whose consumer was killed, because nothing enforces its timeout then."""
+    watch = select.poll()
+    watch.register(connection, select.POLLHUP)
+    watch.poll()
+    time.sleep(1)  # An idle process exits by itself, with its clean-up.
+    os._exit(1)
+
+
 def main(address: str, file: str, name: str) -> None:
     # Ctrl-C reaches the whole process group, but a delivery may still finish.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     logging.basicConfig()
     connection = socket.socket(socket.AF_UNIX)
     connection.connect(address)
+    threading.Thread(target=exit_with, args=[connection], daemon=True).start()
 
     def reply(line: str) -> None:
         connection.sendall(line.encode(errors="replace") + b"\n")

@@ -9,6 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +88,46 @@ class FunctionTargetTest {
 
   private static DeliveryOutcome reported(int number) {
     return new DeliveryOutcome.PartlyFailed(Set.of(Integer.toString(number)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"src/app.py", "src/app.mjs"})
+  void aBusyProcessEndsWhenItsConsumerDies(String file) throws Exception {
+    write(file, file.endsWith(".py") ? PYTHON : JAVASCRIPT);
+    write("src/words.py", "WORD = 'hello'");
+    Path socket = directory.resolve("socket");
+    ProcessBuilder builder =
+        new ProcessBuilder(FunctionCode.find("src/app.handler", directory).command(socket))
+            .directory(directory.toRealPath().toFile());
+    for (String name :
+        List.of(
+            "FUNCTION_NAME",
+            "FUNCTION_VERSION",
+            "FUNCTION_MEMORY_SIZE",
+            "LOG_GROUP_NAME",
+            "LOG_STREAM_NAME")) {
+      builder.environment().put("AWS_LAMBDA_" + name, "1");
+    }
+    builder.environment().put("AWS_REGION", "eu-west-1");
+    String request =
+        "{\"event\":{\"Records\":[{\"number\":4}]},\"functionArn\":\"a\",\"requestId\":\"r\","
+            + "\"remainingMillis\":9999000}\n";
+    try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      server.bind(UnixDomainSocketAddress.of(socket));
+      Process process = builder.start();
+      try {
+        try (SocketChannel consumer = server.accept()) {
+          consumer.write(StandardCharsets.UTF_8.encode(request));
+          while (!Files.exists(directory.resolve("hangs"))) {
+            assertTrue(process.isAlive());
+            Thread.sleep(10);
+          }
+        }
+        assertTrue(process.waitFor(Duration.ofMinutes(2)));
+      } finally {
+        process.destroyForcibly();
+      }
+    }
   }
 
   @ParameterizedTest

@@ -157,6 +157,19 @@ class TriggerGroupTest extends TriggerConsumerFixture {
   }
 
   @Test
+  void aWaitFailsOnceTheStreamHasEnded() throws Exception {
+    streams.shard("a", null);
+    try (TriggerGroup group = start(settings(), handler)) {
+      fill("a", 2);
+      streams.closeShard("a");
+      streams.disable();
+      assertEquals(
+          "name: the stream was disabled or its table deleted, so later changes are not delivered",
+          assertThrows(TriggerException.class, () -> group.awaitIdle(PATIENCE)).getMessage());
+    }
+  }
+
+  @Test
   void aTableWithoutAStreamFailsTheStart() {
     streams.tableWithoutStream();
     String message =
