@@ -18,4 +18,5 @@ beforeEach(async ({ task }) => {
     throw new Error("tests that share a worker's account cannot run concurrently; put them in separate files");
   }
   await account.reset();
+  return () => account.checkKeys();
 }, HOOK_MILLIS_MAX);

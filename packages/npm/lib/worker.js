@@ -55,6 +55,27 @@ class WorkerAccount extends Account {
     return Number((await this.#triggers.send(`wait ${Math.ceil(seconds)}`)).delivered);
   }
 
+  /**
+   * Rejects if a client has used another access key. Such requests reach the default account, which
+   * all workers share and fork, so that is reset.
+   */
+  async checkKeys() {
+    const page = await request(this.endpoint, "requests?Limit=1&After=start", undefined, "to list the requests").catch(
+      (error) => {
+        if (String(error).includes("inspector is off")) return { Requests: [] };
+        throw error;
+      },
+    );
+    const [stray] = /** @type {{ Operation: string, TableName: string }[]} */ (page.Requests);
+    if (!stray) return;
+    await new Account(this.endpoint, this.#run.account).reset();
+    throw new Error(
+      `this or a parallel test sent ${stray.Operation}${stray.TableName && ` on ${stray.TableName}`} without ` +
+        "the worker's access key, so its data was not isolated; remove the credentials that the client, " +
+        "a set-up file or a mock of AWS sets",
+    );
+  }
+
   /** Ends the stream handlers until the next reset. */
   async stopTriggers() {
     await this.#triggers?.close();

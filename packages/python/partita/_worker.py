@@ -12,6 +12,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import asdict, dataclass
 
 from ._account import Account, fork
+from ._admin import request
 from ._child import LAUNCHER, StartError
 from ._environment import change, client_variables
 from ._server import start
@@ -58,8 +59,9 @@ class Settings:
 class WorkerAccount(Account):
     """The account that the AWS variables of this process select. It is reset before each test."""
 
-    def __init__(self, account: Account, trigger_words: Sequence[str] | None) -> None:
+    def __init__(self, account: Account, default_id: str, trigger_words: Sequence[str] | None) -> None:
         super().__init__(account.endpoint, account.id)
+        self._default = Account(account.endpoint, default_id)
         self._trigger_words = trigger_words
         self._environment = dict(os.environ)
         self._triggers: Triggers | None = None
@@ -80,6 +82,23 @@ class WorkerAccount(Account):
         if self._triggers is None:
             raise TriggerError("no triggers run; set partita_template and partita_triggers")
         return int(self._triggers.send(f"wait {math.ceil(seconds)}")["delivered"])
+
+    def _check_keys(self) -> None:
+        """Raises RuntimeError if a client has used another access key. Such requests reach the default
+        account, which all workers share and fork, so that is reset."""
+        try:
+            page = request(self.endpoint, "requests?Limit=1&After=start", None, "to list the requests")
+        except ValueError as refused:
+            if "inspector is off" in str(refused):
+                return
+            raise
+        for stray in page["Requests"]:
+            self._default.reset()
+            what = " on ".join(filter(None, (stray["Operation"], stray["TableName"])))
+            raise RuntimeError(
+                f"this or a parallel test sent {what} without the worker's access key, so its data was not "
+                "isolated; remove the credentials that the client, a fixture or moto sets"
+            )
 
     def stop_triggers(self) -> None:
         """Ends the stream handlers until the next reset."""
@@ -134,6 +153,6 @@ def worker_account(settings: Settings) -> Iterator[WorkerAccount]:
         words = None
         if settings.template is not None and settings.triggers is not None:
             words = ["--template", settings.template, "--endpoint", endpoint, *settings.naming, *settings.triggers]
-        worker = WorkerAccount(account, words)
+        worker = WorkerAccount(account, settings.default_account, words)
         cleanup.callback(worker.stop_triggers)
         yield worker

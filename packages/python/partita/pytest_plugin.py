@@ -116,12 +116,15 @@ def _settings(request: pytest.FixtureRequest) -> dict[str, Any]:
 
 
 @pytest.fixture(autouse=True)
-def _partita_reset(request: pytest.FixtureRequest) -> None:
+def _partita_reset(request: pytest.FixtureRequest) -> Iterator[None]:
     worker = _WORKERS.get(request.config)
     if worker is not None:
         if request.node.get_closest_marker("partita") and not {"partita", "partita_account"} & {*request.fixturenames}:
             raise pytest.UsageError("the marker partita does not apply to the worker's account; use the ini file")
         worker.reset()
+    yield
+    if worker is not None:
+        worker._check_keys()
 
 
 @pytest.fixture

@@ -63,6 +63,20 @@ for (const [name, words] of [
   });
 }
 
+for (const [name, words] of [
+  ["Vitest", [...vitest, "first"]],
+  ["Jest", [commandOf("jest"), "first", `--cacheDirectory=${home}/jest`]],
+]) {
+  test(`${name} fails a test that uses another key`, async () => {
+    const run = node(words, "worker", { NO_COLOR: "1", STRAY_KEY: "testing" });
+    await assert.rejects(run, ({ message }) => {
+      assert.match(message, /PutItem on Orders without the worker's access key/);
+      assert.match(message, /1 failed(,| \|) 2 passed/);
+      return true;
+    });
+  });
+}
+
 test("the accounts of exited workers make room for new ones", async (t) => {
   const partita = await start({ init, options: ["--accounts", "--memory=256M"] });
   t.after(() => partita.stop());

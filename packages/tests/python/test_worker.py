@@ -100,6 +100,26 @@ def test_default_clients_ignore_the_shell(tmp_path, decoy):
     assert len(set((tmp_path / "endpoints").read_text().split())) == 1
 
 
+def test_another_key_fails_its_test_and_leaves_nothing(tmp_path):
+    (tmp_path / "pytest.ini").write_text(f"[pytest]\npartita_worker = true\npartita_init = {TABLES}\n")
+    (tmp_path / "test_keys.py").write_text(
+        """
+import boto3, partita
+
+def test_first(partita_worker):
+    options = {**partita_worker.client_options, "aws_access_key_id": "testing"}
+    boto3.client("dynamodb", **options).put_item(TableName="Orders", Item={"id": {"S": "stray"}})
+
+def test_second(partita_worker):
+    with partita.Account(partita_worker.endpoint, "000000000000").fork() as fork:
+        assert boto3.client("dynamodb", **fork.client_options).scan(TableName="Orders")["Count"] == 1
+"""
+    )
+    output = python(tmp_path, {}, "-m", "pytest").stdout
+    assert "2 passed, 1 error" in output, output
+    assert "PutItem on Orders without the worker's access key" in output
+
+
 def test_a_setting_without_effect_is_refused(tmp_path):
     (tmp_path / "pytest.ini").write_text("[pytest]\npartita_template = template.yaml\n")
     result = python(tmp_path, {}, "-m", "pytest")

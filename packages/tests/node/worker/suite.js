@@ -1,11 +1,17 @@
 // The same tests for both frameworks.
 const assert = require("node:assert/strict");
+const { DynamoDB } = require("@aws-sdk/client-dynamodb");
 const { workerAccount } = require("partita");
 const { keys, put } = require("./app.js");
 
 const timeout = 300_000;
 
 module.exports = ({ test, afterAll }) => {
+  if (process.env.STRAY_KEY) {
+    const credentials = { accessKeyId: process.env.STRAY_KEY, secretAccessKey: "any" };
+    const client = new DynamoDB({ ...workerAccount().clientConfig, credentials });
+    test("stray", () => client.putItem({ TableName: "Orders", Item: { id: { S: "stray" } } }), timeout);
+  }
   for (const key of ["a", "b"]) {
     const body = async () => {
       const { controls, requests } = workerAccount();

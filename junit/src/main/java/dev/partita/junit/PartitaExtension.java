@@ -52,7 +52,9 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
       throw new ExtensionConfigurationException(
           "@PartitaWorker excludes Partita's other annotations on " + context.getDisplayName());
     } else if (worker != null) {
-      return new Session(WORKER.reset(options(worker.init(), worker.options())), resources);
+      Partita partita = WORKER.reset(options(worker.init(), worker.options()));
+      resources.add(() -> WorkerServer.checkKeys(partita));
+      return new Session(partita, resources);
     } else if (test != null && account != null) {
       throw new ExtensionConfigurationException(
           "@PartitaTest and @PartitaAccount exclude each other on " + context.getDisplayName());

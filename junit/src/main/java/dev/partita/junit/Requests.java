@@ -65,10 +65,7 @@ public final class Requests {
     List<Request> found = new ArrayList<>();
     Map<String, String> page = Map.of("Next", "start", "More", "true");
     while (Boolean.parseBoolean(page.get("More"))) {
-      String parameters = "Limit=1000&After=" + URLEncoder.encode(text(page, "Next"), UTF_8);
-      String path = "requests" + (query.isEmpty() ? "?" : query + "&") + parameters;
-      List<Map<String, String>> objects =
-          objects(AdminApi.send(endpoint, "GET", path, "to list the requests"));
+      List<Map<String, String>> objects = page(1000, text(page, "Next"));
       page = objects.get(0);
       if (!text(page, "Dropped").equals("0")) {
         throw new IllegalStateException(
@@ -79,6 +76,18 @@ public final class Requests {
       objects.subList(1, objects.size()).forEach(members -> found.add(request(members)));
     }
     return found;
+  }
+
+  /** The oldest request that the server has kept; null if there is none. */
+  @Nullable Request first() {
+    List<Map<String, String>> objects = page(1, "start");
+    return objects.size() > 1 ? request(objects.get(1)) : null;
+  }
+
+  private List<Map<String, String>> page(int limit, String after) {
+    String parameters = "Limit=" + limit + "&After=" + URLEncoder.encode(after, UTF_8);
+    String path = "requests" + (query.isEmpty() ? "?" : query + "&") + parameters;
+    return objects(AdminApi.send(endpoint, "GET", path, "to list the requests"));
   }
 
   /** Scans, and PartiQL statements without a partition key. */

@@ -37,6 +37,32 @@ final class WorkerServer {
     return new Partita(current, ACCOUNT);
   }
 
+  /**
+   * Throws if a client has used another access key. Such requests reach the default account, which
+   * is never reset. Does nothing if the inspector is off.
+   */
+  static void checkKeys(Partita worker) {
+    Requests strays = new Requests(worker.endpoint(), /* account= */ null);
+    Requests.Request first;
+    try {
+      first = strays.first();
+    } catch (IllegalArgumentException refused) {
+      if (String.valueOf(refused.getMessage()).contains("inspector is off")) {
+        return;
+      }
+      throw refused;
+    }
+    if (first != null) {
+      strays.clear();
+      throw new IllegalStateException(
+          "a client sent "
+              + first.operation()
+              + (first.table().isEmpty() ? "" : " on " + first.table())
+              + " without the worker's access key, so its data was not isolated; remove the"
+              + " credentials that the client or the test sets");
+    }
+  }
+
   private boolean tryReset(URI current) {
     try {
       AdminApi.send(current, "POST", "accounts/reset?Account=" + ACCOUNT, "to reset the account");

@@ -2,6 +2,7 @@ package dev.partita.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.junit.TestControls.Failure;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.TransactionConflictException;
@@ -48,6 +50,21 @@ class PartitaWorkerTest {
       assertEquals(1, partita.requests().scans().size());
       controls.fail("Orders", Failure.CONFLICT, 100);
       assertThrows(TransactionConflictException.class, () -> Application.put("o-3"));
+    }
+
+    @Test
+    void anotherKeyIsReportedOnce(Partita partita) {
+      try (DynamoDbClient stray =
+          DynamoDbClient.builder()
+              .endpointOverride(partita.endpoint())
+              .credentialsProvider(() -> AwsBasicCredentials.create("testing", "testing"))
+              .build()) {
+        assertEquals(1, stray.scan(scan -> scan.tableName("Orders")).count());
+      }
+      String message =
+          assertThrows(IllegalStateException.class, () -> WorkerServer.checkKeys(partita))
+              .getMessage();
+      assertTrue(message.contains("Scan on Orders without the worker's access key"), message);
     }
   }
 
