@@ -3,6 +3,7 @@ const assert = require("node:assert/strict");
 const { once } = require("node:events");
 const fs = require("node:fs");
 const http = require("node:http");
+const net = require("node:net");
 const os = require("node:os");
 const path = require("node:path");
 const { after, before, test } = require("node:test");
@@ -76,6 +77,20 @@ for (const [name, words] of [
     });
   });
 }
+
+test("the worker of a killed Vitest exits", { timeout: 300_000 }, async (t) => {
+  let closed;
+  const watcher = net.createServer((socket) => {
+    closed = new Promise((resolve) => socket.on("error", resolve).on("close", resolve).resume());
+    t.after(() => socket.destroy());
+  });
+  t.after(() => watcher.close());
+  await once(watcher.listen(0, "127.0.0.1"), "listening");
+  const connected = once(watcher, "connection");
+  await assert.rejects(node(vitest, "worker", { WATCHER_PORT: String(watcher.address().port) }));
+  await connected;
+  await closed;
+});
 
 test("the accounts of exited workers make room for new ones", async (t) => {
   const partita = await start({ init, options: ["--accounts", "--memory=256M"] });

@@ -1,3 +1,5 @@
 import { partita } from "partita/vitest-plugin";
 
-export default { plugins: [partita({ init: "../../tables" })], test: { setupFiles: "./setup.mjs" } };
+const include = [process.env.WATCHER_PORT ? "orphan.mjs" : "*.spec.mjs"];
+
+export default { plugins: [partita({ init: "../../tables" })], test: { include, setupFiles: "./setup.mjs" } };
