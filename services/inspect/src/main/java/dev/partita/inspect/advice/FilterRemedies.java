@@ -50,6 +50,7 @@ final class FilterRemedies {
     List<Remedy> remedies =
         Planner.remedies(table, reads).stream()
             .filter(this::hasAllItems)
+            .filter(this::hasValidSortKeys)
             .sorted(Comparator.comparingInt(remedy -> preparations(remedy).size()))
             .limit(TRIALS_MAX)
             .toList();
@@ -94,6 +95,41 @@ final class FilterRemedies {
     return stored + written == 0;
   }
 
+  /**
+   * A partition key may be twice as long as a sort key, and items older than an index may violate
+   * its key. No preparation can remove an attribute that other keys need.
+   */
+  private boolean hasValidSortKeys(Remedy remedy) {
+    Target target = remedy.target();
+    for (KeyAttribute key :
+        target.isMissing() ? target.key().sortKeys() : List.<KeyAttribute>of()) {
+      if (isKey(key) && !reads.getFirst().source().sortKey().contains(key.name())) {
+        Map<ValueKind, Long> stored = storedKinds().unfitFor(key);
+        Map<ValueKind, Long> unfit = stored.isEmpty() ? table.written().unfitFor(key) : stored;
+        if (!unfit.isEmpty()) {
+          warnings.add(
+              text(
+                  "Do not use %s: %s is %s in %s.",
+                  name(target),
+                  key.name(),
+                  kinds(unfit),
+                  counted(sum(unfit), stored.isEmpty() ? "recorded write" : "item")));
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private boolean isKey(KeyAttribute attribute) {
+    return table.resources().stream().anyMatch(resource -> resource.hasKey(attribute.name()));
+  }
+
+  private AttributeKinds storedKinds() {
+    Survey survey = trials.survey();
+    return survey == null ? AttributeKinds.NONE : survey.kinds();
+  }
+
   private static String counted(long count, String noun) {
     return text("%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
@@ -103,10 +139,9 @@ final class FilterRemedies {
     Target target = remedy.target();
     for (KeyAttribute key :
         target.isMissing() ? target.key().attributes() : List.<KeyAttribute>of()) {
-      if (table.resources().stream().noneMatch(resource -> resource.hasKey(key.name()))) {
+      if (!isKey(key)) {
         Survey survey = trials.survey();
-        Map<ValueKind, Long> stored =
-            (survey == null ? AttributeKinds.NONE : survey.kinds()).unfitFor(key);
+        Map<ValueKind, Long> stored = storedKinds().unfitFor(key);
         Map<ValueKind, Long> written = table.written().unfitFor(key);
         if (!stored.isEmpty()) {
           steps.add(

@@ -62,10 +62,13 @@ final class Rewriter {
             : sortBy.stream()
                 .filter(name -> !projection.topLevelAttributes().contains(name))
                 .toList();
-    // The items of a sparse source are those that have its key.
+    // The items of a sparse source are those that have its key. Terms such as <>, NOT and OR can
+    // match without their attribute, and name none.
     for (KeyAttribute attribute : read.source().key().attributes()) {
       String name = attribute.name();
-      if (!tableKey.contains(name) && !target.key().contains(name) && terms(name).isEmpty()) {
+      if (!tableKey.contains(name)
+          && !target.key().contains(name)
+          && rest.stream().noneMatch(term -> term.attribute().equals(name))) {
         rest.add(FilterTerm.exists(name));
       }
     }

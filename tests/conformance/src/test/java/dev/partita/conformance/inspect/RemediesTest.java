@@ -119,6 +119,35 @@ class RemediesTest {
   }
 
   @Test
+  void aFilterThatAlsoMatchesItemsOutsideItsSparseIndex() {
+    createWithIndex("GlobalSecondaryIndexes", "g", ",{'AttributeName':'g','AttributeType':'S'}");
+    table.fill(
+        20, n -> key(n, 0) + text("g", 0) + text("kind", n % 4) + (n == 3 ? "" : text("since", n)));
+    table.call(
+        "Scan",
+        "'IndexName':'open','FilterExpression':'kind = :x AND since <> :y',"
+            + "'ExpressionAttributeValues':{%s}".formatted(XY));
+    JsonNode remedy = expect("scan", "proven").get("Remedy");
+    RemedyCheck check = new RemedyCheck(table);
+    check.apply(remedy);
+    // The recorded value does not select the item that the index lacks.
+    JsonNode run = remedy.at("/Runs/0");
+    ((ObjectNode) run).remove("UnitsBefore");
+    ((ObjectNode) run.at("/Original/ExpressionAttributeValues/:x")).put("S", "3");
+    ((ObjectNode) run.at("/Requests/0/ExpressionAttributeValues/:v1")).put("S", "3");
+    check.compare(run);
+  }
+
+  @Test
+  void aPartitionKeyThatIsTooLongForASortKey() {
+    createWithIndex("GlobalSecondaryIndexes", "g", ",{'AttributeName':'g','AttributeType':'S'}");
+    table.fill(
+        20, n -> key(n, 0) + text("kind", n % 4) + text("g", n == 3 ? "x".repeat(1_500) : "9"));
+    scan("kind = :x AND g > :y", XY);
+    expect("scan", "proven", "partition key kind, and query it", "g is over 1,024 bytes in 1 item");
+  }
+
+  @Test
   void valuesThatNoKeyCanHave() {
     table
         .create()
