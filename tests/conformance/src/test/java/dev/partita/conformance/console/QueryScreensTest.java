@@ -32,7 +32,11 @@ class QueryScreensTest {
   void start(@TempDir Path directory) throws Exception {
     server =
         ServerProcess.launch(
-            directory.resolve("data"), "--in-memory", "--test-controls", "--partition-limit=10");
+            directory.resolve("data"),
+            "--in-memory",
+            "--test-controls",
+            "--partition-limit=10",
+            "--vector-graph-min=1");
     browser = new Chromium(directory.resolve("profile"));
     page = new Page(browser, directory.resolve("downloads"));
     assertTrue(server.awaitReady(), () -> server.output().toString());
@@ -123,6 +127,10 @@ class QueryScreensTest {
                 .at("/Table/VectorIndexes/0/IndexStatus")
                 .asText()
                 .equals("ACTIVE"));
+    Patience.await(
+        "the graph has measured its recall",
+        () -> client.getFromAdmin("metrics").text().contains("partita_vector_graph_recall{"));
+    page.see("100.0 %").inspect("vector-recall");
     page.click("Search").fill("Vector", "[0, x]").click("Run").see("x, which is not a number");
     page.fill("Vector", "[0, 0]")
         .click("Run")

@@ -162,10 +162,15 @@ export class Api {
    * @returns {Promise<AdminResponses[Command]>}
    */
   async admin(command, parameters = {}) {
+    return JSON.parse(await this.adminText(command, parameters));
+  }
+
+  /** Like `admin`, for a response that is not JSON. @param {string} command @param {Record<string, string>} [parameters] */
+  adminText(command, parameters = {}) {
     const path = `/_partita/${command}`;
     const query = this.#query(parameters);
     const request = { method: 'GET', path, query, headers: {}, body: '' };
-    return JSON.parse(await this.#send(request, 'partita'));
+    return this.#send(request, 'partita');
   }
 
   /** @param {Record<string, string>} parameters */

@@ -18,7 +18,7 @@ import {
   throughputFields,
   throughputOf,
 } from './table-fields.js';
-import { VectorSearch, vectorIndexList } from './vectors.js';
+import { VectorIndexList, VectorSearch } from './vectors.js';
 
 /** @param {{table: Table, update: (members: object) => Promise<void>, close: () => void}} properties */
 function CreateIndex({ table, update, close }) {
@@ -102,11 +102,12 @@ export function Indexes({ table, changed }) {
           ],
         ]),
     vectors &&
-      vectorIndexList(
-        vectors,
-        (index) => open(h(VectorSearch, { table, index, close })),
-        (index) => open(remove(index, 'VectorIndexUpdates')),
-      ),
+      h(VectorIndexList, {
+        table,
+        indexes: vectors,
+        search: (index) => open(h(VectorSearch, { table, index, close })),
+        remove: (index) => open(remove(index, 'VectorIndexUpdates')),
+      }),
     element,
   ];
 }

@@ -11,27 +11,57 @@ import { bytes, number, shortened, words } from '../ui/format.js';
 import { useAction, useApi, useForm, useLoad } from '../ui/hooks.js';
 import { badge, errorBox, listing, loaded, note } from '../ui/layout.js';
 
+const RECALL_REFRESH_MILLIS = 5000;
+
 /** @param {VectorIndex} index */
 const searchSchemaText = ({ SearchSchema = [] }) =>
   SearchSchema.map(({ AttributeName, SearchSchemaElementType }) =>
     SearchSchemaElementType === 'HASH' ? `${AttributeName} (HASH)` : AttributeName,
   ).join(', ');
 
-/** @param {VectorIndex[]} indexes @param {(index: VectorIndex) => void} search @param {(index: VectorIndex) => void} remove */
-export const vectorIndexList = (indexes, search, remove) => [
-  h2('', 'Vector indexes'),
-  listing(indexes, [
-    ['Name', (index) => span('name', index.IndexName)],
-    ['Status', (index) => badge(index.Backfilling ? 'BACKFILLING' : index.IndexStatus)],
-    ['Vector', (index) => `${index.VectorAttribute.AttributeName} (${index.Dimensions})`],
-    ['Distance', (index) => words(index.DistanceFunction)],
-    ['Search schema', searchSchemaText],
-    ['Items', (index) => number(index.ItemCount), 'number'],
-    ['Size', (index) => bytes(index.IndexSizeBytes), 'number'],
-    ['', (index) => action('Search', () => search(index), { class: 'link' }), 'narrow'],
-    ['', (index) => action('Delete', () => remove(index), { class: 'link alert' }), 'narrow'],
-  ]),
-];
+/** The lowest recall among the graphs of an index. @param {string} metrics in Prometheus format @param {string} table @param {string} index */
+function recallText(metrics, table, index) {
+  const labels = [`table="${table}"`, `index="${index}"`];
+  const recalls = metrics
+    .split('\n')
+    .filter((line) => line.startsWith('partita_vector_graph_recall{'))
+    .filter((line) => labels.every((label) => line.includes(label)))
+    .map((line) => Number(line.slice(line.lastIndexOf(' '))));
+  return recalls.length === 0 ? 'Not measured' : `${(100 * Math.min(...recalls)).toFixed(1)} %`;
+}
+
+/** @param {{table: Table, indexes: VectorIndex[], search: (index: VectorIndex) => void, remove: (index: VectorIndex) => void}} properties */
+export function VectorIndexList({ table, indexes, search, remove }) {
+  const api = useApi();
+  const { data, error } = useLoad(
+    () => api.adminText('metrics'),
+    [api],
+    () => RECALL_REFRESH_MILLIS,
+  );
+  /** @param {VectorIndex} index */
+  const recall = ({ IndexName }) =>
+    data === undefined ? '' : recallText(data, table.TableName, IndexName);
+  return [
+    h2('', 'Vector indexes'),
+    listing(indexes, [
+      ['Name', (index) => span('name', index.IndexName)],
+      ['Status', (index) => badge(index.Backfilling ? 'BACKFILLING' : index.IndexStatus)],
+      ['Vector', (index) => `${index.VectorAttribute.AttributeName} (${index.Dimensions})`],
+      ['Distance', (index) => words(index.DistanceFunction)],
+      ['Search schema', searchSchemaText],
+      ['Recall', recall, 'number'],
+      ['Items', (index) => number(index.ItemCount), 'number'],
+      ['Size', (index) => bytes(index.IndexSizeBytes), 'number'],
+      ['', (index) => action('Search', () => search(index), { class: 'link' }), 'narrow'],
+      ['', (index) => action('Delete', () => remove(index), { class: 'link alert' }), 'narrow'],
+    ]),
+    note(
+      error
+        ? `The recall could not be read: ${error.message}`
+        : 'Recall is the lowest that the graphs on this node have measured. An index without a graph is searched exactly.',
+    ),
+  ];
+}
 
 /** The members that search near an item, within its HASH value. @param {VectorIndex} index @param {Item | undefined} item */
 function searchNear(index, item) {
