@@ -90,7 +90,12 @@ final class Rehearsal {
     }
     long drained = leg.parts().clock().monotonicNanos();
     List<WriteWatch> watches = cutover.watchWrites();
-    if (new Verification(leg, directory, report).run(false, PATIENCE) == Verdict.DIVERGED) {
+    Verdict verdict = new Verification(leg, directory, report).run(false, PATIENCE);
+    if (verdict == Verdict.BEHIND) {
+      throw new IOException(
+          "the replay fell behind, so the verification is incomplete; rehearse again");
+    }
+    if (verdict == Verdict.DIVERGED) {
       blockers.add("the tables differ; see partita migrate verify --repair");
     }
     Duration verification = Duration.ofNanos(leg.parts().clock().monotonicNanos() - drained);

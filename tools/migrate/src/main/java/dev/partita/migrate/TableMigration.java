@@ -174,7 +174,7 @@ final class TableMigration implements Closeable {
           }
         };
     if (export != null) {
-      ExportCopy.Manifest manifest = export.await(reader.table(), follower != null);
+      ExportCopy.Manifest manifest = export.await(reader.table());
       ScanProgress progress = Objects.requireNonNull(export.progress());
       beginCopy(progress, manifest.items());
       export.read(manifest, progress, parts.permits(), handler);

@@ -43,7 +43,7 @@ record Verification(Leg leg, StateDirectory directory, Report report) {
     String name = table.pair().source();
     if (!table.isCopied()) {
       report.result(name + ": lagging: the copy is not complete");
-      return Verdict.LAGGING;
+      return Verdict.BEHIND;
     }
     Leg.Parts parts = leg.parts();
     long now = parts.clock().monotonicNanos();
@@ -61,7 +61,7 @@ record Verification(Leg leg, StateDirectory directory, Report report) {
     if (comparison == null) {
       report.result(
           name + ": lagging: the replay did not catch up within " + Figures.duration(patience));
-      return Verdict.LAGGING;
+      return Verdict.BEHIND;
     }
     ScanProgress source =
         ScanProgress.inMemory(comparison.source().table(), parts.permits().parallel());

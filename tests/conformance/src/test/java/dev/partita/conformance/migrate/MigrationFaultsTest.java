@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.base.Clock;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
@@ -14,8 +15,18 @@ import dev.partita.client.Service;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.SmallDisk;
+import dev.partita.migrate.Migration;
+import dev.partita.migrate.control.Report;
+import dev.partita.migrate.plan.Request;
+import dev.partita.migrate.plan.SchemaReader;
+import dev.partita.migrate.remote.Connector;
+import dev.partita.migrate.state.Pace;
+import dev.partita.migrate.state.Selection;
+import dev.partita.migrate.state.Side;
+import dev.partita.migrate.state.StateDirectory;
 import dev.partita.testing.LoopbackServer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -25,7 +36,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -218,6 +231,28 @@ class MigrationFaultsTest extends MigrationFixture {
   }
 
   @Test
+  void aDeleteBesideARefusedItemIsApplied() throws Exception {
+    String table = filled("NEW_IMAGE", 1);
+    source.put(table, "deleted", 1, "");
+    addIndexes(table);
+    migrator.follow(options(table));
+    migrator.awaitCurrent("LagMillis");
+    migrator.kill();
+    target.call(
+        "UpdateTable",
+        "{'TableName':'%s','AttributeDefinitions':[{'AttributeName':'y','AttributeType':'N'}],"
+            + "'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'byY','KeySchema':"
+            + "[{'AttributeName':'y','KeyType':'HASH'}],'Projection':{'ProjectionType':'ALL'}}}]}",
+        table);
+    target.awaitActive(table);
+    source.delete(table, "deleted", 1);
+    source.put(table, "deleted", 2, ",'y':{'S':'text'}");
+    assertContains(migrator.run(1, "start"), "refused the item", "Type mismatch for Index Key y");
+    String key = "{'TableName':'%s','ConsistentRead':true,'Key':{" + Site.key("deleted", 1) + "}}";
+    assertFalse(target.call("GetItem", key, table).get("Item").isThere());
+  }
+
+  @Test
   void aCopyCanBeMadeFromAnExport() throws Exception {
     String table = filled("", 20);
     source.put(table, "large", 1, ",'v':{'S':'" + "\\u0001".repeat(409_000) + "'}");
@@ -237,9 +272,58 @@ class MigrationFaultsTest extends MigrationFixture {
                 : new DatedServer.Response(404, "<Code>NoSuchKey</Code>".getBytes(UTF_8));
     try (DatedServer s3 = new DatedServer(System::currentTimeMillis, files)) {
       migrator.environment.put("AWS_ENDPOINT_URL_S3", s3.address().toString());
-      assertContains(migrator.run(0, "start", options), "copy complete with 101 items");
+      migrator.launch("start", options);
+      Patience.await(migrator::log, () -> migrator.log().contains("waiting for the export"));
+      migrator.kill();
+      assertContains(resumeInHaste(s3.address()), "copy complete with 101 items");
     }
     source.assertEqual(table, target);
+  }
+
+  /** Resumes in this process, on a clock that skips the wait for an export. */
+  private String resumeInHaste(URI s3) throws Exception {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    AtomicLong millis = new AtomicLong(System.currentTimeMillis());
+    class Surroundings implements Connector, Report, Clock {
+      @Override
+      public Endpoint connect(Side side) {
+        return new Endpoint(URI.create(side.url()), "us-east-1", Optional.empty());
+      }
+
+      @Override
+      public String serviceUrl(String service) {
+        return s3.toString();
+      }
+
+      @Override
+      public void result(String line) {
+        lines.add(line);
+      }
+
+      @Override
+      public void progress(String line) {}
+
+      @Override
+      public long wallMillis() {
+        return millis.addAndGet(60_000);
+      }
+
+      @Override
+      public long monotonicNanos() {
+        return System.nanoTime();
+      }
+    }
+    Surroundings all = new Surroundings();
+    SchemaReader unused =
+        _ -> {
+          throw new AssertionError("the table exists");
+        };
+    Side stored = new Side("", "", "", "", "", "");
+    Request same =
+        new Request(stored, stored, Map.of(), Pace.DEFAULT, Selection.LIVE, false, false);
+    Migration.Context context = new Migration.Context(all, unused, all, all);
+    assertEquals(0, new Migration(new StateDirectory(migrator.state), context).start(same));
+    return String.join("\n", lines);
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -40,12 +41,16 @@ final class SimulatedAws implements Clock, AutoCloseable {
   volatile boolean hasExpiry = true;
   volatile boolean hasRecovery;
 
+  /** Whether each look at the monotonic clock adds a second, so that no wait succeeds in time. */
+  volatile boolean isHurried;
+
   private final Random random;
   private final boolean isFaulty;
   private final DatedServer server;
   private final Thread ticker;
   private final Deque<Long> listings = new ArrayDeque<>();
   private final Map<String, Integer> calls = new HashMap<>();
+  private final AtomicLong hurriedNanos = new AtomicLong();
   private volatile long shiftMillis;
   private Consumer<String> observer = _ -> {};
 
@@ -82,7 +87,7 @@ final class SimulatedAws implements Clock, AutoCloseable {
 
   @Override
   public long monotonicNanos() {
-    return System.nanoTime();
+    return System.nanoTime() + hurriedNanos.addAndGet(isHurried ? 1_000_000_000L : 0);
   }
 
   /** Keys that are renewed a little too late. */

@@ -189,13 +189,16 @@ class SimulatedSourceTest {
     cases.put("trim", new Setup("NEW_IMAGE", SimulatedSourceTest::onlyUnreadRecordsMakeAGap));
     cases.put("export", new Setup("NEW_IMAGE", SimulatedSourceTest::anExportReplacesTheScan));
     cases.put("damage", new Setup("NEW_IMAGE", SimulatedSourceTest::aDamagedExportIsRefused));
+    cases.put("once", new Setup("NEW_IMAGE", SimulatedSourceTest::aSingleCopyHasEarlierWrites));
+    cases.put("behind", new Setup("NEW_IMAGE", SimulatedSourceTest::anUndecidedRehearsalBlocks));
     runAll(cases);
   }
 
   private static void thePlanTellsAll(SimulatedMigration migration) {
     assertContains(
         migration.plan().expect(0),
-        "\"Action\":[\"kms:Decrypt\"],\"Resource\":[\"arn:aws:kms:us-east-1:111122223333:key/own\"]",
+        "\"Action\":[\"kms:Decrypt\"],"
+            + "\"Resource\":[\"arn:aws:kms:us-east-1:111122223333:key/own\"]",
         "also stop the writers in eu-west-1",
         "unless disabled: the Lambda function " + SimulatedAws.FUNCTION,
         "unless disabled: the Kinesis destination " + SimulatedAws.KINESIS,
@@ -248,6 +251,15 @@ class SimulatedSourceTest {
     assertTrue(migration.stored("migration.json").get("Reversed").is("false"));
   }
 
+  private static void anUndecidedRehearsalBlocks(SimulatedMigration migration) {
+    migration.follow();
+    target.put(migration.table, "surplus", 1, "");
+    migration.aws.at("Scan", 1, () -> migration.aws.isHurried = true);
+    assertContains(
+        migration.perform(Job.rehearse(false, 10)).expect(1),
+        "would block: the replay fell behind");
+  }
+
   /** There are more empty pages than any estimate allows for. */
   private static void emptyPagesHideNoChange(SimulatedMigration migration) {
     SimulatedAws aws = migration.aws;
@@ -291,17 +303,39 @@ class SimulatedSourceTest {
     assertEquals(probes, aws.calls("Scan"));
   }
 
+  private static Command exportOnce(SimulatedMigration migration) throws IOException {
+    migration.aws.hasRecovery = true;
+    migration.selection = Selection.ofCopy(Selection.WHOLE, List.of(), List.of(), "").from(EXPORT);
+    Command copy = migration.start().await(() -> isWaitingForExport(migration));
+    long due =
+        migration.stored("forward/table-0/export.json").get("NotBeforeMillis").number().longValue();
+    migration.aws.pass(Duration.ofMillis(due - migration.aws.wallMillis()));
+    return copy;
+  }
+
+  private static void aSingleCopyHasEarlierWrites(SimulatedMigration migration) throws IOException {
+    SimulatedAws aws = migration.aws;
+    aws.act(() -> aws.table.put(SimulatedTable.item("just before the start", 1, "")));
+    exportOnce(migration).expect(0);
+    migration.assertEqual();
+  }
+
   private static void aDamagedExportIsRefused(SimulatedMigration migration) throws IOException {
     SimulatedAws aws = migration.aws;
-    aws.hasRecovery = true;
-    migration.selection = Selection.ofCopy(Selection.WHOLE, List.of(), List.of(), "").from(EXPORT);
     Runnable flip =
         () ->
             aws.exports.objects.forEach(
                 (key, bytes) -> bytes[12] ^= (byte) (key.endsWith("file1.json.gz") ? 1 : 0));
     aws.at("DescribeExport", 1, flip);
-    assertContains(migration.start().expect(1), "file1.json.gz does not match its checksum");
+    assertContains(exportOnce(migration).expect(1), "file1.json.gz does not match its checksum");
     aws.act(flip);
+    Map<String, byte[]> intact = new LinkedHashMap<>();
+    aws.act(() -> {
+      intact.putAll(aws.exports.objects);
+      aws.exports.objects.keySet().removeIf(key -> key.endsWith("file1.json.gz"));
+    });
+    assertContains(migration.start().expect(1), "file1.json.gz is missing", "start a new one");
+    aws.act(() -> aws.exports.objects.putAll(intact));
     migration.start().expect(0);
     migration.assertEqual();
   }

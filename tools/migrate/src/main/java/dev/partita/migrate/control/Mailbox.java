@@ -1,5 +1,6 @@
 package dev.partita.migrate.control;
 
+import static dev.partita.json.JsonType.FLAG;
 import static dev.partita.json.JsonType.NUMBER;
 import static dev.partita.json.JsonType.TEXT;
 
@@ -24,9 +25,19 @@ public final class Mailbox {
   private final StateFile<Job> request;
   private final StateFile<Reply> reply;
 
-  /** The output of a job so far; {@code failure} is empty unless it failed. */
+  /**
+   * The output of a job so far.
+   *
+   * @param failure empty unless it failed
+   * @param rehearses false from a process of an earlier release, which verifies instead
+   */
   private record Reply(
-      String id, List<String> results, String progress, String failure, long exitCode) {
+      String id,
+      List<String> results,
+      String progress,
+      String failure,
+      long exitCode,
+      boolean rehearses) {
     static final RecordCodec<Reply> CODEC =
         new RecordCodec<>(json ->
             new Reply(
@@ -34,18 +45,19 @@ public final class Mailbox {
                 json.member("Results", JsonType.listOf(TEXT), Reply::results),
                 json.member("Progress", TEXT, Reply::progress),
                 json.member("Failure", TEXT, Reply::failure),
-                json.member("ExitCode", NUMBER, Reply::exitCode)));
+                json.member("ExitCode", NUMBER, Reply::exitCode),
+                json.member("Rehearse", FLAG, Reply::rehearses)));
   }
 
   /** Collects the output of a job for the command that waits for it. */
   public final class Outbox implements Report {
-    private final String id;
+    private final Job job;
     private final List<String> results = new ArrayList<>();
     private String progress = "";
     private boolean hasChanged;
 
-    private Outbox(String id) {
-      this.id = id;
+    private Outbox(Job job) {
+      this.job = job;
     }
 
     @Override
@@ -71,7 +83,8 @@ public final class Mailbox {
     public synchronized void end(long exitCode, String failure)
         throws IOException, InterruptedException {
       hasChanged = false;
-      reply.write(new Reply(id, List.copyOf(results), progress, failure, exitCode));
+      reply.write(
+          new Reply(job.id(), List.copyOf(results), progress, failure, exitCode, job.rehearses()));
     }
   }
 
@@ -99,7 +112,7 @@ public final class Mailbox {
 
   /** The output of a job that was taken. */
   public Outbox outbox(Job job) {
-    return new Outbox(job.id());
+    return new Outbox(job);
   }
 
   /** Sends a job and reports its output. The caller holds the job lock. Returns the exit code. */
@@ -118,6 +131,11 @@ public final class Mailbox {
       boolean isRunning = directory.isHeld(StateDirectory.Lock.RUN);
       Reply now = reply.find();
       if (now != null && now.id.equals(job.id())) {
+        if (job.rehearses() && !now.rehearses) {
+          throw new IOException(
+              "the running start is of an earlier release and cannot rehearse; stop it, resume it"
+                  + " with this release, and run the command again");
+        }
         if (!now.progress.equals(progress)) {
           progress = now.progress;
           report.progress(progress);

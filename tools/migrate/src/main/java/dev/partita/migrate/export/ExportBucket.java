@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the objects of exports with the source's keys. Thread-safe. */
 public final class ExportBucket {
@@ -50,10 +51,14 @@ public final class ExportBucket {
     try {
       retry(location.folder() + UUID.randomUUID(), limited, _ -> true);
     } catch (IOException failed) {
-      if (!(failed.getCause() instanceof ApiException error && error.type().equals("NoSuchKey"))) {
+      if (!isMissing(failed.getCause())) {
         throw failed;
       }
     }
+  }
+
+  private static boolean isMissing(@Nullable Throwable failure) {
+    return failure instanceof ApiException error && error.type().equals("NoSuchKey");
   }
 
   /** The content of a manifest. */
@@ -134,6 +139,12 @@ public final class ExportBucket {
       } catch (DiskException failed) {
         throw failed;
       } catch (IOException failed) {
+        if (isMissing(failed)) {
+          throw new IOException(
+              "%s is missing; unless it can be restored, %s"
+                  .formatted(url(key), StateDirectory.START_OVER),
+              failed);
+        }
         if (!policy.allows(failed, backoff.attempts())) {
           throw new IOException(
               ("failed to read %s: %s; the bucket must be in the source's region and readable with"

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExportCopy {
   /**
    * An export may lack the writes of the minute before its time (AWS's developer guide, on how
-   * exports work), so the spool must begin more than that before it.
+   * exports work), so it is requested more than that after the copy and its spool began.
    */
   private static final Duration OVERLAP = Duration.ofMinutes(2);
 
@@ -76,16 +76,11 @@ public final class ExportCopy {
     return directory.resolve("export-files.json");
   }
 
-  /**
-   * Starts the export if necessary, and waits until it is complete.
-   *
-   * @param isSpooled whether changes are being spooled, which the export must overlap
-   */
-  public Manifest await(TableShape table, boolean isSpooled)
-      throws IOException, InterruptedException {
+  /** Starts the export if necessary, and waits until it is complete. */
+  public Manifest await(TableShape table) throws IOException, InterruptedException {
     ExportJob job = file.read();
     if (job.notBeforeMillis() == 0) {
-      job = ExportJob.unstarted(clock.wallMillis() + (isSpooled ? OVERLAP.toMillis() : 0));
+      job = ExportJob.unstarted(clock.wallMillis() + OVERLAP.toMillis());
       file.write(job);
     }
     if (job.arn().isEmpty()) {

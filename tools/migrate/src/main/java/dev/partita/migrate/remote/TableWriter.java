@@ -39,7 +39,11 @@ public final class TableWriter {
   private final TableShape table;
   private final Permits permits;
   private final Original original;
-  private volatile PatientClient client;
+  private final PatientClient client;
+
+  /** For PutItem and BatchWriteItem only: Partita rejects its header in other operations. */
+  private volatile PatientClient tolerant;
+
   private volatile List<String> tolerated = List.of();
 
   /** Describes the table that the items come from. */
@@ -84,6 +88,7 @@ public final class TableWriter {
     this.table = table;
     this.permits = permits;
     client = remote.persistentClient(() -> {});
+    tolerant = client;
   }
 
   /** Applies changes of distinct keys, and returns when all are acknowledged. */
@@ -109,7 +114,7 @@ public final class TableWriter {
   }
 
   private void write(ItemBatch<Change> batch) throws IOException, InterruptedException {
-    PatientClient used = client;
+    PatientClient used = tolerant;
     try {
       used.sendAll("BatchWriteItem", batch.request(table.name()), ItemBatch::rest);
     } catch (ApiException error) {
@@ -117,7 +122,7 @@ public final class TableWriter {
         throw remote.refusal("BatchWriteItem", table.name(), error);
       }
       tolerate(original.describe().indexNames());
-      if (!client.equals(used)) {
+      if (!tolerant.equals(used)) {
         write(batch);
         return;
       }
@@ -130,14 +135,15 @@ public final class TableWriter {
   private synchronized void tolerate(List<String> indexes) {
     if (!indexes.equals(tolerated)) {
       tolerated = indexes;
-      client = remote.tolerantClient(indexes);
+      tolerant = remote.tolerantClient(indexes);
     }
   }
 
   private void writeAlone(Change change) throws IOException, InterruptedException {
     String operation = change.isDeleted() ? "DeleteItem" : "PutItem";
     try {
-      client.send(operation, ItemBatch.single(table.name(), change));
+      (change.isDeleted() ? client : tolerant)
+          .send(operation, ItemBatch.single(table.name(), change));
     } catch (ApiException error) {
       if (!ITEM_ERRORS.contains(error.type())) {
         throw remote.refusal(operation, table.name(), error);

@@ -25,6 +25,7 @@ public final class Differences {
   private final Path replaced;
   private final Map<State, Long> counts = new EnumMap<>(State.class);
   private final List<String> listed = new ArrayList<>();
+  private boolean isBehind;
 
   /** What is known about a key that differed. */
   enum State {
@@ -56,6 +57,11 @@ public final class Differences {
     }
   }
 
+  /** Notes that a key was left undecided because the replay did not catch up. */
+  void markBehind() {
+    isBehind = true;
+  }
+
   /** Stores the target's items before a repair overwrites or deletes them. */
   synchronized void backUp(List<Change> items) throws IOException {
     StringBuilder lines = new StringBuilder();
@@ -85,6 +91,9 @@ public final class Differences {
   public Verdict verdict() {
     if (counts.containsKey(State.DIVERGED)) {
       return Verdict.DIVERGED;
+    }
+    if (isBehind) {
+      return Verdict.BEHIND;
     }
     return counts.containsKey(State.LAGGING) ? Verdict.LAGGING : Verdict.IDENTICAL;
   }

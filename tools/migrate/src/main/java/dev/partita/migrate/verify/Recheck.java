@@ -127,6 +127,9 @@ final class Recheck {
       differences.add(Differences.State.DIVERGED, suspect.kind, suspect.key);
       return true;
     }
+    if (isBehind) {
+      differences.markBehind();
+    }
     if (isBehind || (++suspect.rounds >= ROUNDS && suspect.confirmations == 0)) {
       differences.add(Differences.State.LAGGING, suspect.kind, suspect.key);
       return true;

@@ -6,8 +6,10 @@ import java.util.Locale;
 public enum Verdict {
   /** Every key was seen with the same item on both sides. */
   IDENTICAL(0),
-  /** Only keys with changes on their way differ, or the replay did not catch up. */
+  /** Only keys with changes on their way differ. */
   LAGGING(3),
+  /** The replay did not catch up, so a key may have diverged unnoticed. Reported as lagging. */
+  BEHIND(3),
   /** A key differs although all its changes were applied. */
   DIVERGED(4);
 
@@ -27,8 +29,8 @@ public enum Verdict {
     return compareTo(other) < 0 ? other : this;
   }
 
-  /** The name in lower case. */
+  /** The word for it in reports. */
   public String text() {
-    return name().toLowerCase(Locale.ROOT);
+    return (this == BEHIND ? LAGGING : this).name().toLowerCase(Locale.ROOT);
   }
 }
