@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 /** A server started with {@code partita start} in a JVM of its own, on a free port of 127.0.0.1. */
 public final class ServerProcess implements AutoCloseable {
   /** A variable among those of a server that sets its election timeout. */
-  static final String ELECTION_MILLIS = "TEST_ELECTION_MILLIS";
+  public static final String ELECTION_MILLIS = "TEST_ELECTION_MILLIS";
 
   private static final String READY = "ready ";
   private static final String PARTITA = "dev.partita.cli.PartitaCommand";
