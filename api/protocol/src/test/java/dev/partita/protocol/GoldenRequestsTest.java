@@ -47,7 +47,7 @@ class GoldenRequestsTest {
             + PRINTED_NAMES_AND_VALUES
             + ", returnValues=ALL_OLD, "
             + PRINTED_RETURNS
-            + "]");
+            + ", toleratedIndexes=[]]");
     becomes(
         "DeleteItem",
         "{'TableName':'abc','Key':{'p':{'S':'x'}},'ReturnValues':'NONE',"
@@ -177,6 +177,7 @@ class GoldenRequestsTest {
             + KEY
             + "], Delete[key="
             + KEY
-            + "]]}, returnConsumedCapacity=TOTAL, returnItemCollectionMetrics=SIZE]");
+            + "]]}, returnConsumedCapacity=TOTAL, returnItemCollectionMetrics=SIZE,"
+            + " toleratedIndexes=[]]");
   }
 }
