@@ -167,7 +167,7 @@ class ConsoleTransferTest {
     page.go("/tables/Songs/transfer").click("Upload items");
     choose("songs.csv", "1,\"[0.25, 0.5]\"\n2,\"[3, 4]\"\n").see("without a header");
     page.fill("CSV columns, if there is no header", "id,sound").see("2 items to write");
-    page.click("Upload").see("Wrote 2 of 2 records");
+    page.click("Upload").see("Wrote 2 of 2 records").submit("Close");
     assertEquals(2, count("Songs"));
   }
 
