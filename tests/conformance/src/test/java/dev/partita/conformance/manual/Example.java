@@ -23,7 +23,7 @@ record Example(String kind, String code, List<String> expected) {
       Pattern.compile(
           "(?i)\\b(usually|mostly|normally|typically|often|sometimes|probably|may|might)\\b");
   private static final Set<String> DATA =
-      Set.of("text", "json", "xml", "yaml", "hcl", "properties");
+      Set.of("text", "json", "xml", "yaml", "hcl", "properties", "ini");
 
   /**
    * Returns the blocks of a page that are neither data nor marked {@code manual}.
