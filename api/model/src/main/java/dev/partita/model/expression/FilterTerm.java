@@ -98,7 +98,7 @@ public record FilterTerm(
   private static FilterTerm term(Condition condition) {
     return switch (condition) {
       case Conditions.Compare(Comparator sign, Operand.Literal left, Operand.OfPath right) ->
-          term(new Conditions.Compare(sign.exchanged(), right, left));
+          term(new Conditions.Compare(sign.exchanged(), /* left= */ right, /* right= */ left));
       case Conditions.Compare(Comparator sign, Operand left, Operand right) ->
           term(kind(sign), left, List.of(right), condition);
       case Conditions.In(Operand operand, List<Operand> values) ->
