@@ -51,7 +51,7 @@ final class ReplicatedStores implements GroupStores {
   private static final long COPY_BYTES_PER_SECOND = 100L << 20;
 
   /** Tests on starved machines may raise it. A shorter timeout would not outlast a read lease. */
-  private static final int ELECTION_MILLIS =
+  private final int electionMillis =
       Math.max(NodeSettings.ELECTION_MILLIS, Integer.getInteger("partita.test.election-millis", 0));
 
   private final ClusterLink link;
@@ -116,7 +116,7 @@ final class ReplicatedStores implements GroupStores {
                 directory.path().resolve(LOGS),
                 security(access.transport().tls()),
                 budget(shares),
-                ELECTION_MILLIS),
+                electionMillis),
             link.peers(),
             directory,
             path ->

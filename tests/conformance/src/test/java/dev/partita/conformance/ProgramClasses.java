@@ -72,6 +72,11 @@ public final class ProgramClasses {
     return options;
   }
 
+  /** False in the training run, whose JVMs have other options and must not be reused. */
+  static synchronized boolean isSettled() {
+    return options().stream().noneMatch(option -> option.startsWith("-XX:DumpLoadedClassList"));
+  }
+
   private static List<String> jvm(String... more) {
     return Stream.concat(JVM.stream(), Stream.of(more)).toList();
   }

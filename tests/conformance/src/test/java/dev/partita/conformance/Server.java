@@ -45,7 +45,7 @@ record Server(
   static Server start(Path directory, String... options) {
     return CLUSTER_SIZE > 1
         ? of(ServerCluster.startSteady(CLUSTER_SIZE, directory, options))
-        : of(ServerProcess.start(directory.resolve("data"), options));
+        : of(ServerProcess.startPooled(directory.resolve("data"), options));
   }
 
   /** Kills all its processes. */
@@ -70,11 +70,12 @@ record Server(
   public void close() {
     sdk.close();
     raw.close();
-    process.close();
     if (balancer != null) {
       balancer.close();
     }
-    if (cluster != null) {
+    if (cluster == null) {
+      process.close();
+    } else {
       cluster.close();
     }
   }

@@ -200,7 +200,8 @@ public final class ServerCluster implements AutoCloseable {
     environment.putIfAbsent("PARTITA_REPLICATION_GROUPS", Integer.toString(founders));
     // Tests expect to read what they have written.
     environment.put("PARTITA_STALENESS_MAX", "0");
-    return ServerProcess.launch(directory.resolve("node" + node), environment, options);
+    return ServerProcess.launchPooled(
+        JvmPool.CLUSTER_NODES, dataDirectory(node), environment, options);
   }
 
   private void awaitReady(ServerProcess node) {
@@ -286,6 +287,6 @@ public final class ServerCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(ServerProcess::close);
+    ServerProcess.closeAll(nodes);
   }
 }

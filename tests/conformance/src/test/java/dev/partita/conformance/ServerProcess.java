@@ -1,15 +1,13 @@
 package dev.partita.conformance;
 
-import java.io.BufferedReader;
+import dev.partita.cli.ServerHost;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +17,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A server started with {@code partita start} in a JVM of its own, on a free port of 127.0.0.1. */
 public final class ServerProcess implements AutoCloseable {
@@ -28,19 +28,65 @@ public final class ServerProcess implements AutoCloseable {
   private static final String READY = "ready ";
   private static final String PARTITA = "dev.partita.cli.PartitaCommand";
 
+  private final ServerJvm jvm;
   private final Process process;
-
-  /** With {@code -Dpartita.output=true} tests show what servers print. */
-  private static final boolean SHOWS_OUTPUT = Boolean.getBoolean("partita.output");
-
+  private final @Nullable Loan loan;
   private final List<String> output = Collections.synchronizedList(new ArrayList<>());
   private final CompletableFuture<URI> ready = new CompletableFuture<>();
-  private final List<Thread> readers;
+  private volatile boolean isPaused;
 
-  private ServerProcess(Process process) {
-    this.process = process;
-    this.readers =
-        List.of(read(process.getInputStream(), "out"), read(process.getErrorStream(), "err"));
+  /** Set once the process may run another test's server. */
+  private volatile boolean isReturned;
+
+  /** Where a pooled JVM came from, and for which data. */
+  private record Loan(JvmPool pool, Path dataDirectory) {}
+
+  private ServerProcess(ServerJvm jvm, @Nullable Loan loan) {
+    this.jvm = jvm;
+    this.process = jvm.process();
+    this.loan = loan;
+    jvm.attach(
+        new ServerJvm.Output() {
+          @Override
+          public void line(String line) {
+            output.add(line);
+            if (line.startsWith(READY)) {
+              ready.complete(URI.create(line.substring(READY.length())));
+            }
+          }
+
+          @Override
+          public void ended() {
+            ready.completeExceptionally(new IOException("it ended"));
+          }
+        });
+    ServerLogs.add(this);
+  }
+
+  /** Like {@link #launchPooled}, but waits until the server is ready. */
+  public static ServerProcess startPooled(Path dataDirectory, String... options) {
+    return started(launchPooled(JvmPool.SINGLE_SERVERS, dataDirectory, Map.of(), options));
+  }
+
+  /**
+   * Starts a server in a JVM that may have run others, which is much faster than a new one. Signals
+   * and exit codes are real, but {@link #close} stops the server cleanly and keeps the JVM. Paths
+   * must be absolute. A variable that is not a setting makes this an ordinary {@link #launch}.
+   */
+  public static ServerProcess launchPooled(
+      JvmPool pool, Path dataDirectory, Map<String, String> environment, String... options) {
+    if (!ProgramClasses.isSettled()
+        || !environment.keySet().stream().allMatch(name -> name.matches("(PARTITA|TEST)_.*"))) {
+      return launch(dataDirectory, environment, options);
+    }
+    JvmPool.checkNotClosed(dataDirectory);
+    List<String> host = java();
+    host.add(ServerHost.class.getName());
+    ServerJvm jvm = pool.take(() -> new ServerJvm(builder(host, Path.of("target"))));
+    ServerProcess server = new ServerProcess(jvm, new Loan(pool, dataDirectory));
+    String electionMillis = environment.getOrDefault(ELECTION_MILLIS, "0");
+    jvm.send(ServerHost.request(electionMillis, environment, arguments(dataDirectory, options)));
+    return server;
   }
 
   /** Starts a server and waits until it is ready. */
@@ -105,56 +151,44 @@ public final class ServerProcess implements AutoCloseable {
       Path dataDirectory,
       Map<String, String> environment,
       String... options) {
+    JvmPool.checkNotClosed(dataDirectory);
     List<String> command = new ArrayList<>(shell);
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx512m", "-Xss512k", "-XX:+ExitOnOutOfMemoryError"));
+    command.addAll(java());
     if (environment.containsKey(ELECTION_MILLIS)) {
       command.add("-Dpartita.test.election-millis=" + environment.get(ELECTION_MILLIS));
     }
-    command.addAll(ProgramClasses.options());
-    command.addAll(List.of(program, "start", "--port", "0"));
-    command.addAll(List.of(options));
-    if (!command.contains("--in-memory")) {
-      command.addAll(List.of("--data", dataDirectory.toString()));
-    }
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.directory(dataDirectory.resolve("..").normalize().toFile());
-    builder.environment().keySet().removeIf(name -> name.startsWith("PARTITA_"));
+    command.add(program);
+    command.addAll(arguments(dataDirectory, options));
+    ProcessBuilder builder = builder(command, dataDirectory.resolve("..").normalize());
     builder.environment().putAll(environment);
     return launch(builder);
   }
 
-  private static ServerProcess launch(ProcessBuilder command) {
-    try {
-      ServerProcess server = new ServerProcess(command.start());
-      ServerLogs.add(server);
-      return server;
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+  private static List<String> java() {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Xmx512m", "-Xss512k", "-XX:+ExitOnOutOfMemoryError"));
+    command.addAll(ProgramClasses.options());
+    return command;
   }
 
-  private Thread read(InputStream stream, String name) {
-    return Thread.ofPlatform()
-        .daemon()
-        .name("server-" + process.pid() + "-" + name)
-        .start(() -> {
-          try (BufferedReader lines =
-              new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-              output.add(line);
-              if (SHOWS_OUTPUT) {
-                System.out.println(process.pid() + " " + line);
-              }
-              if (line.startsWith(READY)) {
-                ready.complete(URI.create(line.substring(READY.length())));
-              }
-            }
-          } catch (IOException closed) {
-            output.add("(stream closed: " + closed.getMessage() + ")");
-          }
-          ready.completeExceptionally(new IOException("it ended"));
-        });
+  private static List<String> arguments(Path dataDirectory, String... options) {
+    List<String> words = new ArrayList<>(List.of("start", "--port", "0"));
+    words.addAll(List.of(options));
+    if (!words.contains("--in-memory")) {
+      words.addAll(List.of("--data", dataDirectory.toString()));
+    }
+    return words;
+  }
+
+  private static ProcessBuilder builder(List<String> command, Path directory) {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+    builder.environment().keySet().removeIf(name -> name.startsWith("PARTITA_"));
+    return builder;
+  }
+
+  private static ServerProcess launch(ProcessBuilder command) {
+    return new ServerProcess(new ServerJvm(command), null);
   }
 
   /** Waits until the server is ready (true) or has ended (false). */
@@ -190,7 +224,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   public boolean isAlive() {
-    return process.isAlive();
+    return !isReturned && process.isAlive();
   }
 
   /** Resident memory in bytes; empty if the process has ended or the system has no /proc. */
@@ -232,28 +266,32 @@ public final class ServerProcess implements AutoCloseable {
 
   /** Sends SIGKILL. */
   public void kill() {
-    process.destroyForcibly();
-    awaitExit();
+    if (!isReturned) {
+      process.destroyForcibly();
+      awaitExit();
+    }
   }
 
   /** Sends SIGKILL without waiting. */
   void sendKill() {
-    process.toHandle().destroyForcibly();
+    owned().toHandle().destroyForcibly();
   }
 
   /** Stops the process with SIGSTOP until {@link #resume}. */
   public void pause() {
+    isPaused = true;
     signal("STOP");
   }
 
   /** Lets a paused process go on. */
   public void resume() {
     signal("CONT");
+    isPaused = false;
   }
 
   private void signal(String name) {
     try {
-      new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+      new ProcessBuilder("kill", "-" + name, Long.toString(owned().pid())).start().waitFor();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     } catch (InterruptedException interrupted) {
@@ -265,20 +303,18 @@ public final class ServerProcess implements AutoCloseable {
   /** Sends SIGTERM and returns the exit code. */
   public int terminate() {
     // Process.destroy would also close the streams, and the last output would be lost.
-    process.toHandle().destroy();
+    owned().toHandle().destroy();
     return awaitExit();
   }
 
   /** Waits until the process has ended and returns the exit code. */
   public int awaitExit() {
     try {
-      if (!process.waitFor(Patience.MAX)) {
+      if (!owned().waitFor(Patience.MAX)) {
         process.destroyForcibly();
         throw new IllegalStateException("did not end in time: " + output());
       }
-      for (Thread reader : readers) {
-        reader.join(Patience.MAX);
-      }
+      jvm.awaitOutput();
       return process.exitValue();
     } catch (InterruptedException interrupted) {
       process.destroyForcibly();
@@ -287,8 +323,33 @@ public final class ServerProcess implements AutoCloseable {
     }
   }
 
+  private Process owned() {
+    if (isReturned) {
+      throw new IllegalStateException("the server was closed");
+    }
+    return process;
+  }
+
+  /** Kills the server, or stops it if its JVM is pooled. */
   @Override
   public void close() {
-    kill();
+    closeAll(List.of(this));
+  }
+
+  /** Closes servers at the same time. */
+  public static void closeAll(Collection<ServerProcess> servers) {
+    Map<Boolean, List<ServerProcess>> byReuse =
+        servers.stream().collect(Collectors.partitioningBy(ServerProcess::isReusable));
+    byReuse.get(true).forEach(server -> server.jvm.requestStop());
+    byReuse.get(false).forEach(ServerProcess::kill);
+    for (ServerProcess server : byReuse.get(true)) {
+      JvmPool.recordClosed(server.loan.dataDirectory());
+      server.isReturned = server.jvm.awaitIdle() && server.loan.pool().offer(server.jvm);
+      server.kill();
+    }
+  }
+
+  private boolean isReusable() {
+    return loan != null && isReady() && isAlive() && !isPaused;
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.CommandRun;
+import dev.partita.conformance.JvmPool;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.SdkClients;
@@ -100,7 +101,13 @@ final class Deployment implements AutoCloseable {
   void launch(String nodes) {
     for (String node : each(nodes)) {
       running.put(
-          node, ServerProcess.launch(data(node), "--config", configuration(node).toString()));
+          node,
+          ServerProcess.launchPooled(
+              JvmPool.CLUSTER_NODES,
+              data(node),
+              Map.of(),
+              "--config",
+              configuration(node).toString()));
     }
   }
 
@@ -290,6 +297,6 @@ final class Deployment implements AutoCloseable {
 
   @Override
   public void close() {
-    running.values().forEach(ServerProcess::close);
+    ServerProcess.closeAll(running.values());
   }
 }
