@@ -3,12 +3,12 @@ package dev.partita.cli.functions;
 import dev.partita.cli.transfer.FileErrors;
 import dev.partita.cli.transfer.schema.LambdaFunction;
 import dev.partita.cli.transfer.schema.Project;
+import dev.partita.storage.Directories;
 import dev.partita.triggers.ReloadingFunction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The functions of a template, which is read again when one of its files changes. Thread-safe. */
 final class TemplateFunctions implements AutoCloseable {
@@ -138,11 +137,7 @@ final class TemplateFunctions implements AutoCloseable {
   public synchronized void close() throws IOException {
     for (Path file : inlineFiles.values()) {
       // The directory is also the handler's working directory.
-      try (Stream<Path> entries = Files.walk(Objects.requireNonNull(file.getParent()))) {
-        for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(entry);
-        }
-      }
+      Directories.deleteTree(Objects.requireNonNull(file.getParent()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.partita.migrate;
 
+import dev.partita.base.thread.Uninterruptible;
 import dev.partita.migrate.control.Job;
 import dev.partita.migrate.control.Report;
 import dev.partita.migrate.remote.Tasks;
@@ -63,16 +64,6 @@ final class RunningJob {
   /** Interrupts the job and waits for its end, also if this thread is interrupted. */
   void cancel() {
     thread.interrupt();
-    boolean isInterrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException stopping) {
-        isInterrupted = true;
-      }
-    }
-    if (isInterrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.join(thread);
   }
 }

@@ -2,6 +2,7 @@ package dev.partita.triggers;
 
 import dev.partita.base.Clock;
 import dev.partita.base.Internal;
+import dev.partita.base.thread.Uninterruptible;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,19 +156,7 @@ public final class TriggerGroup implements AutoCloseable {
   @Override
   public void close() {
     members.forEach(member -> member.consumer.stop());
-    boolean interrupted = false;
-    for (Member member : members) {
-      // A consumer limits the time for which it waits for its readers.
-      while (member.thread.isAlive()) {
-        try {
-          member.thread.join();
-        } catch (InterruptedException _) {
-          interrupted = true;
-        }
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    // A consumer limits the time for which it waits for its readers.
+    members.forEach(member -> Uninterruptible.join(member.thread));
   }
 }

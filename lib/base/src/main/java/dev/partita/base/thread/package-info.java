@@ -1,4 +1,4 @@
-/** Threads for long computations, which must not delay the threads of short requests (ADR 0077). */
+/** Threads for long computations, which must not delay short requests (ADR 0077), and joins. */
 @Internal
 @NullMarked
 package dev.partita.base.thread;
