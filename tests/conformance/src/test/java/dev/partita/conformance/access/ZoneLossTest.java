@@ -148,7 +148,6 @@ class ZoneLossTest {
   }
 
   @Test
-  @Tag("long")
   void aLongerStalenessKeepsNodesServingWithoutTheMetadataLeader() {
     staleness = Duration.ofHours(1);
     found();
@@ -178,7 +177,6 @@ class ZoneLossTest {
   }
 
   @Test
-  @Tag("long")
   void votersFollowTheZonesAndALongerStalenessReportsUnconfirmedRevocations() {
     staleness = Duration.ofHours(1);
     found();
