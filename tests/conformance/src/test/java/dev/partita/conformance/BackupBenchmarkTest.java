@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.partita.client.JsonTree;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,11 +17,7 @@ class BackupBenchmarkTest {
       String command =
           "bench --backups lake --data-size 1 --item-size 2000 --backup-rounds 1"
               + " --warm-up 0 --duration 0.5 --connections 2 --timeout 120 --json";
-      CommandRun run =
-          CommandRun.of(
-              Map.of("AWS_ENDPOINT_URL_DYNAMODB", server.address().toString()),
-              "",
-              command.split(" ", -1));
+      CommandRun run = LocalCommand.run(server.address(), command.split(" ", -1));
       assertEquals(0, run.exitCode(), run.output());
       JsonTree report =
           TransferFixture.json(run.output().substring(run.output().indexOf("{\"items\"")));

@@ -35,7 +35,7 @@ class CommandServerTest {
     String address = server.address().toString();
     Map<String, String> both =
         Map.of("AWS_ENDPOINT_URL_DYNAMODB", address, "AWS_ENDPOINT_URL", "http://127.0.0.1:1");
-    assertEquals(0, CommandRun.of(both, "", "health").exitCode());
+    assertEquals(0, LocalCommand.run(both, "health").exitCode());
     assertEquals(0, CommandRun.of(both, "", "admin", "status").exitCode());
     assertEquals(0, at("http://127.0.0.1:1", "health --endpoint " + address).exitCode());
     assertEquals(0, at("http://127.0.0.1:1", "admin status --endpoint " + address).exitCode());

@@ -38,12 +38,20 @@ class DemoCommandTest {
   }
 
   private CommandRun shell(String command) throws Exception {
-    return CommandRun.of(
-        new ProcessBuilder("sh", "-c", command),
-        Map.of(
-            "AWS_ENDPOINT_URL", server.address().toString(),
-            "PARTITA_COMMAND", partita.toString()),
-        "");
+    return CommandRun.of(new ProcessBuilder("sh", "-c", command), environment(), "");
+  }
+
+  private Map<String, String> environment() {
+    return Map.of(
+        "AWS_ENDPOINT_URL", server.address().toString(), "PARTITA_COMMAND", partita.toString());
+  }
+
+  /** Lets the shell parse a command of partita, and runs it in this JVM. */
+  private CommandRun paste(String command) throws Exception {
+    CommandRun words = shell("printf '%s\\0'" + command.substring(partita.toString().length()));
+    assertEquals(0, words.exitCode(), words.output());
+    String text = words.output();
+    return LocalCommand.run(environment(), text.substring(0, text.length() - 1).split("\0", -1));
   }
 
   /** The commands in the output, each with its continuation lines. */
@@ -69,14 +77,15 @@ class DemoCommandTest {
     String triggers = commands.removeLast();
     assertTrue(triggers.endsWith(" triggers --table shop_sql cat"), triggers);
     for (String command : commands) {
-      CommandRun pasted = shell(command);
+      CommandRun pasted = paste(command);
       assertEquals(0, pasted.exitCode(), () -> command + "\n" + pasted.output());
       assertTrue(pasted.output().contains(" capacity unit"), pasted.output());
       assertFalse(pasted.output().contains("\n0 items"), () -> command + "\n" + pasted.output());
     }
     // The order was shipped above, so it is no longer in the sparse index.
-    assertFalse(shell(commands.get(5)).output().contains("CUSTOMER#ada"));
-    CommandRun again = shell(partita + " demo --table shop_sql");
+    assertFalse(paste(commands.get(5)).output().contains("CUSTOMER#ada"));
+
+    CommandRun again = paste(partita + " demo --table shop_sql");
     assertTrue(again.output().contains("was there; 0 items were missing"), again.output());
     assertFalse(shell(commands.get(5)).output().contains("CUSTOMER#ada"));
   }
@@ -85,7 +94,7 @@ class DemoCommandTest {
   @Tag("slow")
   void theCommandsOfTheAwsCliWorkToo() throws Exception {
     assumeTrue(shell("command -v aws").exitCode() == 0, "there is no AWS CLI");
-    CommandRun demo = shell(partita + " demo --table shop_aws --aws-cli");
+    CommandRun demo = paste(partita + " demo --table shop_aws --aws-cli");
     assertEquals(0, demo.exitCode(), demo.output());
     List<String> exports = commands(demo.output(), "export ");
     List<String> commands = commands(demo.output(), "aws ");
@@ -100,7 +109,7 @@ class DemoCommandTest {
   @Test
   void aTableOfSomebodyElseIsLeftAlone() throws Exception {
     server.sdk().createTable(Tables.request("shop_other", ScalarAttributeType.S).build());
-    CommandRun demo = shell(partita + " demo --table shop_other");
+    CommandRun demo = paste(partita + " demo --table shop_other");
     assertEquals(1, demo.exitCode(), demo.output());
     assertTrue(
         demo.output().contains("there is a table shop_other that is not the demo's"),

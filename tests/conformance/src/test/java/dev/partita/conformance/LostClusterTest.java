@@ -53,17 +53,19 @@ class LostClusterTest {
          "AttributeDefinitions": [{"AttributeName": "k", "AttributeType": "S"}],
          "KeySchema": [{"AttributeName": "k", "KeyType": "HASH"}]}}
         """);
-    String items =
+    Path items = directory.resolve("items.jsonl");
+    Files.writeString(
+        items,
         IntStream.range(0, ITEMS)
             .mapToObj("{\"k\":{\"S\":\"%d\"}}\n"::formatted)
-            .collect(Collectors.joining());
+            .collect(Collectors.joining()));
     try (ServerCluster cluster = ServerCluster.startSteady(3, directory)) {
       CommandRun imported =
-          CommandRun.of(
-              Map.of("AWS_ENDPOINT_URL", cluster.nodes().getFirst().address().toString()),
-              items,
+          LocalCommand.run(
+              cluster.nodes().getFirst().address(),
               "import",
               "things",
+              items.toString(),
               "--schema",
               schema.toString());
       assertEquals(0, imported.exitCode(), imported.output());
@@ -83,7 +85,7 @@ class LostClusterTest {
             saved.toString());
     assertEquals(0, salvage.exitCode(), salvage.output());
     assertTrue(salvage.output().contains("\"Remarks\" : [ ]"), salvage.output());
-    try (ServerProcess server = ServerProcess.start(saved)) {
+    try (ServerProcess server = ServerProcess.startPooled(saved)) {
       assertTrue(
           server.output().stream().anyMatch(line -> line.contains("1 table with 500 items")),
           server.output().toString());
@@ -99,11 +101,13 @@ class LostClusterTest {
     Directories.delete(directory.resolve("node1/groups/2"));
     String first = "--data=" + directory.resolve("node0");
     CommandRun partial =
-        CommandRun.of("admin", "salvage", first, "--to=" + directory.resolve("partial"));
+        LocalCommand.run(
+            Map.of(), "admin", "salvage", first, "--to=" + directory.resolve("partial"));
     assertEquals(1, partial.exitCode(), partial.output());
     assertTrue(partial.output().contains("\"MissingGroups\" : [ 1, 3 ]"), partial.output());
     CommandRun merged =
-        CommandRun.of(
+        LocalCommand.run(
+            Map.of(),
             "admin",
             "salvage",
             first,

@@ -22,7 +22,10 @@ class SqlCommandTest {
     String[] all = new String[words.length + 1];
     all[0] = "sql";
     System.arraycopy(words, 0, all, 1, words.length);
-    return CommandRun.of(Map.of("AWS_ENDPOINT_URL", server.address().toString()), input, all);
+    Map<String, String> environment = Map.of("AWS_ENDPOINT_URL", server.address().toString());
+    return input.isEmpty()
+        ? LocalCommand.run(environment, all)
+        : CommandRun.of(environment, input, all);
   }
 
   @Test

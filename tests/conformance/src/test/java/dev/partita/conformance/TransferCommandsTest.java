@@ -30,7 +30,11 @@ class TransferCommandsTest {
     this.directory = directory;
   }
 
-  private CommandRun run(String... words) throws Exception {
+  private CommandRun run(String... words) {
+    return LocalCommand.run(server.address(), words);
+  }
+
+  private CommandRun runProcess(String... words) throws Exception {
     return CommandRun.of(
         Map.of("AWS_ENDPOINT_URL_DYNAMODB", server.address().toString()), "", words);
   }
@@ -52,13 +56,15 @@ class TransferCommandsTest {
     assertEquals(0, run("demo", "--table", table).exitCode());
     Set<Map<String, AttributeValue>> before = items(table);
     TableDescription described = describe(table);
-    CommandRun exported = run("export", table, file.toString(), "--schema", schema.toString());
+    CommandRun exported =
+        runProcess("export", table, file.toString(), "--schema", schema.toString());
     assertEquals(0, exported.exitCode(), exported.output());
     assertEquals(before.size(), Files.readAllLines(file).size());
     server.sdk().deleteTable(delete -> delete.tableName(table));
     Tables.awaitGone(server.sdk(), table);
 
-    CommandRun imported = run("import", table, file.toString(), "--schema", schema.toString());
+    CommandRun imported =
+        runProcess("import", table, file.toString(), "--schema", schema.toString());
     assertEquals(0, imported.exitCode(), imported.output());
     assertEquals(before, items(table));
     TableDescription made = describe(table);
