@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -238,6 +239,7 @@ class AutoScalingTest {
 
   /** As watched on AWS. */
   @Test
+  @Tag("slow")
   void unitsThatWereSetByHandAreLoweredButNotRaised() {
     create();
     done("RegisterScalableTarget", triple + ",'MinCapacity':3,'MaxCapacity':20");
@@ -335,6 +337,7 @@ class AutoScalingTest {
   }
 
   @Test
+  @Tag("slow")
   void activitiesThatChangeNothingAreListedOnRequest() {
     create();
     done("RegisterScalableTarget", triple + ",'MinCapacity':5,'MaxCapacity':9");

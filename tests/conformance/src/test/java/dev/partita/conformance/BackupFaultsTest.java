@@ -51,7 +51,7 @@ class BackupFaultsTest {
   private void launch() {
     server =
         Server.of(
-            ServerProcess.start(
+            ServerProcess.startPooled(
                 directory.resolve("data"),
                 "--test-controls",
                 "--replication-groups",
@@ -160,10 +160,17 @@ class BackupFaultsTest {
     unmountStore();
     Random random = new Random(1);
     Instant lost = Backups.moment();
+    // Twice the limit of the backlog.
+    for (int write = 0; write < 200; write++) {
+      backups.put(table, "k", Backups.noise(random, 20_000));
+    }
+    // The change log of a table with an index is trimmed only after many changes, of any size.
     Patience.await(
         "the gap is reported",
         () -> {
-          backups.put(table, "k", Backups.noise(random, 20_000));
+          for (int write = 0; write < 50; write++) {
+            backups.put(table, "k", Backups.noise(random, 20));
+          }
           return logged("has a gap");
         });
     backups.put(table, "k", "after");
@@ -320,7 +327,10 @@ class BackupFaultsTest {
     writer.join();
     mover().await();
     backups.awaitArchived(table, times.getLast());
-    times.forEach(time -> assertWhole(backups.startRestore(table, time)));
+    times.stream()
+        .map(time -> backups.startRestore(table, time))
+        .toList()
+        .forEach(this::assertWhole);
     assertTrue(
         new Admin(server)
             .post("check-index", "{}")

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The story of docs/use/capacity.md: what a hot key does, how {@code partita heat} shows it,
  * relief.
  */
+@Tag("slow")
 class HotKeyTest {
   private static final int WRITERS = 4;
   private static final int KEYS = 40;

@@ -65,16 +65,14 @@ class RollingRestartTest {
   }
 
   /** What the page for operators says to wait for. */
-  private static boolean isHealthy(ServerProcess node) {
-    try (RawClient client = new RawClient(node.address())) {
-      return client.getFromAdmin("health/ready").status() == 200
-          && client
-              .getFromAdmin("metrics")
-              .text()
-              .lines()
-              .filter(line -> line.startsWith(BEHIND))
-              .allMatch(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))) < 1);
-    }
+  private static boolean isHealthy(RawClient client) {
+    return client.getFromAdmin("health/ready").status() == 200
+        && client
+            .getFromAdmin("metrics")
+            .text()
+            .lines()
+            .filter(line -> line.startsWith(BEHIND))
+            .allMatch(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))) < 1);
   }
 
   @Test
@@ -93,8 +91,9 @@ class RollingRestartTest {
         awaitRequests();
         assertEquals(0, cluster.nodes().get(node).terminate());
         cluster.restart(node);
-        ServerProcess started = cluster.nodes().get(node);
-        Patience.await("the node is healthy", () -> isHealthy(started));
+        try (RawClient started = new RawClient(cluster.nodes().get(node).address())) {
+          Patience.await("the node is healthy", () -> isHealthy(started));
+        }
       }
       awaitRequests();
       stopped = true;

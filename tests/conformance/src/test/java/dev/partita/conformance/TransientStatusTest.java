@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -45,16 +46,19 @@ class TransientStatusTest {
   @Test
   void tablesAreCreatingUpdatingAndDeletingForAWhile() {
     String table = Patience.inTime(DELAY, Tables::name, this::create);
-    Tables.awaitActive(client, table);
-    client.putItem(r -> r.tableName(table).item(ITEM));
+    // A second table is deleted while the first is updated, so that the delays overlap.
+    String second = Tables.withPartitionKey(client);
+    for (String each : List.of(active(table), second)) {
+      client.putItem(r -> r.tableName(each).item(ITEM));
+    }
     Patience.inTime(DELAY, () -> active(table), this::update);
     // A table can only be deleted once, so each attempt needs another one.
     Iterator<String> tables =
-        Stream.concat(
-                Stream.of(active(table)), Stream.generate(() -> Tables.withPartitionKey(client)))
+        Stream.concat(Stream.of(second), Stream.generate(() -> Tables.withPartitionKey(client)))
             .iterator();
     String deleted = Patience.inTime(DELAY, tables::next, this::delete);
     Patience.await("it is gone", () -> !client.listTables().tableNames().contains(deleted));
+    Tables.awaitActive(client, table);
   }
 
   private String active(String table) {
