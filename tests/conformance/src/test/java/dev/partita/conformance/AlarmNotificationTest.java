@@ -57,7 +57,7 @@ class AlarmNotificationTest {
     Path command = Files.writeString(directory.resolve("notify"), "#!/bin/sh\ncat >> \"$0.out\"\n");
     assertTrue(command.toFile().setExecutable(true));
     String[] options = {"--alarm-webhook", url + "/hook", "--alarm-command", command.toString()};
-    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), options);
+    try (ServerProcess server = ServerProcess.startPooled(directory.resolve("data"), options);
         CloudWatchClient client = SdkClients.cloudWatch(server.address())) {
       String action = url + "/from-the-request";
       client.putMetricAlarm(

@@ -53,7 +53,8 @@ class AlarmsTest {
 
   @BeforeAll
   static void start() {
-    server = Server.of(ServerProcess.start(directory, "--test-controls", "--durability", "async"));
+    server =
+        Server.of(ServerProcess.startPooled(directory, "--test-controls", "--durability", "async"));
     client = SdkClients.cloudWatch(server.address());
   }
 

@@ -177,7 +177,7 @@ class DisasterRecoveryTest {
   @Test
   void damageIsNamedAndARerunRecovers() throws Exception {
     Path data = directory.resolve("data");
-    try (ServerProcess server = ServerProcess.start(data);
+    try (ServerProcess server = ServerProcess.startPooled(data);
         DynamoDbClient client = SdkClients.of(server.address())) {
       String table = Tables.withPartitionKey(client);
       fill(client, table, 0, 20);

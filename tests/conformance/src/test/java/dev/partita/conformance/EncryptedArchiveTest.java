@@ -34,7 +34,7 @@ class EncryptedArchiveTest {
   private ServerProcess start(String data, String... more) throws Exception {
     List<String> options = new ArrayList<>(List.of(more));
     options.add("--object-store=" + Files.createDirectories(directory.resolve("store")));
-    return ServerProcess.start(directory.resolve(data), options.toArray(String[]::new));
+    return ServerProcess.startPooled(directory.resolve(data), options.toArray(String[]::new));
   }
 
   private static String backup(int exitCode, String words, String expected) throws Exception {
@@ -97,6 +97,7 @@ class EncryptedArchiveTest {
       write(sdk, plain);
       backup(server, 0, "create --all", plain);
       expected.put(plain, new Backups(sdk).items(plain));
+      server.kill();
     }
     assertEquals(Set.copyOf(markers), exposed());
     markers.clear();
@@ -118,11 +119,13 @@ class EncryptedArchiveTest {
       write(sdk, table);
       backups.awaitArchived(table, Backups.moment());
       expected.put(table, backups.items(table));
+      server.kill();
     }
     String rotated = Files.readAllLines(file).getLast();
     try (ServerProcess server = start("lost")) {
       backup(server, 1, "create --all", "need key " + key);
       backup(server, 1, "reset-key", "disable point-in-time recovery");
+      server.kill();
     }
     assertEquals(Set.of(), exposed());
 
@@ -136,6 +139,7 @@ class EncryptedArchiveTest {
       backup(server, 0, "verify", "intact");
       backup(server, 0, "restore --all", "restored 2 items");
       expected.forEach((table, items) -> assertEquals(items, new Backups(sdk).items(table)));
+      server.kill();
     }
 
     // Not the first backup: a restart with a key may have rewritten its manifest.

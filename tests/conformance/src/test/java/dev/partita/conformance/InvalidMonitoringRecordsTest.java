@@ -97,7 +97,7 @@ class InvalidMonitoringRecordsTest {
 
   @Test
   void invalidSettingsAreRejected() throws Exception {
-    try (ServerProcess server = ServerProcess.start(directory);
+    try (ServerProcess server = ServerProcess.startPooled(directory);
         RawClient client = new RawClient(server.address())) {
       String expression = "'Metrics':[{'Id':'e','Expression':'TIME_SERIES(1)'}]";
       for (String members :
@@ -156,7 +156,7 @@ class InvalidMonitoringRecordsTest {
   @Test
   void invalidStoredRecordsDoNotStopTheOthers() throws Exception {
     String[] options = {"--test-controls", "--replication-groups", "1"};
-    try (ServerProcess server = ServerProcess.start(directory, options);
+    try (ServerProcess server = ServerProcess.startPooled(directory, options);
         RawClient client = new RawClient(server.address())) {
       putAlarm(server, "a-statistic", SUM + ",'Statistic':'Maximum'");
       putAlarm(server, "b-periods", SUM + ",'EvaluationPeriods':1234");
@@ -177,7 +177,7 @@ class InvalidMonitoringRecordsTest {
     rewrite(":777,", ":\"many\",");
     rewrite(":888}", ":100}");
     rewrite("rate(9 days)", "cron(* * * * ? *)");
-    try (ServerProcess server = ServerProcess.start(directory, options);
+    try (ServerProcess server = ServerProcess.startPooled(directory, options);
         RawClient client = new RawClient(server.address());
         CloudWatchClient metrics = SdkClients.cloudWatch(server.address())) {
       putAlarm(server, "z-valid", SUM);

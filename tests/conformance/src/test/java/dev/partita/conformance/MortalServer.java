@@ -31,7 +31,7 @@ final class MortalServer implements Endpoint, AutoCloseable {
   private MortalServer(Path data, String... options) {
     this.data = data;
     this.options = options;
-    this.process = ServerProcess.start(data, options);
+    this.process = ServerProcess.startPooled(data, options);
     up();
   }
 
@@ -47,7 +47,7 @@ final class MortalServer implements Endpoint, AutoCloseable {
   void kill() {
     current = new CompletableFuture<>();
     process.kill();
-    process = ServerProcess.start(data, options);
+    process = ServerProcess.startPooled(data, options);
     up();
   }
 

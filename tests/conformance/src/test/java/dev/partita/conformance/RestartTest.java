@@ -82,7 +82,7 @@ class RestartTest {
   @ValueSource(booleans = {true, false})
   void tablesTagsAndItemsSurvive(boolean killed) {
     List<String> before;
-    try (ServerProcess server = ServerProcess.start(data());
+    try (ServerProcess server = ServerProcess.startPooled(data());
         RawClient client = new RawClient(server.address())) {
       fill(client);
       before = everything(client);
@@ -92,7 +92,7 @@ class RestartTest {
         assertEquals(0, server.terminate());
       }
     }
-    try (ServerProcess server = ServerProcess.start(data());
+    try (ServerProcess server = ServerProcess.startPooled(data());
         RawClient client = new RawClient(server.address())) {
       assertEquals(before, everything(client));
       RawClient.Answer protectedTable = client.post("DeleteTable", "{'TableName':'kept'}");
@@ -112,12 +112,13 @@ class RestartTest {
   @Test
   void theNumberOfReplicationGroupsIsThatOfTheDirectory() {
     List<String> before;
-    try (ServerProcess server = ServerProcess.start(data(), "--replication-groups", "4");
+    try (ServerProcess server = ServerProcess.startPooled(data(), "--replication-groups", "4");
         RawClient client = new RawClient(server.address())) {
       fill(client);
       before = everything(client);
+      server.kill();
     }
-    try (ServerProcess server = ServerProcess.start(data(), "--replication-groups", "2");
+    try (ServerProcess server = ServerProcess.startPooled(data(), "--replication-groups", "2");
         RawClient client = new RawClient(server.address())) {
       assertEquals(before, everything(client));
     }
@@ -125,7 +126,7 @@ class RestartTest {
 
   @Test
   void aSecondServerOnTheSameDirectoryIsRefused() {
-    try (ServerProcess first = ServerProcess.start(data());
+    try (ServerProcess first = ServerProcess.startPooled(data());
         ServerProcess second = ServerProcess.launch(data())) {
       assertEquals(1, second.awaitExit());
       assertEquals(1, second.output().size(), () -> String.join("\n", second.output()));
@@ -151,7 +152,7 @@ class RestartTest {
 
   @Test
   void aFlippedBitInTheLogStopsTheStartAndSaysWhere() throws IOException {
-    try (ServerProcess server = ServerProcess.start(data(), "--replication-groups", "1");
+    try (ServerProcess server = ServerProcess.startPooled(data(), "--replication-groups", "1");
         RawClient client = new RawClient(server.address())) {
       fill(client);
       server.kill();
@@ -183,7 +184,7 @@ class RestartTest {
   void anOldLogThatIsBackWithoutItsEndAfterPowerLossStopsNoStart() throws IOException {
     Path log;
     Path aside = directory.resolve("aside");
-    try (ServerProcess server = ServerProcess.start(data(), "--replication-groups", "1");
+    try (ServerProcess server = ServerProcess.startPooled(data(), "--replication-groups", "1");
         RawClient client = new RawClient(server.address())) {
       fill(client);
       server.kill();
@@ -191,7 +192,7 @@ class RestartTest {
       Files.copy(log, aside);
     }
     List<String> before;
-    try (ServerProcess server = ServerProcess.start(data());
+    try (ServerProcess server = ServerProcess.startPooled(data());
         RawClient client = new RawClient(server.address())) {
       ok(client.post("PutItem", "{'TableName':'kept','Item':{'p':{'N':'-1'}}}"));
       before = everything(client);
@@ -202,7 +203,7 @@ class RestartTest {
     try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
       channel.truncate(channel.size() - 1);
     }
-    try (ServerProcess server = ServerProcess.start(data());
+    try (ServerProcess server = ServerProcess.startPooled(data());
         RawClient client = new RawClient(server.address())) {
       assertEquals(before, everything(client));
     }

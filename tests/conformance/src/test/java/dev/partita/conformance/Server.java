@@ -21,7 +21,7 @@ record Server(
     @Nullable Balancer balancer,
     @Nullable ServerCluster cluster)
     implements AutoCloseable {
-  private static final int CLUSTER_SIZE = Integer.getInteger("partita.cluster", 1);
+  static final int CLUSTER_SIZE = Integer.getInteger("partita.cluster", 1);
 
   static Server of(ServerProcess process) {
     URI address = process.address();

@@ -56,9 +56,15 @@ final class SharedServer implements ParameterResolver {
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     ExtensionContext.Store store = context.getRoot().getStore(NAMESPACE);
-    if (parameter.getParameter().getType() == Server.class) {
-      return store.computeIfAbsent("server", key -> Started.start(), Started.class).server();
+    OfGroups servers = servers(store);
+    if (parameter.getParameter().getType() == OfGroups.class) {
+      return servers;
     }
+    // One group is the default of a small single server; a cluster of tests has one per node.
+    return servers.of(Server.CLUSTER_SIZE);
+  }
+
+  private static OfGroups servers(ExtensionContext.Store store) {
     return new OfGroups() {
       @Override
       public Server of(int groups) {

@@ -62,7 +62,7 @@ class TransferCrashTest {
 
   private Server start() throws IOException {
     return Server.of(
-        ServerProcess.start(directory.resolve("data"), TransferFixture.options(directory)));
+        ServerProcess.startPooled(directory.resolve("data"), TransferFixture.options(directory)));
   }
 
   private static int fileCount(Path folder) {

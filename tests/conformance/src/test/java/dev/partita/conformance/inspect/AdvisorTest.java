@@ -41,7 +41,8 @@ class AdvisorTest {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    server = ServerProcess.start(directory, "--inspect", "--test-controls", "--durability=async");
+    server =
+        ServerProcess.startPooled(directory, "--inspect", "--test-controls", "--durability=async");
     client = new RawClient(server.address());
   }
 

@@ -91,9 +91,9 @@ class InspectorTest {
   @Test
   void responsesStayTheSameAndDaxIsCovered() throws Exception {
     int port = FreePorts.first(1);
-    try (ServerProcess plain = ServerProcess.start(directory.resolve("plain"));
+    try (ServerProcess plain = ServerProcess.startPooled(directory.resolve("plain"));
         ServerProcess inspected =
-            ServerProcess.start(
+            ServerProcess.startPooled(
                 directory.resolve("inspected"),
                 "--inspect",
                 "--dax",

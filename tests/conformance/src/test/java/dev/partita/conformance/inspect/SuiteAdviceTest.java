@@ -40,7 +40,7 @@ class SuiteAdviceTest {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    server = ServerProcess.start(directory, "--in-memory", "--inspect", "--accounts");
+    server = ServerProcess.startPooled(directory, "--in-memory", "--inspect", "--accounts");
     client = new RawClient(server.address());
   }
 

@@ -98,7 +98,7 @@ class KclTest {
   private void everyChangeComesInOrder(int groups, boolean firstStart) throws Exception {
     long seed = Long.getLong("partita.seed", 1);
     try (ServerProcess server =
-            ServerProcess.start(
+            ServerProcess.startPooled(
                 directory.resolve("data"),
                 "--in-memory",
                 "--test-controls",

@@ -1,6 +1,7 @@
 package dev.partita.conformance.kcl;
 
 import dev.partita.conformance.Patience;
+import dev.partita.conformance.ProgramClasses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,20 +23,13 @@ final class KclWorkerProcess implements AutoCloseable {
 
   static KclWorkerProcess start(
       URI endpoint, String streamArn, String application, String worker, Path log) {
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx256m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-            "-cp",
-            System.getProperty("java.class.path"),
-            KclWorker.class.getName(),
-            endpoint.toString(),
-            streamArn,
-            application,
-            worker);
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"));
+    command.addAll(ProgramClasses.options());
+    command.addAll(
+        List.of(KclWorker.class.getName(), endpoint.toString(), streamArn, application, worker));
+    ProcessBuilder builder = new ProcessBuilder(command);
     builder.redirectError(log.toFile());
     try {
       return new KclWorkerProcess(builder.start());

@@ -28,7 +28,7 @@ class OpenResourcePolicyTest {
     String member = "'ResourcePolicy':'" + policy.replace("'", "\\'") + "'";
     String target = Account.quoted("{'ResourceArn':'" + arn + "'}");
     String stored;
-    try (ServerProcess server = ServerProcess.start(directory);
+    try (ServerProcess server = ServerProcess.startPooled(directory);
         RawClient client = new RawClient(server.address())) {
       RawClient.Answer created =
           client.post("CreateTable", Account.quoted(Account.creation("orders", "S", member)));
@@ -38,7 +38,7 @@ class OpenResourcePolicyTest {
       stored = answer.text();
       server.kill();
     }
-    try (ServerProcess server = ServerProcess.start(directory);
+    try (ServerProcess server = ServerProcess.startPooled(directory);
         RawClient client = new RawClient(server.address())) {
       assertEquals(stored, client.post("GetResourcePolicy", target).text());
       Patience.await(
