@@ -32,6 +32,9 @@ public final class ServerHost {
   /** Printed on both streams once a server has stopped and left nothing behind. */
   public static final String IDLE = "server host is idle";
 
+  /** The exit code of a JVM that does not handle SIGTERM. */
+  private static final int TERMINATED = 143;
+
   private static final String ELECTION_PROPERTY = "partita.test.election-millis";
   private static final Duration THREAD_EXIT_TIMEOUT = Duration.ofSeconds(3);
   private static final long RETAINED_BYTES_MAX = 96 << 20;
@@ -63,7 +66,7 @@ public final class ServerHost {
             .uncaughtExceptionHandler((_, failure) -> fail(failure))
             .start(() -> {
               int exitCode = partita.run(words.toArray(String[]::new), OUT, ERR);
-              if (!isStopRequested.get()) {
+              if (exitCode != 0 || !isStopRequested.get()) {
                 System.exit(exitCode);
               }
             });
@@ -95,13 +98,27 @@ public final class ServerHost {
     isStopRequested.set(true);
     stop.join().run();
     command.join();
+    // The stopped server's handler would swallow a signal to the next one while that starts.
+    StopSignal.OF_PROCESS.onStop(() -> System.exit(TERMINATED));
+  }
+
+  /** Whether the stopped server has left nothing behind; otherwise prints what. */
+  private static boolean isClean() throws InterruptedException {
     long deadline = System.nanoTime() + THREAD_EXIT_TIMEOUT.toNanos();
     for (List<String> left = ownThreads(); !left.isEmpty(); left = ownThreads()) {
       if (System.nanoTime() - deadline > 0) {
-        throw new IllegalStateException("the server left threads: " + left);
+        ERR.println("the server left threads: " + left);
+        return false;
       }
       Thread.sleep(20);
     }
+    System.gc();
+    long retained = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    if (retained > RETAINED_BYTES_MAX) {
+      ERR.println("the servers left " + retained + " bytes on the heap");
+      return false;
+    }
+    return true;
   }
 
   private static List<String> ownThreads() {
@@ -111,20 +128,12 @@ public final class ServerHost {
         .toList();
   }
 
-  private static void checkHeap() {
-    System.gc();
-    long retained = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    if (retained > RETAINED_BYTES_MAX) {
-      throw new IllegalStateException("the servers left " + retained + " bytes on the heap");
-    }
-  }
-
   private static void fail(Throwable failure) {
     failure.printStackTrace(ERR);
     Runtime.getRuntime().halt(1);
   }
 
-  /** Serves until standard input ends. */
+  /** Serves until standard input ends or a server leaves something behind. */
   public static void main(String[] arguments) {
     LogProvider.install();
     try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
@@ -134,7 +143,9 @@ public final class ServerHost {
           break;
         }
         server.stop();
-        checkHeap();
+        if (!isClean()) {
+          break;
+        }
         OUT.println(IDLE);
         ERR.println(IDLE);
       }

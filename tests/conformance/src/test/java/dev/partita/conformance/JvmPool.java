@@ -45,7 +45,7 @@ public final class JvmPool {
   static synchronized void checkNotClosed(Path dataDirectory) {
     if (CLOSED.contains(dataDirectory)) {
       throw new IllegalStateException(
-          "call kill or terminate instead of close before restarting " + dataDirectory);
+          "call kill or stop instead of close before restarting " + dataDirectory);
     }
   }
 }

@@ -32,6 +32,27 @@ class JvmPoolTest {
   }
 
   @Test
+  void aStoppedServerRestartsWithItsData() {
+    Server first = Server.of(ServerProcess.startPooled(directory.resolve("data")));
+    Tables.withPartitionKey(first.sdk());
+    assertEquals(0, first.process().stop());
+    assertFalse(first.process().isAlive());
+    try (first;
+        Server second = Server.of(ServerProcess.startPooled(directory.resolve("data")))) {
+      assertEquals(1, second.sdk().listTables().tableNames().size());
+    }
+  }
+
+  @Test
+  void aSignalDuringTheStartIsNotLost() {
+    ServerProcess.startPooled(directory.resolve("first")).close();
+    ServerProcess starting =
+        ServerProcess.launchPooled(JvmPool.SINGLE_SERVERS, directory.resolve("second"), Map.of());
+    int exitCode = starting.terminate();
+    assertTrue(exitCode == 143 || exitCode == 0, () -> exitCode + ": " + starting.output());
+  }
+
+  @Test
   void signalsAndFailuresEndTheProcess() {
     ServerProcess server = ServerProcess.startPooled(directory.resolve("data"));
     assertEquals(0, server.terminate());

@@ -27,9 +27,6 @@ final class ServerJvm {
   /** With {@code -Dpartita.output=true} tests show what servers print. */
   private static final boolean SHOWS_OUTPUT = Boolean.getBoolean("partita.output");
 
-  /** A server that takes longer to stop is killed, which only costs the next test a new JVM. */
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
-
   private static final int STREAMS = 2;
 
   private static final Output DISCARD =
@@ -109,10 +106,14 @@ final class ServerJvm {
     }
   }
 
-  /** Asks a {@link ServerHost} to stop its server, whose output ends here. */
-  void requestStop() {
+  /** Discards the output from now on. */
+  void detach() {
     output = DISCARD;
-    stopDeadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
+  }
+
+  /** Asks a {@link ServerHost} to stop its server within a time. */
+  void requestStop(Duration timeout) {
+    stopDeadline = System.nanoTime() + timeout.toNanos();
     send(ServerHost.STOP);
   }
 

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class ServerProcess implements AutoCloseable {
   /** A variable among those of a server that sets its election timeout. */
   public static final String ELECTION_MILLIS = "TEST_ELECTION_MILLIS";
+
+  /** A server that takes longer to close is killed, which only costs the next test a new JVM. */
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(8);
 
   private static final String READY = "ready ";
   private static final String PARTITA = "dev.partita.cli.PartitaCommand";
@@ -307,6 +311,24 @@ public final class ServerProcess implements AutoCloseable {
     return awaitExit();
   }
 
+  /**
+   * Stops the server as SIGTERM does and returns the exit code, but keeps a pooled JVM. Unlike
+   * after {@link #close}, another server may then open the data.
+   */
+  public int stop() {
+    if (!isReusable()) {
+      return terminate();
+    }
+    jvm.requestStop(Patience.MAX);
+    if (!jvm.awaitIdle()) {
+      return awaitExit();
+    }
+    jvm.detach();
+    isReturned = loan.pool().offer(jvm);
+    kill();
+    return 0;
+  }
+
   /** Waits until the process has ended and returns the exit code. */
   public int awaitExit() {
     try {
@@ -340,7 +362,10 @@ public final class ServerProcess implements AutoCloseable {
   public static void closeAll(Collection<ServerProcess> servers) {
     Map<Boolean, List<ServerProcess>> byReuse =
         servers.stream().collect(Collectors.partitioningBy(ServerProcess::isReusable));
-    byReuse.get(true).forEach(server -> server.jvm.requestStop());
+    for (ServerProcess server : byReuse.get(true)) {
+      server.jvm.detach();
+      server.jvm.requestStop(CLOSE_TIMEOUT);
+    }
     byReuse.get(false).forEach(ServerProcess::kill);
     for (ServerProcess server : byReuse.get(true)) {
       JvmPool.recordClosed(server.loan.dataDirectory());
