@@ -27,6 +27,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
 public final class Operator implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration RESPONSE_MAX = Duration.ofSeconds(30);
+  private static final Duration POLL_PAUSE = Duration.ofMillis(150);
 
   private final ServerCluster cluster;
   private final AtomicInteger turn = new AtomicInteger();
@@ -236,14 +239,27 @@ public final class Operator implements AutoCloseable {
         .formatted(partition.table(), partition.id(), target);
   }
 
-  public void awaitNoMoves() {
+  /** Like {@link Patience#await}, for conditions whose requests involve several nodes. */
+  public static void await(Supplier<String> what, BooleanSupplier holds) {
     Patience.await(
+        what,
+        () -> {
+          if (holds.getAsBoolean()) {
+            return true;
+          }
+          LockSupport.parkNanos(POLL_PAUSE.toNanos());
+          return false;
+        });
+  }
+
+  public void awaitNoMoves() {
+    await(
         () -> "no move is left: " + get("cluster/moves"),
         () -> get("cluster/moves").required("Moves").isEmpty());
   }
 
   public void awaitHealthy() {
-    Patience.await(
+    await(
         () -> "the cluster is healthy: " + get("cluster").required("Problems"),
         () -> get("cluster").required("Verdict").asText().equals("healthy"));
   }

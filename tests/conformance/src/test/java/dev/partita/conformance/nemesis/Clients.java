@@ -75,6 +75,13 @@ final class Clients implements Endpoint {
     this.cluster = cluster;
   }
 
+  /** A start runs on one thread, which clients at full speed would starve on a small machine. */
+  void yieldToStartingNodes() {
+    if (cluster.hasStartingNode()) {
+      LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+    }
+  }
+
   /** How many requests have succeeded. */
   int succeeded() {
     return succeeded.get();

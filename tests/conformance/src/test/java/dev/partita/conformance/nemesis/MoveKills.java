@@ -3,7 +3,6 @@ package dev.partita.conformance.nemesis;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.growth.Operator;
 import dev.partita.conformance.growth.Operator.Partition;
@@ -47,7 +46,7 @@ record MoveKills(ServerCluster cluster, Operator operator, Random random) {
   }
 
   static void awaitPhase(Operator operator, String phase) {
-    Patience.await(
+    Operator.await(
         () -> "a move is held in " + phase + ": " + operator.get("cluster/moves"),
         () -> operator.get("cluster/moves").at("/Moves/0/Phase").asText().equals(phase));
   }

@@ -76,7 +76,7 @@ class MoveTest {
       }
     }
     cluster =
-        ServerCluster.startSteady(
+        ServerCluster.startPlain(
             NODES, directory, "--replication-groups=" + GROUPS, "--memory=512M", "--test-controls");
     operator = new Operator(cluster);
     operator.post("cluster/pause-balancer", "{}");
@@ -122,7 +122,6 @@ class MoveTest {
         "cluster move %s %d --to %d".formatted(partition.table(), partition.id(), target));
   }
 
-  /** Saves the start of a JVM. */
   private void moveOverHttp(String table, int target) {
     String request = Operator.move(only(table), target);
     // After a failover, a request that failed may have started the move.
@@ -236,12 +235,12 @@ class MoveTest {
     }
     for (int node = 0; node < NODES; node++) {
       int asked = node;
-      Patience.await(
-          "node " + node + " knows that group " + target + " rejects writes",
+      Operator.await(
+          () -> "node " + asked + " knows that group " + target + " rejects writes",
           () -> operator.getOnce(asked, "cluster").body().contains(target + " rejects writes"));
     }
-    Patience.await(
-        "a node with space leads the source", () -> !nodes.contains(operator.leader(source)));
+    Operator.await(
+        () -> "a node with space leads the source", () -> !nodes.contains(operator.leader(source)));
     assertEquals(503, operator.getOnce(nodes.getFirst(), "health/ready").status());
     return () -> {
       for (int node : nodes) {

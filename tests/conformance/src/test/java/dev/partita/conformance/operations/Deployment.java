@@ -9,6 +9,7 @@ import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.SdkClients;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.conformance.growth.Operator;
 import dev.partita.testing.Directories;
 import dev.partita.testing.FreePorts;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -127,6 +127,11 @@ final class Deployment implements AutoCloseable {
   }
 
   void stop(String node) {
+    assertEquals(0, running.remove(node).stop());
+  }
+
+  /** Like {@link #stop}, but with a real SIGTERM, which costs the next start a new JVM. */
+  void terminate(String node) {
     assertEquals(0, running.remove(node).terminate());
   }
 
@@ -153,10 +158,9 @@ final class Deployment implements AutoCloseable {
   void awaitText(String node, String path, String text) {
     AtomicReference<String> last = new AtomicReference<>();
     try {
-      Patience.await(
-          text,
+      Operator.await(
+          () -> text,
           () -> {
-            LockSupport.parkNanos(100_000_000);
             last.set(get(node, path));
             return last.get().contains(text);
           });

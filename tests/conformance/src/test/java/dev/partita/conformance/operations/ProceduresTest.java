@@ -26,7 +26,7 @@ class ProceduresTest {
       assertTrue(cluster.command("a", 0, "status --check --watch").contains("verdict: healthy"));
       cluster.command("b", 0, "finalize");
 
-      cluster.stop("c");
+      cluster.terminate("c");
       cluster.awaitText("a", "cluster", "\"start c");
       assertTrue(cluster.command("a", 3, "status --check").contains("next step: start c"));
       cluster.move("c");
