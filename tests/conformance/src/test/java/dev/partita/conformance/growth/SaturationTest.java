@@ -2,7 +2,6 @@ package dev.partita.conformance.growth;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerCluster.Host;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ class SaturationTest {
   void aSaturatedDefaultClusterSpreadsItsLeaders(@TempDir Path directory) throws Exception {
     Host host =
         Host.STEADY
+            .withoutTls()
             .with(QuickBalancer.SETTINGS)
             .with(Map.of("PARTITA_REPLICATION_GROUPS", "auto", "PARTITA_BALANCE_MIN_LOAD", "5"));
     List<Host> hosts = Collections.nCopies(NODES, host);
@@ -39,7 +39,7 @@ class SaturationTest {
         assertEquals(Set.of(0, 1), operator.groups().keySet());
 
         operator.command(0, "admin cap-writes " + WRITES_PER_SECOND / 2);
-        Patience.await(
+        Operator.await(
             () -> "each node leads a partition: " + operator.get("cluster/balance-plan"),
             () -> leaders(operator) == NODES);
         writers.verify();

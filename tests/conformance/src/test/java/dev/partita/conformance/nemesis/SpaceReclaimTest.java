@@ -23,7 +23,7 @@ class SpaceReclaimTest {
   @Test
   void aDeletedTableFreesItsSpaceOnEveryReplica(@TempDir Path directory) {
     try (ServerCluster cluster =
-        ServerCluster.startSteady(
+        ServerCluster.startPlain(
             NODES, directory, "--replication-groups", "1", "--memory", "512M")) {
       Control control = new Control(cluster);
       control.createTable("large", "");
