@@ -1,16 +1,24 @@
 package dev.partita.conformance.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.partita.cli.InProcessServer;
+import dev.partita.conformance.JvmPool;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerProcess;
 import dev.partita.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +46,8 @@ final class Deployment implements AutoCloseable {
   private final int firstPeerPort;
   private final @Nullable ServerSocket reservation;
   private final Map<Integer, ServerProcess> nodes = new ConcurrentHashMap<>();
+  private final List<InProcessServer> inProcess = new ArrayList<>();
+  private final Map<Integer, URI> addresses = new ConcurrentHashMap<>();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -99,23 +110,62 @@ final class Deployment implements AutoCloseable {
 
   /** A client of a node, valid until the node restarts. */
   JsonClient client(int node) {
-    return new JsonClient(http, node(node).address());
+    return new JsonClient(http, Objects.requireNonNull(addresses.get(node)));
   }
 
   /** Starts all nodes together, because each waits for a quorum. */
   void start(Program program) {
-    List<CompletableFuture<Void>> starts =
-        IntStream.range(0, size)
-            .mapToObj(node ->
-                CompletableFuture.runAsync(() -> start(node, program), Thread::startVirtualThread))
-            .toList();
-    CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new)).join();
+    concurrently(size, node -> start(node, program));
+  }
+
+  /** Starts this build in pooled JVMs. */
+  void startPooled() {
+    JvmPool pool = size > 1 ? JvmPool.CLUSTER_NODES : JvmPool.SINGLE_SERVERS;
+    for (int node = 0; node < size; node++) {
+      nodes.put(
+          node,
+          ServerProcess.launchPooled(pool, dataDirectory(node), settings(node), "--test-controls"));
+    }
+    nodes.forEach((node, server) -> {
+      assertTrue(server.awaitReady(), () -> "no server: " + server.output());
+      addresses.put(node, server.address());
+    });
+  }
+
+  /** Starts this build in this JVM, with clocks that show {@code time} now. */
+  void startAt(Instant time) {
+    Duration offset = Duration.between(Instant.now(), time);
+    for (int node = 0; node < size; node++) {
+      inProcess.add(
+          new InProcessServer(
+              offset, settings(node), Program.serverArguments(dataDirectory(node))));
+    }
+    for (int node = 0; node < size; node++) {
+      addresses.put(node, inProcess.get(node).awaitAddress());
+    }
+  }
+
+  private static void concurrently(int count, IntConsumer action) {
+    CompletableFuture.allOf(
+            IntStream.range(0, count)
+                .mapToObj(node ->
+                    CompletableFuture.runAsync(
+                        () -> action.accept(node), Thread.ofPlatform().daemon()::start))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
   }
 
   /** Starts one node and waits until it is ready. */
   void start(int node, Program program) {
     ProcessBuilder command = program.server(dataDirectory(node));
-    Map<String, String> environment = command.environment();
+    command.environment().putAll(settings(node));
+    ServerProcess server = ServerProcess.start(command);
+    addresses.put(node, server.address());
+    nodes.put(node, server);
+  }
+
+  private Map<String, String> settings(int node) {
+    Map<String, String> environment = new HashMap<>();
     environment.put("PARTITA_REPLICATION_GROUPS", Integer.toString(groups));
     if (size > 1) {
       environment.put("PARTITA_CLUSTER", "upgrade");
@@ -127,7 +177,7 @@ final class Deployment implements AutoCloseable {
               .mapToObj(peer -> "node%d=127.0.0.1:%d".formatted(peer, firstPeerPort + 2 * peer))
               .collect(Collectors.joining(",")));
     }
-    nodes.put(node, ServerProcess.start(command));
+    return environment;
   }
 
   /** Waits until all nodes report the same checksum for every group. */
@@ -154,10 +204,10 @@ final class Deployment implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    kill();
-    http.shutdownNow();
-    if (reservation != null) {
-      reservation.close();
+    try (reservation) {
+      http.shutdownNow();
+      ServerProcess.closeAll(nodes.values());
+      concurrently(inProcess.size(), node -> inProcess.get(node).close());
     }
   }
 }

@@ -33,12 +33,14 @@ class FixtureGenerator {
       new RegionsFixture(format).generate(program, directory.resolve("regions"));
     }
     try (Deployment server = Deployment.server(directory.resolve("server"), 2)) {
-      Files.write(HttpSurface.file(format, server), HttpSurface.of(program, server));
+      server.start(program);
+      Files.write(HttpSurface.file(format, server), HttpSurface.of(server));
     }
     if (format > 1) {
       try (Deployment cluster =
           Deployment.cluster(Files.createDirectory(directory.resolve("cluster")), 2)) {
-        Files.write(HttpSurface.file(format, cluster), HttpSurface.of(program, cluster));
+        cluster.start(program);
+        Files.write(HttpSurface.file(format, cluster), HttpSurface.of(cluster));
       }
     }
   }

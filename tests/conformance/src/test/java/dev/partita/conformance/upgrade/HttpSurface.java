@@ -31,9 +31,8 @@ final class HttpSurface {
         .resolve(nodes.size() == 1 ? "surface-server.txt" : "surface-cluster.txt");
   }
 
-  /** Starts {@code nodes}, which must be empty, and lists their surface. */
-  static Set<String> of(Program program, Deployment nodes) throws IOException {
-    nodes.start(program);
+  /** Lists the surface of {@code nodes}, which must be running and empty. */
+  static Set<String> of(Deployment nodes) throws IOException {
     HttpSurface surface = new HttpSurface(nodes.client(0));
     new SampleData(nodes.client(0)).write();
     for (String probe : Files.readAllLines(Fixture.RESOURCES.resolve("probes.txt"))) {

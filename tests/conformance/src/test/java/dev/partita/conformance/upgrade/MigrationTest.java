@@ -117,7 +117,7 @@ class MigrationTest {
       }
     }
     try (Deployment server = FIXTURE.deployment(root)) {
-      server.start(extracted.program());
+      server.startAt(extracted.time());
       FixtureChecks.run(extracted, server.client(0));
     }
   }
@@ -219,7 +219,7 @@ class MigrationTest {
   void salvageNeedsNoMigration() throws IOException {
     try (Deployment server = FIXTURE.deployment(Files.createDirectory(root.resolve("salvaged")))) {
       DirectorySalvage.run(data, server.dataDirectory(0), _ -> {});
-      server.start(extracted.program());
+      server.startAt(extracted.time());
       JsonNode dump = new DatabaseDump(server.client(0)).read();
       for (JsonNode name : extracted.dump().required("TableNames")) {
         String items = "/" + name.asText() + "/Items";

@@ -33,10 +33,15 @@ record Program(List<String> command) {
     return new Program(command);
   }
 
-  /** The command that starts a server with test controls on a free loopback port. */
+  /** The arguments for a server with test controls on a free loopback port. */
+  static List<String> serverArguments(Path data) {
+    return List.of("start", "--port", "0", "--test-controls", "--data", data.toString());
+  }
+
+  /** The command that starts such a server. */
   ProcessBuilder server(Path data) {
     List<String> words = new ArrayList<>(command);
-    words.addAll(List.of("start", "--port", "0", "--test-controls", "--data", data.toString()));
+    words.addAll(serverArguments(data));
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().keySet().removeIf(name -> name.startsWith("PARTITA_"));
     builder.environment().put("PARTITA_JAVA_HOME", System.getProperty("java.home"));

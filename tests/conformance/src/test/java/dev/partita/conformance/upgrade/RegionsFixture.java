@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.partita.cli.InProcessServer;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerProcess;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,8 @@ import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 record RegionsFixture(int format) {
   static final int FIRST_FORMAT = 5;
 
+  private static final Map<String, String> SETTINGS =
+      Map.of("PARTITA_REGIONS", "us-east-1,eu-west-1");
   private static final String TABLE = "stock";
   private static final String ALLOW =
       "{\\'Statement\\':{\\'Effect\\':\\'Allow\\',\\'Action\\':\\'dynamodb:*\\',"
@@ -52,8 +57,8 @@ record RegionsFixture(int format) {
       admin.post("iam/put-policy", "{'PolicyName':'all','Document':'" + ALLOW + "'}");
       admin.post("iam/attach-policy", "{'PolicyName':'all','UserName':'shop'}");
       key = admin.post("iam/create-key", "{'UserName':'shop'}");
-      try (DynamoDbClient us = client(server, Region.US_EAST_1, key);
-          DynamoDbClient eu = client(server, Region.EU_WEST_1, key)) {
+      try (DynamoDbClient us = client(server.address(), Region.US_EAST_1, key);
+          DynamoDbClient eu = client(server.address(), Region.EU_WEST_1, key)) {
         write(admin, us, eu);
       }
       admin.post("iam/set-mode", "{'Mode':'required'}");
@@ -89,11 +94,15 @@ record RegionsFixture(int format) {
   void check(Path root) throws IOException {
     Fixture.Extracted extracted = Fixture.extract(archive(), root);
     // The server's clock is set back; the SDK corrects its own after the first refusal.
-    try (ServerProcess server = start(extracted.program(), root);
+    try (InProcessServer server =
+            new InProcessServer(
+                Duration.between(Instant.now(), extracted.time()),
+                SETTINGS,
+                Program.serverArguments(root.resolve("node0")));
         HttpClient http = HttpClient.newHttpClient();
-        DynamoDbClient us = client(server, Region.US_EAST_1, extracted.dump());
-        DynamoDbClient eu = client(server, Region.EU_WEST_1, extracted.dump())) {
-      JsonClient stranger = new JsonClient(http, server.address());
+        DynamoDbClient us = client(server.awaitAddress(), Region.US_EAST_1, extracted.dump());
+        DynamoDbClient eu = client(server.awaitAddress(), Region.EU_WEST_1, extracted.dump())) {
+      JsonClient stranger = new JsonClient(http, server.awaitAddress());
       assertEquals(403, stranger.send("GET", "/_partita/status", "").statusCode());
       awaitItems(eu, "copied", "undelivered");
       awaitItems(us, "copied", "undelivered");
@@ -109,16 +118,16 @@ record RegionsFixture(int format) {
 
   private static ServerProcess start(Program program, Path root) {
     ProcessBuilder command = program.server(root.resolve("node0"));
-    command.environment().put("PARTITA_REGIONS", "us-east-1,eu-west-1");
+    command.environment().putAll(SETTINGS);
     return ServerProcess.start(command);
   }
 
-  private static DynamoDbClient client(ServerProcess server, Region region, JsonNode key) {
+  private static DynamoDbClient client(URI address, Region region, JsonNode key) {
     AwsBasicCredentials credentials =
         AwsBasicCredentials.create(
             key.required("AccessKeyId").asText(), key.required("SecretAccessKey").asText());
     return DynamoDbClient.builder()
-        .endpointOverride(server.address())
+        .endpointOverride(address)
         .region(region)
         .credentialsProvider(StaticCredentialsProvider.create(credentials))
         .httpClientBuilder(Apache5HttpClient.builder().socketTimeout(Patience.MAX))

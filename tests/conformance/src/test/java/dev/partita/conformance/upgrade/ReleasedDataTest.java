@@ -80,7 +80,7 @@ class ReleasedDataTest {
   private void open(Fixture fixture) throws IOException {
     try (Deployment nodes = fixture.deployment(directory)) {
       Fixture.Extracted extracted = fixture.extract(directory);
-      nodes.start(extracted.program());
+      nodes.startAt(extracted.time());
       if (GrowthFixture.isIn(fixture, nodes)) {
         GrowthFixture.check(nodes.client(0));
       }

@@ -40,7 +40,8 @@ class ReleasedSurfaceTest {
       missing.addAll(Files.readAllLines(HttpSurface.file(format, nodes)));
     }
     assertFalse(missing.isEmpty());
-    missing.removeAll(HttpSurface.of(Program.current(), nodes));
+    nodes.startPooled();
+    missing.removeAll(HttpSurface.of(nodes));
     assertEquals("", String.join("\n", missing), "released, but missing from this build");
     for (String counter :
         List.of("partita_group_log_entries_total", "partita_group_fsyncs_total")) {
