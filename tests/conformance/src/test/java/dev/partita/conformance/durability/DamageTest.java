@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DamageTest {
   private static final String TABLE = "damaged";
   private static final String SOUND_TABLE = "sound";
+  private static final String[] ONE_GROUP = {"--replication-groups", "1"};
   private static final int ITEMS = 300;
   private static final int FLIPS_PER_LOG = 3;
 
@@ -55,11 +57,14 @@ class DamageTest {
 
   private final long seed = Seeds.next("damage");
 
+  /** The data directory of a killed server. Each test damages a copy. */
+  @TempDir static Path original;
+
   @TempDir Path directory;
 
-  @BeforeEach
-  void writeAndKill() {
-    try (ServerProcess server = start();
+  @BeforeAll
+  static void writeAndKill() {
+    try (ServerProcess server = ServerProcess.start(original, ONE_GROUP);
         TableClient client = new TableClient(server.address())) {
       succeeded(client.createTable(TABLE));
       for (int number = 0; number < ITEMS; number++) {
@@ -71,12 +76,26 @@ class DamageTest {
     }
   }
 
+  @BeforeEach
+  void copyOriginal() throws IOException {
+    try (Stream<Path> files = Files.walk(original)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, data().resolve(original.relativize(file)));
+      }
+    }
+  }
+
   private Path data() {
     return directory.resolve("data");
   }
 
   private ServerProcess start() {
-    return ServerProcess.start(data(), "--replication-groups", "1");
+    return ServerProcess.startPooled(data(), ONE_GROUP);
+  }
+
+  /** A kill would waste a pooled JVM. */
+  private ServerProcess startToKill() {
+    return ServerProcess.start(data(), ONE_GROUP);
   }
 
   /** The single line that a refused start prints. */
@@ -130,7 +149,7 @@ class DamageTest {
    * column family.
    */
   private Path itemsFile() throws IOException {
-    try (ServerProcess server = start()) {
+    try (ServerProcess server = startToKill()) {
       server.kill();
     }
     try (Stream<Path> files = Files.walk(data())) {
@@ -160,7 +179,7 @@ class DamageTest {
     flipBit(file, position, random.nextInt(8));
     Set<String> refused = Set.of();
     for (int version = ITEMS + 1; version <= ITEMS + STARTS; version++) {
-      try (ServerProcess server = start();
+      try (ServerProcess server = startToKill();
           TableClient client = new TableClient(server.address())) {
         Set<String> nowRefused = readOrRefused(client);
         assertTrue(!nowRefused.isEmpty() && nowRefused.size() < ITEMS / 4, nowRefused::toString);
@@ -235,7 +254,7 @@ class DamageTest {
     Path salvaged = directory.resolve("salvaged");
     CommandRun run = salvage(salvaged);
     assertEquals(before, checksums(), "salvage changed the damaged directory");
-    try (ServerProcess server = ServerProcess.start(salvaged);
+    try (ServerProcess server = ServerProcess.startPooled(salvaged);
         TableClient client = new TableClient(server.address())) {
       for (String table : List.of(TABLE, SOUND_TABLE)) {
         client.awaitIndexes(table);
@@ -297,7 +316,7 @@ class DamageTest {
     CommandRun run = salvage(directory.resolve("salvaged"), 1);
     assertTrue(run.output().contains("replication groups [0] are missing"), run.output());
     assertTrue(run.output().contains("the name of a table is lost"), run.output());
-    try (ServerProcess server = ServerProcess.start(directory.resolve("salvaged"));
+    try (ServerProcess server = ServerProcess.startPooled(directory.resolve("salvaged"));
         TableClient client = new TableClient(server.address())) {
       assertEquals(ITEMS, client.scan("salvaged-table-1").size());
       assertEquals("", client.indexProblem());

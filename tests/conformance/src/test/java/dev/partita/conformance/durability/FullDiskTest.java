@@ -71,7 +71,8 @@ class FullDiskTest {
   }
 
   private void startServer() {
-    server = ServerProcess.start(disk.directory().resolve("data"), "--replication-groups", "1");
+    server =
+        ServerProcess.startPooled(disk.directory().resolve("data"), "--replication-groups", "1");
     client = new TableClient(server.address());
   }
 

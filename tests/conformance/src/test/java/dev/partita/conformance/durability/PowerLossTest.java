@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.partita.conformance.JvmPool;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerProcess;
 import dev.partita.conformance.durability.Inspection.Finding;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -78,7 +80,7 @@ class PowerLossTest {
             "recording %d, cut after %d of %d events, disk %d"
                 .formatted(number, events, recording.eventCount(), diskSeed);
         try (ServerProcess server =
-            ServerProcess.start(disk(recording, events, diskSeed), options("sync"))) {
+            ServerProcess.startPooled(disk(recording, events, diskSeed), options("sync"))) {
           List<Finding> findings =
               Inspection.of(server.address(), recording.load(), recording.moment(events));
           assertEquals(List.of(), findings, which);
@@ -129,7 +131,8 @@ class PowerLossTest {
     Recording recording = record("async", "async", ONE_LIFE, random);
     for (int number = 0; number < ASYNC_DISKS_MAX; number++) {
       Path disk = disk(recording, recording.eventCount(), random.nextLong());
-      try (ServerProcess server = ServerProcess.launch(disk, options("async"))) {
+      try (ServerProcess server =
+          ServerProcess.launchPooled(JvmPool.SINGLE_SERVERS, disk, Map.of(), options("async"))) {
         if (!server.awaitReady()) {
           // A hole in an unforced log is refused as damage.
           continue;
@@ -161,12 +164,11 @@ class PowerLossTest {
         random);
   }
 
-  /** Creates a disk, always in the same directory. */
+  /** Creates a disk, and deletes the previous one. */
   private Path disk(Recording recording, int events, long seed) throws IOException {
-    Path disk = temporary.resolve("disk");
-    if (Files.exists(disk)) {
-      Directories.delete(disk);
-    }
+    Path parent = Files.createDirectories(temporary.resolve("disk"));
+    Directories.empty(parent);
+    Path disk = parent.resolve(Long.toHexString(seed));
     recording.disk(disk, events, seed);
     return disk;
   }

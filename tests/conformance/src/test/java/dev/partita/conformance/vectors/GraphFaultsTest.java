@@ -4,6 +4,7 @@ import static dev.partita.conformance.vectors.VectorTable.ALL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.conformance.JvmPool;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.SdkClients;
@@ -47,14 +48,20 @@ class GraphFaultsTest {
   }
 
   private void start(Map<String, String> environment, String... options) {
-    server = ServerProcess.start(directory, environment, options);
+    server = ServerProcess.launchPooled(JvmPool.SINGLE_SERVERS, directory, environment, options);
+    assertTrue(server.awaitReady(), () -> "no server: " + server.output());
     sdk = SdkClients.of(server.address());
     raw = new RawClient(server.address());
   }
 
-  @AfterEach
-  void kill() {
+  private void kill() {
     server.kill();
+    close();
+  }
+
+  @AfterEach
+  void close() {
+    server.close();
     sdk.close();
     raw.close();
   }
