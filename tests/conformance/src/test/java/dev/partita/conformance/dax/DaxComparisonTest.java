@@ -95,7 +95,7 @@ class DaxComparisonTest {
     long seed = Seeds.next("DaxComparisonTest");
     int port = FreePorts.first(1);
     String[] options = {"--in-memory", "--dax", "--dax-port=" + port, "--dax-query-ttl=0"};
-    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), options);
+    try (ServerProcess server = ServerProcess.startPooled(directory.resolve("data"), options);
         ServerProcess tier = DaxProcesses.tier(server, 0, "--query-ttl=0");
         DynamoDbClient viaTier = DaxProcesses.client(tier.address(), 0);
         DynamoDbClient viaNode = DaxProcesses.client(URI.create("dax://127.0.0.1:" + port), 0);

@@ -65,7 +65,7 @@ class DaxTierTest {
 
   @BeforeAll
   static void start() {
-    server = ServerProcess.start(directory.resolve("data"), "--in-memory");
+    server = ServerProcess.startPooled(directory.resolve("data"), "--in-memory");
     tier = DaxProcesses.tier(server, 0);
     http = SdkClients.of(server.address());
   }

@@ -32,7 +32,7 @@ class MigrationAccessTest {
   @Test
   void thePrintedPoliciesSufficeAndKeysAreRenewed() throws Exception {
     Path data = directory.resolve("data");
-    try (ServerProcess server = ServerProcess.start(data, "--auth", "required");
+    try (ServerProcess server = ServerProcess.startPooled(data, "--auth", "required");
         Migrator migrator = new Migrator(directory)) {
       Path administrator = data.resolve("administrator.credentials");
       Site site = new Site(server.address(), Optional.of(keys(administrator)));
@@ -151,21 +151,20 @@ class MigrationAccessTest {
     return server;
   }
 
-  /** The profile's keys expire two seconds after they were read. */
+  /** The profile's keys expire two seconds after they were read, so the script runs often. */
   private void configure(Migrator migrator, Path keys, String issuer) throws IOException {
     Path script =
         Files.writeString(
-            directory.resolve("keys.py"),
+            directory.resolve("keys.sh"),
             """
-            import json, sys, time
-            keys = json.load(open(sys.argv[1]))
-            keys["Expiration"] = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 2))
-            print(json.dumps(keys))
+            end=$(($(date +%s) + 2)) format=+%Y-%m-%dT%H:%M:%SZ
+            time=$(date -u -d "@$end" $format 2>/dev/null || date -u -r "$end" $format)
+            exec sed "s/2999-01-01T00:00:00Z/$time/" "$1"
             """);
     Path config =
         Files.writeString(
             directory.resolve("config"),
-            "[profile renewed]\ncredential_process = python3 %s %s\n".formatted(script, keys));
+            "[profile renewed]\ncredential_process = sh %s %s\n".formatted(script, keys));
     migrator.environment.put("HOME", directory.toString());
     migrator.environment.put("AWS_CONFIG_FILE", config.toString());
     migrator.environment.put("AWS_CONTAINER_CREDENTIALS_FULL_URI", issuer);

@@ -23,7 +23,7 @@ abstract class MigrationFixture {
   @BeforeAll
   static void startServers(@TempDir Path data) {
     for (String name : List.of("source", "target")) {
-      SERVERS.add(ServerProcess.start(data.resolve(name), "--test-controls"));
+      SERVERS.add(ServerProcess.startPooled(data.resolve(name), "--test-controls"));
     }
     sourceData = data.resolve("source");
     source = new Site(SERVERS.getFirst().address());
@@ -32,7 +32,7 @@ abstract class MigrationFixture {
 
   @AfterAll
   static void stopServers() {
-    SERVERS.forEach(ServerProcess::close);
+    ServerProcess.closeAll(SERVERS);
     SERVERS.clear();
   }
 

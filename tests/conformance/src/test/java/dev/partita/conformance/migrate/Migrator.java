@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -99,10 +100,16 @@ final class Migrator implements AutoCloseable {
   /** Waits for a status that the present process has written. */
   private void await(Predicate<JsonTree> condition) {
     long since = System.currentTimeMillis();
+    AtomicLong seen = new AtomicLong();
     Patience.await(
         this::log,
         () -> {
           assertTrue(process.isAlive(), this::log);
+          // The command is costly, and the process publishes its status only once per second.
+          long modified = state.resolve("status.json").toFile().lastModified();
+          if (seen.getAndSet(modified) == modified) {
+            return false;
+          }
           String output = run("status", "--json").output();
           try {
             JsonTree status =

@@ -55,7 +55,7 @@ class SimulatedSourceTest {
 
   @BeforeAll
   static void startServer(@TempDir Path data) {
-    server = ServerProcess.start(data.resolve("target"));
+    server = ServerProcess.startPooled(data.resolve("target"));
     target = new Site(server.address());
   }
 
