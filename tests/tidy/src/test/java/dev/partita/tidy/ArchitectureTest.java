@@ -2,7 +2,6 @@ package dev.partita.tidy;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -15,6 +14,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,10 +34,9 @@ class ArchitectureTest {
 
   /** The packages of module {@code cluster}, which keep their released names. */
   private static final DescribedPredicate<JavaClass> CLUSTER =
-      resideInAnyPackage(
-          "dev.partita.server.cluster..",
-          "dev.partita.server.health..",
-          "dev.partita.server.recovery..");
+      within("dev.partita.server.cluster")
+          .or(within("dev.partita.server.health"))
+          .or(within("dev.partita.server.recovery"));
 
   /** Matches a row such as {@code | 2 | `metadata`, `transaction` | ... |}. */
   private static final Pattern FLOOR =
@@ -50,59 +50,59 @@ class ArchitectureTest {
           .consideringOnlyDependenciesInLayers()
           .withOptionalLayers(true)
           .layer("base")
-          .definedBy("dev.partita.base..")
+          .definedBy(within("dev.partita.base"))
           .layer("json")
-          .definedBy("dev.partita.json..")
+          .definedBy(within("dev.partita.json"))
           .layer("model")
-          .definedBy("dev.partita.model..")
+          .definedBy(within("dev.partita.model"))
           .layer("protocol")
-          .definedBy("dev.partita.protocol..")
+          .definedBy(within("dev.partita.protocol"))
           .layer("storage")
-          .definedBy("dev.partita.storage..")
+          .definedBy(within("dev.partita.storage"))
           .layer("replication")
-          .definedBy("dev.partita.replication..")
+          .definedBy(within("dev.partita.replication"))
           .layer("engine")
-          .definedBy("dev.partita.engine..")
+          .definedBy(within("dev.partita.engine"))
           .layer("http")
-          .definedBy("dev.partita.http..")
+          .definedBy(within("dev.partita.http"))
           .layer("peer")
-          .definedBy("dev.partita.peer..")
+          .definedBy(within("dev.partita.peer"))
           .layer("monitoring")
-          .definedBy("dev.partita.monitoring..")
+          .definedBy(within("dev.partita.monitoring"))
           .layer("itemfile")
-          .definedBy("dev.partita.itemfile..")
+          .definedBy(within("dev.partita.itemfile"))
           .layer("backup")
-          .definedBy("dev.partita.backup..")
+          .definedBy(within("dev.partita.backup"))
           .layer("dax")
-          .definedBy("dev.partita.dax..")
+          .definedBy(within("dev.partita.dax"))
           .layer("iam")
-          .definedBy("dev.partita.iam..")
+          .definedBy(within("dev.partita.iam"))
           .layer("access")
-          .definedBy("dev.partita.access..")
+          .definedBy(within("dev.partita.access"))
           .layer("global")
-          .definedBy("dev.partita.global..")
+          .definedBy(within("dev.partita.global"))
           .layer("vector")
-          .definedBy("dev.partita.vector..")
+          .definedBy(within("dev.partita.vector"))
           .layer("inspect")
-          .definedBy("dev.partita.inspect..")
+          .definedBy(within("dev.partita.inspect"))
           .layer("console")
-          .definedBy("dev.partita.console..")
+          .definedBy(within("dev.partita.console"))
           .layer("cluster")
           .definedBy(CLUSTER)
           .layer("server")
-          .definedBy(resideInAPackage("dev.partita.server..").and(not(CLUSTER)))
+          .definedBy(within("dev.partita.server").and(not(CLUSTER)))
           .layer("client")
-          .definedBy("dev.partita.client..")
+          .definedBy(within("dev.partita.client"))
           .layer("bench")
-          .definedBy("dev.partita.bench..")
+          .definedBy(within("dev.partita.bench"))
           .layer("triggers")
-          .definedBy("dev.partita.triggers..")
+          .definedBy(within("dev.partita.triggers"))
           .layer("migrate")
-          .definedBy("dev.partita.migrate..")
+          .definedBy(within("dev.partita.migrate"))
           .layer("cli")
-          .definedBy("dev.partita.cli..")
+          .definedBy(within("dev.partita.cli"))
           .layer("testing")
-          .definedBy("dev.partita.testing..")
+          .definedBy(within("dev.partita.testing"))
           .whereLayer("base")
           .mayNotAccessAnyLayer()
           .whereLayer("json")
@@ -258,7 +258,32 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule PACKAGES_FORM_NO_CIRCLES =
-      SlicesRuleDefinition.slices().matching("dev.partita.(**)").should().beFreeOfCycles();
+      SlicesRuleDefinition.slices().assignedFrom(new SlicePerPackage()).should().beFreeOfCycles();
+
+  /** Equals the pattern {@code dev.partita.(**)}, which ArchUnit compiles for each dependency. */
+  private static final class SlicePerPackage implements SliceAssignment {
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      String name = type.getPackageName();
+      return name.startsWith("dev.partita.") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "the packages of dev.partita";
+    }
+  }
+
+  /**
+   * Matches the classes of a package and its subpackages. ArchUnit's patterns are regular
+   * expressions, which are too slow to try for every layer on every dependency.
+   */
+  private static DescribedPredicate<JavaClass> within(String name) {
+    String prefix = name + ".";
+    return DescribedPredicate.describe(
+        "reside in " + name,
+        type -> type.getPackageName().startsWith(prefix) || type.getPackageName().equals(name));
+  }
 
   /**
    * The table in docs/internals/architecture.md must name every package of the engine and be

@@ -21,7 +21,7 @@ class DocumentsTest {
   private static final Pattern ELSEWHERE = Pattern.compile("^[a-z][a-z0-9+.-]*:.*");
   private static final Pattern DECISION = Pattern.compile("\\d{4}-[a-z0-9-]+\\.md");
   private static final Pattern DECISION_HEAD = Pattern.compile("# (\\d{4}): (.+)\n\nStatus: (.+)");
-  private static final Pattern PAGE = Pattern.compile("(?<!/)docs/[\\w/-]+\\.md");
+  private static final Pattern PAGE = Pattern.compile("docs/(?<!/docs/)[\\w/-]+\\.md");
   private static final Pattern MESSAGE_CELL = Pattern.compile("(?m)^\\| `[^|]+");
   private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
 

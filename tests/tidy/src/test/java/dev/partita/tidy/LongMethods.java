@@ -11,12 +11,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Gatherers;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /** Measures methods and constructors with javac's parser, from signature to closing brace. */
 final class LongMethods extends TreeScanner<@Nullable Void, CompilationUnitTree> {
+  /** Keeping the trees of all files at once would mostly occupy the garbage collector. */
+  private static final int BATCH_FILES = 100;
+
+  private static final List<String> OPTIONS = List.of("-proc:none");
+
   private final SourcePositions positions;
   private final int linesMax;
   private final List<String> found = new ArrayList<>();
@@ -30,11 +36,15 @@ final class LongMethods extends TreeScanner<@Nullable Void, CompilationUnitTree>
   static List<String> find(List<Path> files, int linesMax) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (var sources = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-      var units = sources.getJavaFileObjectsFromPaths(files);
-      var task = (JavacTask) compiler.getTask(null, sources, null, null, null, units);
-      LongMethods scanner = new LongMethods(Trees.instance(task).getSourcePositions(), linesMax);
-      task.parse().forEach(unit -> scanner.scan(unit, unit));
-      return scanner.found;
+      List<String> found = new ArrayList<>();
+      for (List<Path> batch : files.stream().gather(Gatherers.windowFixed(BATCH_FILES)).toList()) {
+        var units = sources.getJavaFileObjectsFromPaths(batch);
+        var task = (JavacTask) compiler.getTask(null, sources, null, OPTIONS, null, units);
+        LongMethods scanner = new LongMethods(Trees.instance(task).getSourcePositions(), linesMax);
+        task.parse().forEach(unit -> scanner.scan(unit, unit));
+        found.addAll(scanner.found);
+      }
+      return found;
     }
   }
 

@@ -18,19 +18,23 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks the format, length and words of every Java file, and that every package has a
  * package-info.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TidyTest {
   private static final int LINES_MAX = 500;
   private static final int METHOD_LINES_MAX = 70;
   private static final int COLUMNS_MAX = 100;
   private static final Pattern FORBIDDEN_NAME =
       Pattern.compile(".*(Manager|Helper|Util|Utils|Impl|Common)\\.java");
-  private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX|HACK)\\b");
+  private static final List<String> MARKS = List.of("TODO", "FIXME", "XXX", "HACK");
+  private static final Pattern UNFINISHED =
+      Pattern.compile("\\b(" + String.join("|", MARKS) + ")\\b");
 
   private final Path root = SourceTree.root();
   private final List<Path> files = SourceTree.javaFiles();
@@ -124,8 +128,12 @@ class TidyTest {
   void nothingIsLeftUnfinished() {
     assertNone(
         "marks of unfinished work",
-        file ->
-            !file.endsWith("TidyTest.java") && UNFINISHED.matcher(SourceTree.read(file)).find());
+        file -> !file.endsWith("TidyTest.java") && isUnfinished(SourceTree.read(file)));
+  }
+
+  /** The search for the plain words is much faster than the pattern. */
+  private static boolean isUnfinished(String text) {
+    return MARKS.stream().anyMatch(text::contains) && UNFINISHED.matcher(text).find();
   }
 
   @Test
