@@ -45,7 +45,9 @@ final class Chromium implements AutoCloseable {
 
   /** Starts the browser, or skips the test if there is none. */
   Chromium(Path profile) throws Exception {
-    List<String> command = new ArrayList<>(List.of(program("chromium", "google-chrome")));
+    // The headless shell has the same engine, but does not draw a browser window around the page.
+    String program = program("chromium-headless-shell", "chromium", "google-chrome");
+    List<String> command = new ArrayList<>(List.of(program));
     command.addAll(
         List.of(
             "--headless",
@@ -84,8 +86,10 @@ final class Chromium implements AutoCloseable {
   /** The path of the first of these programs; skips the test if none is installed. */
   static String program(String... names) {
     Optional<Path> found =
-        Stream.of(System.getenv("PATH").split(":", -1))
-            .flatMap(folder -> Stream.of(names).map(name -> Path.of(folder, name)))
+        Stream.of(names)
+            .flatMap(name ->
+                Stream.of(System.getenv("PATH").split(":", -1))
+                    .map(folder -> Path.of(folder, name)))
             .filter(Files::isExecutable)
             .findFirst();
     assumeTrue(found.isPresent(), names[0] + " is not installed");

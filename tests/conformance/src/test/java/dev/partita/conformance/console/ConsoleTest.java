@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.conformance.JvmPool;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.ServerCluster;
@@ -20,8 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,13 +49,14 @@ class ConsoleTest {
   private Page page;
   private ServerProcess server;
   private RawClient client;
-  private CompletableFuture<ServerCluster> startingCluster;
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
     server =
-        ServerProcess.launch(
+        ServerProcess.launchPooled(
+            JvmPool.SINGLE_SERVERS,
             directory.resolve("data"),
+            Map.of(),
             "--test-controls",
             "--inspect",
             "--partition-limit=10",
@@ -64,12 +66,6 @@ class ConsoleTest {
     page = new Page(browser, directory.resolve("downloads"));
     assertTrue(server.awaitReady(), () -> server.output().toString());
     client = new RawClient(server.address());
-    // The cluster starts while the other tests wait for their servers.
-    Path nodes = Files.createDirectory(directory.resolve("cluster"));
-    startingCluster =
-        CompletableFuture.supplyAsync(
-            () -> ServerCluster.startSteady(3, nodes, "--auth=required"),
-            Thread::startVirtualThread);
   }
 
   @AfterEach
@@ -83,9 +79,6 @@ class ConsoleTest {
       if (started != null) {
         started.close();
       }
-    }
-    if (startingCluster != null) {
-      startingCluster.join().close();
     }
   }
 
@@ -285,7 +278,7 @@ class ConsoleTest {
   @Test
   @Order(OTHER_SERVERS)
   void showsATableThatIsBeingDeleted(@TempDir Path directory) {
-    try (ServerProcess slow = ServerProcess.start(directory, "-delayTransientStatuses")) {
+    try (ServerProcess slow = ServerProcess.startPooled(directory, "-delayTransientStatuses")) {
       page.open(slow.address());
       page.call(
           "CreateTable",
@@ -311,7 +304,8 @@ class ConsoleTest {
   @Order(OTHER_SERVERS)
   void selectsAnAccount(@TempDir Path directory) {
     String fork = "111111111111";
-    try (ServerProcess accounts = ServerProcess.start(directory, "--in-memory", "--accounts");
+    try (ServerProcess accounts =
+            ServerProcess.startPooled(directory, "--in-memory", "--accounts");
         RawClient admin = new RawClient(accounts.address())) {
       assertEquals(200, admin.postToAdmin("accounts/fork?Account=" + fork, "{}").status());
       page.open(accounts.address()).see("No tables yet").see("Account");
@@ -328,7 +322,6 @@ class ConsoleTest {
       page.submit("Reset account").see("No tables yet").go("/tables?account=" + copy).see("Shared");
       page.go("/tables?account=222222222222").see("there is no account 222222222222");
       assertFalse(admin.getFromAdmin("accounts").text().contains("222222222222"));
-      accounts.terminate();
     }
   }
 
@@ -382,8 +375,13 @@ class ConsoleTest {
 
   @Test
   @Order(CLUSTER)
-  void worksOnAClusterWithAccessControl() throws IOException {
-    ServerCluster cluster = startingCluster.join();
+  void worksOnAClusterWithAccessControl(@TempDir Path directory) throws IOException {
+    try (ServerCluster cluster = ServerCluster.startSteady(3, directory, "--auth=required")) {
+      useEveryScreen(cluster);
+    }
+  }
+
+  private void useEveryScreen(ServerCluster cluster) throws IOException {
     Path file = cluster.dataDirectory(0).resolve("administrator.credentials");
     Patience.await("the first key exists", () -> file.toFile().length() > 0);
     Properties key = new Properties();
@@ -412,6 +410,5 @@ class ConsoleTest {
     }
     cluster.kill(2);
     page.click("Cluster").see("node node2 does not respond").see("Down").screenshot("degraded");
-    cluster.killAll(); // Idle nodes would slow down the remaining tests.
   }
 }

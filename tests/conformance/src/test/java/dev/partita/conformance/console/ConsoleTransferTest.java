@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.partita.conformance.JvmPool;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.ServerProcess;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -72,7 +74,9 @@ class ConsoleTransferTest {
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
     data = directory.resolve("data");
-    server = ServerProcess.launch(data, "--test-controls", "--like-aws=batches:Many");
+    server =
+        ServerProcess.launchPooled(
+            JvmPool.SINGLE_SERVERS, data, Map.of(), "--test-controls", "--like-aws=batches:Many");
     browser = new Chromium(directory.resolve("profile"));
     page = new Page(browser, directory.resolve("downloads"));
     assertTrue(server.awaitReady(), () -> server.output().toString());

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.CommandRun;
+import dev.partita.conformance.JvmPool;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,8 +33,10 @@ class QueryScreensTest {
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
     server =
-        ServerProcess.launch(
+        ServerProcess.launchPooled(
+            JvmPool.SINGLE_SERVERS,
             directory.resolve("data"),
+            Map.of(),
             "--in-memory",
             "--test-controls",
             "--partition-limit=10",
@@ -245,7 +249,7 @@ class QueryScreensTest {
 
   @Test
   void hidesTestControlsThatAreOff(@TempDir Path directory) {
-    try (ServerProcess plain = ServerProcess.start(directory, "--in-memory")) {
+    try (ServerProcess plain = ServerProcess.startPooled(directory, "--in-memory")) {
       page.open(plain.address()).go("/test-controls").see("Test controls are off");
       String navigation = page.evaluate("document.querySelector('nav').innerText").asText();
       assertFalse(navigation.contains("Test controls"), navigation);
