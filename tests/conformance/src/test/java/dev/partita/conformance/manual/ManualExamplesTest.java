@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +25,23 @@ class ManualExamplesTest {
   private static final Path ROOT = Path.of("..", "..");
   private static final Pattern START = Pattern.compile("(?:\\./)?partita start([^#\n]*)(?:#.*)?\n");
 
-  @TempDir private Path directory;
+  private static Workstation workstation;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws Exception {
+    String tools = "command -v aws && command -v curl && python3 -c 'import boto3'";
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", tools).start().waitFor() == 0,
+        "needs the AWS CLI, curl and boto3");
+    workstation = new Workstation(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (workstation != null) {
+      workstation.close();
+    }
+  }
 
   static List<Path> pages() throws IOException {
     try (Stream<Path> files = Files.walk(ROOT.resolve("docs"), 2)) {
@@ -44,10 +62,6 @@ class ManualExamplesTest {
   @ParameterizedTest
   @MethodSource("selectedPages")
   void examplesWorkWhenPasted(Path page) throws Exception {
-    String tools = "command -v aws && command -v curl && python3 -c 'import boto3'";
-    assumeTrue(
-        new ProcessBuilder("sh", "-c", tools).start().waitFor() == 0,
-        "needs the AWS CLI, curl and boto3");
     paste(Files.readString(page));
   }
 
@@ -55,6 +69,28 @@ class ManualExamplesTest {
   void aFailingCommandOrAWrongOutputFails() {
     assertThrows(AssertionError.class, () -> paste("```sh\nfalse\ntrue\n```\n"));
     assertThrows(AssertionError.class, () -> paste("```sh\necho 1\n```\n\nprints `2`.\n"));
+  }
+
+  @Test
+  void residentCommandsUseTheCallersStreamsVariablesAndDirectory() throws IOException {
+    paste(
+        """
+        ```sh
+        partita sql -c 'SELECT * FROM missing' >out 2>err || echo "partita failed"
+        test -s err -a ! -s out
+        aws dynamodb missing >out 2>err || echo "aws failed"
+        test -s err -a ! -s out
+        partita cert authority outer
+        mkdir inner
+        (cd inner && partita cert authority inner)
+        test -s authority.pem -a -s inner/authority.pem
+        cd inner
+        printf '[default]\\nregion = from-file\\n' >config
+        AWS_CONFIG_FILE=config aws configure get region
+        ```
+
+        prints `partita failed`, `aws failed` and `from-file`.
+        """);
   }
 
   /** Each {@code partita start} begins a new session; before the first, the server has defaults. */
@@ -68,7 +104,7 @@ class ManualExamplesTest {
         next++;
         options = start.group(1).isBlank() ? options : start.group(1).strip().split(" +", -1);
       }
-      try (Session session = new Session(directory, options)) {
+      try (Session session = new Session(workstation, options)) {
         while (next < examples.size() && !START.matcher(examples.get(next).code()).matches()) {
           Example example = examples.get(next++);
           assertPrints(example, session.paste(example));

@@ -1,11 +1,10 @@
 package dev.partita.conformance.manual;
 
-import dev.partita.conformance.ProgramClasses;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.testing.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,21 +12,19 @@ import java.util.Map;
 /** A reader's terminals: a server on a free port, and interpreters in an empty directory. */
 final class Session implements AutoCloseable {
   private static final String DOCUMENTED_URL = "http://127.0.0.1:8000";
-  private static final String JAVA =
-      "'%s/bin/java' '%s' "
-          .formatted(System.getProperty("java.home"), String.join("' '", ProgramClasses.options()));
 
+  private final Workstation workstation;
   private final Path directory;
   private final ServerProcess server;
   private final Map<List<String>, Interpreter> interpreters = new HashMap<>();
 
-  Session(Path parent, String... serverOptions) throws IOException {
-    directory = Files.createTempDirectory(parent, "session");
-    Path launcher = directory.resolve("partita");
-    Files.writeString(
-        launcher, "#!/bin/sh\nexec " + JAVA + "dev.partita.cli.PartitaCommand \"$@\"\n");
-    Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
-    server = ServerProcess.start(directory.resolve("data"), serverOptions);
+  Session(Workstation workstation, String... serverOptions) throws IOException {
+    this.workstation = workstation;
+    directory = workstation.directory();
+    Directories.empty(directory);
+    Files.createSymbolicLink(directory.resolve("partita"), workstation.launcher());
+    // The pool would take a second start with the same path for a restart.
+    server = ServerProcess.startPooled(workstation.alias().resolve("data"), serverOptions);
   }
 
   /** Runs an example and returns its output. */
@@ -38,7 +35,7 @@ final class Session implements AutoCloseable {
       case "python" -> run(Interpreter.PYTHON, code);
       case "java" -> {
         Files.writeString(directory.resolve("Example.java"), code);
-        yield run(Interpreter.SHELL, JAVA + "Example.java");
+        yield run(Interpreter.SHELL, Workstation.JAVA + "Example.java");
       }
       case "sh until-interrupted" -> {
         try (Interpreter shell = start(Interpreter.SHELL)) {
@@ -59,15 +56,9 @@ final class Session implements AutoCloseable {
   }
 
   private Interpreter start(List<String> command) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+    ProcessBuilder builder = workstation.builder(command);
     Map<String, String> environment = builder.environment();
-    // No example may find the developer's AWS account or another server.
-    environment.keySet().removeIf(name -> name.matches("(AWS|PARTITA)_.*"));
-    environment.put("AWS_CONFIG_FILE", directory.resolve("absent").toString());
-    environment.put("AWS_SHARED_CREDENTIALS_FILE", directory.resolve("absent").toString());
-    environment.put("AWS_EC2_METADATA_DISABLED", "true");
     environment.put("AWS_ENDPOINT_URL", server.address().toString());
-    environment.put("PATH", directory + ":" + environment.get("PATH"));
     if (command.equals(Interpreter.PYTHON)) {
       // A reader starts Python from the shell, with what the page has exported there.
       run(Interpreter.SHELL, "env | grep ^AWS_")
@@ -84,7 +75,7 @@ final class Session implements AutoCloseable {
     try {
       interpreters.values().forEach(Interpreter::close);
     } finally {
-      server.terminate();
+      server.close();
     }
   }
 }
