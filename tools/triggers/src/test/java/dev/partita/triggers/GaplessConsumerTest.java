@@ -3,6 +3,7 @@ package dev.partita.triggers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.partita.triggers.TriggerSettings.Start;
 import java.io.IOException;
@@ -14,7 +15,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
+/** The tests run concurrently, since they mostly wait for the watermark to pass. */
 class GaplessConsumerTest extends TriggerConsumerFixture {
   private final List<String> delivered = new CopyOnWriteArrayList<>();
 
@@ -63,6 +66,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void recordsTrimmedBeforeTheFirstDeliveryAreAGap() {
     fill("a", 2);
     streams.trim("a");
@@ -70,6 +74,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void recordsTrimmedAfterACheckpointAreAGap() throws Exception {
     fill("a", 2);
     catchUp();
@@ -88,6 +93,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aTrimmedPositionWithoutUnreadRecordsIsNoGap() throws Exception {
     String old = readAndTrim();
     catchUp();
@@ -97,6 +103,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aTrimmedPositionThatWasCurrentADayAgoIsAGap() throws Exception {
     readAndTrim();
     String dayAgo = "\"currentAt\":\"" + Instant.now().minusSeconds(86_400) + "\"";
@@ -105,6 +112,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aTrimmedPositionOfAnEarlierReleaseIsAGap() throws Exception {
     readAndTrim();
     Files.writeString(checkpoint(), text().replaceAll(",\"times\":.*", "}"));
@@ -112,6 +120,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void anOldShardWithoutNewRecordsMayLoseItsBeginning() throws Exception {
     String old = "shardId-%020d-0a1b2c3d".formatted(System.currentTimeMillis() - 86_400_000);
     streams.shard(old, null);
@@ -124,6 +133,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aBacklogBehindEmptyPagesIsNotCaughtUp() throws Exception {
     List<String> written = fill("a", 2);
     Thread.sleep(600);
@@ -136,6 +146,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void readingAheadCrossesMoreEmptyPages() throws Exception {
     try (RunningConsumer consumer = start()) {
       await(() -> consumer.progress().deliveredThroughNanos().isPresent());
@@ -149,6 +160,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void malformedPagesAreRetriedAndEndNoShard() throws Exception {
     List<String> written = fill("a", 2);
     streams.garble("{}", "{\"Records\":[{", "<html>", "");
@@ -157,6 +169,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void anUnfinishedShardThatExpiresIsAGap() {
     streams.split("a", "b");
     streams.removeShard("a");
@@ -164,6 +177,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void anUnseenGenerationThatExpiresIsAGap() throws Exception {
     streams.closeShard("a");
     try (RunningConsumer _ = start()) {
@@ -183,6 +197,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aFinishedParentMayExpire() throws Exception {
     streams.split("a", "b");
     catchUp();
@@ -193,6 +208,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void onlyRecordsBeforeTheFirstRecentOneAreSkippedByTime() throws Exception {
     Instant old = Instant.now().minusSeconds(3_600);
     streams.change("a", EventName.INSERT, "k", 1, old);
@@ -203,6 +219,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void theWatermarkWaitsForTheChildrenOfAClosedShard() throws Exception {
     try (RunningConsumer consumer = start()) {
       streams.closeShard("a");
@@ -217,6 +234,7 @@ class GaplessConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void shardsThatAreRetryingHoldNoMemory() throws Exception {
     try (FakeStreams failing = new FakeStreams()) {
       int shards = (int) (Runtime.getRuntime().maxMemory() / 4 / (32 << 20)) + 1;

@@ -3,6 +3,7 @@ package dev.partita.triggers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * A stream that splits shards, returns errors and expires iterators, a handler that fails, and
@@ -108,6 +110,7 @@ class RandomStreamTest {
   }
 
   @RepeatedTest(3)
+  @Execution(CONCURRENT)
   void everyChangeComesInOrder() throws Exception {
     open.put(newShard(), new ArrayList<>());
     for (int item = 0; item < ITEMS; item++) {
