@@ -14,8 +14,10 @@ import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ChildServerTest {
   /** A test JVM whose starts fail in several ways. It prints the URL of the last start. */
   public static void main(String[] arguments) throws Exception {
@@ -43,7 +45,13 @@ class ChildServerTest {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classPath = System.getProperty("java.class.path");
     Process parent =
-        new ProcessBuilder(java, "-cp", classPath, ChildServerTest.class.getName())
+        new ProcessBuilder(
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classPath,
+                ChildServerTest.class.getName())
             .redirectErrorStream(true)
             .start();
     try {

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -82,6 +83,7 @@ class PartitaAccountTest {
   }
 
   @Test
+  @Tag("slow")
   void forksShareOneProcessWhichIsReplacedIfItDies() throws Exception {
     AccountServers servers = new AccountServers(ServerCommand::create);
     List<String> options = List.of("--init", INIT);

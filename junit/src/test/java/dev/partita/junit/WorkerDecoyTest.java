@@ -43,7 +43,13 @@ class WorkerDecoyTest {
     String classPath = System.getProperty("java.class.path");
     ProcessBuilder builder =
         new ProcessBuilder(
-            java, "-XX:TieredStopAtLevel=1", "-cp", classPath, Application.class.getName(), mode);
+            java,
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-cp",
+            classPath,
+            Application.class.getName(),
+            mode);
     builder.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
     builder.environment().putAll(variables);
     Process process = builder.redirectErrorStream(true).start();
