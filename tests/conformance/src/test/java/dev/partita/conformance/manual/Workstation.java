@@ -22,15 +22,6 @@ final class Workstation implements AutoCloseable {
       "'%s/bin/java' '%s' "
           .formatted(System.getProperty("java.home"), String.join("' '", ProgramClasses.options()));
 
-  /** A command that needs signals, file descriptors, input or another directory gets a new JVM. */
-  private static final String PARTITA =
-      """
-      case $1 in admin|advise|backup|cert|demo|heat|iam|import|regions|requests|sql)
-        if [ /dev/stdin -ef /dev/null ] && [ . -ef '%s' ]; then exec %s "$@"; fi
-      esac
-      exec %s dev.partita.cli.PartitaCommand "$@"
-      """;
-
   private final Path root;
   private final Path directory;
   private final Path programs;
@@ -53,7 +44,16 @@ final class Workstation implements AutoCloseable {
       install("aws", "exec " + call + "aws \"$@\"\n");
     }
     assertEquals("ready", firstLine(jvm));
-    install("partita", PARTITA.formatted(directory, call + "partita", JAVA));
+    // A command that needs signals, file descriptors, input or another directory gets a new JVM.
+    install(
+        "partita",
+        """
+        case $1 in admin|advise|backup|cert|demo|heat|iam|import|regions|requests|sql)
+          if [ /dev/stdin -ef /dev/null ] && [ . -ef '%s' ]; then exec %s "$@"; fi
+        esac
+        exec %s dev.partita.cli.PartitaCommand "$@"
+        """
+            .formatted(directory, call + "partita", JAVA));
   }
 
   private Process start(String command) throws IOException {
