@@ -1,7 +1,8 @@
 package dev.partita.storage.format;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -13,13 +14,20 @@ import java.util.zip.CRC32C;
 public final class FieldWriter {
   static final byte FORMAT_VERSION = 1;
 
-  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private static final int VARINT_BYTES_MAX = 10;
+
+  // Not a ByteArrayOutputStream, which takes a lock for each byte.
+  private byte[] buffer = new byte[96];
+  private int length;
 
   /** Writes an integer. Negative numbers take ten bytes. */
   public FieldWriter integer(int field, long value) {
-    ByteArrayOutputStream number = new ByteArrayOutputStream();
-    writeVarint(number, value);
-    return bytes(field, number.toByteArray());
+    ensureRoom(2 * VARINT_BYTES_MAX + 1);
+    writeVarint(field);
+    int lengthAt = length++;
+    writeVarint(value);
+    buffer[lengthAt] = (byte) (length - lengthAt - 1);
+    return this;
   }
 
   /** Writes a string as UTF-8. */
@@ -29,37 +37,44 @@ public final class FieldWriter {
 
   /** Writes a byte string. */
   public FieldWriter bytes(int field, byte[] value) {
-    writeVarint(out, field);
-    writeVarint(out, value.length);
-    out.writeBytes(value);
-    return this;
+    return write(field, value, value.length);
   }
 
   /** Writes the fields of {@code nested} as one field. */
   public FieldWriter nested(int field, FieldWriter nested) {
-    return bytes(field, nested.out.toByteArray());
+    return write(field, nested.buffer, nested.length);
   }
 
   /** The complete record. */
   public byte[] toRecord() {
-    ByteArrayOutputStream whole = new ByteArrayOutputStream();
-    whole.write(FORMAT_VERSION);
-    whole.writeBytes(out.toByteArray());
+    ByteBuffer record = ByteBuffer.allocate(1 + length + Integer.BYTES);
+    record.put(FORMAT_VERSION).put(buffer, 0, length);
     CRC32C checksum = new CRC32C();
-    checksum.update(whole.toByteArray());
-    int value = (int) checksum.getValue();
-    for (int shift = 24; shift >= 0; shift -= 8) {
-      whole.write(value >>> shift);
-    }
-    return whole.toByteArray();
+    checksum.update(record.array(), 0, record.position());
+    return record.putInt((int) checksum.getValue()).array();
   }
 
-  private static void writeVarint(ByteArrayOutputStream target, long value) {
+  private FieldWriter write(int field, byte[] value, int count) {
+    ensureRoom(Math.addExact(2 * VARINT_BYTES_MAX, count));
+    writeVarint(field);
+    writeVarint(count);
+    System.arraycopy(value, 0, buffer, length, count);
+    length += count;
+    return this;
+  }
+
+  private void ensureRoom(int bytes) {
+    if (bytes > buffer.length - length) {
+      buffer = Arrays.copyOf(buffer, Math.max(Math.addExact(length, bytes), 2 * buffer.length));
+    }
+  }
+
+  private void writeVarint(long value) {
     long rest = value;
     while ((rest & ~0x7FL) != 0) {
-      target.write((int) ((rest & 0x7F) | 0x80));
+      buffer[length++] = (byte) ((rest & 0x7F) | 0x80);
       rest >>>= 7;
     }
-    target.write((int) rest);
+    buffer[length++] = (byte) rest;
   }
 }

@@ -7,7 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.InvariantBrokenException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class FieldRecordTest {
@@ -33,6 +37,39 @@ class FieldRecordTest {
     assertTrue(fields.has(900));
     assertFalse(fields.has(6));
     assertEquals(17, fields.integer(6, 17));
+  }
+
+  @Test
+  void writesTheDocumentedBytes() {
+    byte[] record =
+        new FieldWriter()
+            .integer(1, 0)
+            .integer(2, 300)
+            .integer(900, -1)
+            .nested(5, new FieldWriter().text(1, "a"))
+            .bytes(6, new byte[0])
+            .toRecord();
+    int end = record.length - Integer.BYTES;
+    assertEquals(
+        "01" + "010100" + "0202ac02" + "84070affffffffffffffffff01" + "0503010161" + "0600",
+        HexFormat.of().formatHex(record, 0, end));
+    CRC32C checksum = new CRC32C();
+    checksum.update(record, 0, end);
+    assertEquals((int) checksum.getValue(), ByteBuffer.wrap(record).getInt(end));
+  }
+
+  @Test
+  void theBufferGrowsAtEveryLength() {
+    Random random = new Random(1);
+    for (int length = 0; length < 600; length++) {
+      byte[] value = new byte[length];
+      random.nextBytes(value);
+      FieldWriter inner = new FieldWriter().bytes(1, value).integer(Integer.MAX_VALUE, -1);
+      FieldReader read =
+          FieldReader.ofRecord(new FieldWriter().nested(2, inner).toRecord()).nested(2).getFirst();
+      assertArrayEquals(value, read.bytes(1));
+      assertEquals(-1, read.integer(Integer.MAX_VALUE, 0));
+    }
   }
 
   @Test
