@@ -9,6 +9,7 @@ import dev.partita.base.Transport.Reply;
 import dev.partita.base.Transport.Request;
 import dev.partita.base.Transport.Responder;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,9 +25,14 @@ class BoundsTest {
   private static final int MEGABYTE = 1 << 20;
 
   private final TestNodes nodes = new TestNodes();
-  private final PeerNetwork alice = nodes.start("alice");
-  private final PeerNetwork bob = nodes.start("bob");
+  private final PeerNetwork alice = start("alice");
+  private final PeerNetwork bob = start("bob");
   private final List<Reply> replies = new CopyOnWriteArrayList<>();
+
+  /** Some tests leave requests unanswered, for which a close waits until its timeout. */
+  private PeerNetwork start(String node) {
+    return nodes.start(TestNodes.configuration(node, Duration.ofSeconds(1)));
+  }
 
   @AfterEach
   void close() throws InterruptedException {

@@ -31,15 +31,7 @@ final class TestNodes implements AutoCloseable {
   static final ClusterId CLUSTER = new ClusterId("shop");
 
   /** Quick to notice what is wrong, patient with busy machines. */
-  static final PeerConfiguration.Limits LIMITS =
-      new PeerConfiguration.Limits(
-          1,
-          128 << 20,
-          32 << 20,
-          Duration.ofMillis(100),
-          Duration.ofSeconds(20),
-          Duration.ofMillis(500),
-          Duration.ofSeconds(20));
+  static final PeerConfiguration.Limits LIMITS = limits(Duration.ofSeconds(20));
 
   /** Only ends a test that hangs: a busy machine may take its time. */
   private static final long WAIT_NANOS_MAX = 120_000_000_000L;
@@ -71,9 +63,24 @@ final class TestNodes implements AutoCloseable {
     }
   }
 
+  private static PeerConfiguration.Limits limits(Duration closeTimeout) {
+    return new PeerConfiguration.Limits(
+        1,
+        128 << 20,
+        32 << 20,
+        Duration.ofMillis(100),
+        Duration.ofSeconds(20),
+        Duration.ofMillis(500),
+        closeTimeout);
+  }
+
   static PeerConfiguration configuration(String node) {
+    return configuration(node, LIMITS.closeTimeout());
+  }
+
+  static PeerConfiguration configuration(String node, Duration closeTimeout) {
     return new PeerConfiguration(
-        CLUSTER, new NodeId(node), "127.0.0.1", 0, Formats.CURRENT, null, LIMITS);
+        CLUSTER, new NodeId(node), "127.0.0.1", 0, Formats.CURRENT, null, limits(closeTimeout));
   }
 
   PeerNetwork start(String node) {
