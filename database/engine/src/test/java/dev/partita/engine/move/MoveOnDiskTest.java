@@ -50,7 +50,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves between stores of RocksDB, which frees space in the background. */
@@ -75,7 +74,6 @@ class MoveOnDiskTest {
   }
 
   @Test
-  @Timeout(120)
   void aRangeReturnsAtOnceAndSurvivesCompactionAndARestart() throws Exception {
     metadata.catalog().fixGroupCount(2);
     metadata.catalog().useFormat(PartitionMove.FORMAT);

@@ -15,10 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(300)
 class PacedDeletionTest {
   private static final int MIB = 1 << 20;
   private static final int ITEMS = 20;

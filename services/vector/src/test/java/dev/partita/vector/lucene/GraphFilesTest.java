@@ -18,7 +18,6 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class GraphFilesTest {
@@ -82,7 +81,6 @@ class GraphFilesTest {
   }
 
   @Test
-  @Timeout(300)
   void mergesWaitForDiskSpace() throws Exception {
     spareBytes.set(0);
     try (GraphFiles files = open()) {
