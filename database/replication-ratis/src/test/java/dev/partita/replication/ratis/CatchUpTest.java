@@ -22,9 +22,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A replica that was away gets what it has missed: from the log, or as a copy of the store. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class CatchUpTest {
   /** Little log is kept, in files of 1 MiB. */
   private static final LogBudget LITTLE =

@@ -26,9 +26,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Replicas whose files are intact, but whose data differs. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class ComparisonTest {
   @TempDir Path directory;
   private TestCluster cluster;

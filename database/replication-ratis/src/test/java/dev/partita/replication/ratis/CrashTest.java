@@ -22,13 +22,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What was acknowledged is there after a crash, whole and in order, without any close. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class CrashTest {
   private static final int GROUP = 1;
   private static final int ENTRIES = 120;
@@ -49,6 +55,8 @@ class CrashTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -78,16 +86,27 @@ class CrashTest {
     assertEquals(ENTRIES, powerLoss.notes(events).size());
     long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
-    for (int cut = 0; cut < CUTS; cut++) {
-      int kept = cut == 0 ? events : random.nextInt(events);
-      long diskSeed = random.nextLong();
-      Path disk = temporary.resolve("disk" + cut);
-      powerLoss.disk(
-          disk, kept, cut % 2 == 0 ? FileSystemKind.JOURNALING : FileSystemKind.POSIX, diskSeed);
-      check(
-          disk,
-          powerLoss.notes(kept).size(),
-          "seed " + seed + ": disk " + diskSeed + " after " + kept + " of " + events + " events");
+    // A check mostly waits, for the election and for the log to close.
+    try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
+      List<Future<?>> checks = new ArrayList<>();
+      for (int cut = 0; cut < CUTS; cut++) {
+        int kept = cut == 0 ? events : random.nextInt(events);
+        long diskSeed = random.nextLong();
+        Path disk = temporary.resolve("disk" + cut);
+        powerLoss.disk(
+            disk, kept, cut % 2 == 0 ? FileSystemKind.JOURNALING : FileSystemKind.POSIX, diskSeed);
+        int acknowledged = powerLoss.notes(kept).size();
+        String message =
+            "seed " + seed + ": disk " + diskSeed + " after " + kept + " of " + events + " events";
+        checks.add(threads.submit(() -> check(disk, acknowledged, message)));
+      }
+      try {
+        for (Future<?> check : checks) {
+          check.get();
+        }
+      } finally {
+        threads.shutdownNow();
+      }
     }
   }
 

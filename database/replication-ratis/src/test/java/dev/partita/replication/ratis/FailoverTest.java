@@ -28,9 +28,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What is said of an entry stays true, whatever becomes of its leader. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class FailoverTest {
   private static final byte[] KEY = "key".getBytes(UTF_8);
 

@@ -18,9 +18,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Somebody else takes the last byte of the disk, and the watermark does not help. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class FullLogTest {
   private static final LogBudget LITTLE =
       new LogBudget(1, 5 << 20, 64 << 20, Duration.ofHours(1), 1 << 30);

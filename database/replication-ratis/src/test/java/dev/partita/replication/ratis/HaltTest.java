@@ -24,9 +24,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A replica that notices a divergence stops, and its data survives whatever follows. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class HaltTest {
   private static final String ONLY_COPY = "only copy";
 

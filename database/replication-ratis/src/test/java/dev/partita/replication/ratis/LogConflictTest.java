@@ -21,8 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A follower that has applied entries 0 and 1 of term 2, and has entry 2 uncommitted. */
+@Execution(ExecutionMode.CONCURRENT)
 class LogConflictTest {
   private final List<Member> members = Ports.members(3);
   private TestNode node;

@@ -20,9 +20,12 @@ import org.apache.ratis.server.impl.ReplicationProgress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Groups get other members while they work. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class MembersTest {
   /** Little log is kept, so that new members need a copy of the store. */
   private static final LogBudget LITTLE =

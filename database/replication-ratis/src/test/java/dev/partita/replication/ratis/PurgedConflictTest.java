@@ -21,9 +21,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A replica was away during an election, and no log is left to compare its entries with. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class PurgedConflictTest {
   private static final LogBudget LITTLE =
       new LogBudget(1, 5 << 20, 1 << 20, Duration.ofHours(1), 1 << 30);
@@ -48,7 +51,7 @@ class PurgedConflictTest {
     RatisLog stopped = log();
     cluster.stop(away);
     oldTerm = stopped.presentTerm();
-    others.forEach(cluster::stop);
+    cluster.stop(others);
     others.forEach(cluster::start);
     cluster.put("second", "2");
     laterIndex = cluster.leader().log.health().appliedIndex();
@@ -81,7 +84,7 @@ class PurgedConflictTest {
   private void forgetTerms() throws IOException {
     WriteSet change = new WriteSet();
     change.delete(ColumnFamily.META, TermHistory.key());
-    others.forEach(cluster::stop);
+    cluster.stop(others);
     for (int other : others) {
       Tampering.write(cluster, other, change);
     }

@@ -9,9 +9,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A group of one replica keeps the contract of logs. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class RatisLogTest extends ReplicationLogContract {
   @TempDir Path directory;
   private final Member self = Ports.members(1).getFirst();

@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A replica that its group has removed disturbs nobody, finds out, and can come back. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class RemovedReplicaTest {
   private static final List<Integer> ALL = List.of(0, 1, 2, 3);
 

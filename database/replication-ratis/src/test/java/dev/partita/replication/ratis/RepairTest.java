@@ -22,9 +22,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Each fault ends with equal replicas, and with a group that tolerates the next failure. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class RepairTest {
   private static final LogBudget SMALL =
       new LogBudget(1, 5 << 20, 1 << 20, Duration.ofHours(1), 4 << 20);

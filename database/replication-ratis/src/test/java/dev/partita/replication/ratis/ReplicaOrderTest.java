@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Late and repeated requests to a follower whose leader is the test. The runs without ordering show
  * what Ratis does alone; if one fails after an upgrade of Ratis, its workaround can go.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class ReplicaOrderTest {
   private static final int NEVER_MILLIS = 3_600_000;
 

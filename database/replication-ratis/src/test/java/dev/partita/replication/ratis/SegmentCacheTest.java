@@ -13,8 +13,10 @@ import org.apache.ratis.util.AwaitToRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Tag("slow")
+@Isolated("inspects all threads of the process")
 class SegmentCacheTest {
   private static final LogBudget SMALL_SEGMENTS =
       new LogBudget(1, 5 << 20, 1 << 30, Duration.ofHours(1), 1 << 30);

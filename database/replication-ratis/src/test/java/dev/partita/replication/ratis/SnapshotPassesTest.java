@@ -26,9 +26,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A replica catches up although a whole copy takes longer than the leader retains its log. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class SnapshotPassesTest {
   private static final int FILES = 8;
   private static final int FILE_BYTES = 1_500_000;

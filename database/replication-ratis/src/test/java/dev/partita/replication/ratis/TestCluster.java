@@ -170,6 +170,27 @@ final class TestCluster implements AutoCloseable {
     nodes.remove(index);
   }
 
+  /** Stops several nodes at once, because Ratis waits for up to a second in each. */
+  void stop(List<Integer> indexes) {
+    List<CompletableFuture<Void>> stops = new ArrayList<>();
+    for (int index : indexes) {
+      TestNode node = node(index);
+      TestReplica replica = replicas.get(index);
+      stops.add(
+          CompletableFuture.runAsync(
+              () -> {
+                if (replica != null) {
+                  replica.close();
+                }
+                node.close();
+              },
+              Thread.ofPlatform()::start));
+    }
+    CompletableFuture.allOf(stops.toArray(CompletableFuture<?>[]::new)).join();
+    indexes.forEach(replicas::remove);
+    indexes.forEach(nodes::remove);
+  }
+
   Path directory(int index) {
     return directory.resolve(members.get(index).id());
   }
@@ -303,8 +324,7 @@ final class TestCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    List.copyOf(replicas.keySet()).forEach(this::stop);
-    nodes.values().forEach(TestNode::close);
+    stop(List.copyOf(nodes.keySet()));
     network.close();
   }
 }

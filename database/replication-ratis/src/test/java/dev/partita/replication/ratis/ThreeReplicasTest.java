@@ -11,9 +11,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A group of three replicas keeps the contract of logs, whoever leads. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class ThreeReplicasTest extends ReplicationLogContract {
   @TempDir Path directory;
   private TestCluster cluster;
