@@ -124,7 +124,7 @@ public final class InitDirectory {
     Set<Path> done = addTemplates(entries);
     Map<Path, String> named = new LinkedHashMap<>();
     for (Path entry : entries) {
-      Path absolute = absolute(entry);
+      Path absolute = Project.absolute(entry);
       if (done.contains(absolute)) {
         continue;
       }
@@ -138,10 +138,6 @@ public final class InitDirectory {
     }
     named.forEach((file, name) -> itemsOf(tableFor(name)).add(new ItemSource(file)));
     project.finish();
-  }
-
-  private static Path absolute(Path file) {
-    return file.toAbsolutePath().normalize();
   }
 
   /**
@@ -159,9 +155,9 @@ public final class InitDirectory {
     Set<Path> done = project.files();
     List<Path> templates = new ArrayList<>();
     for (Path entry : entries) {
-      if (!done.contains(absolute(entry)) && isTemplate(entry)) {
+      if (!done.contains(Project.absolute(entry)) && isTemplate(entry)) {
         templates.add(entry);
-        done.add(absolute(entry));
+        done.add(Project.absolute(entry));
       }
     }
     addSchemas(templates);

@@ -187,6 +187,22 @@ class ProjectsTest extends TransferFixture {
   }
 
   @Test
+  void aVariableThatPointsAtAwsIsReported() throws Exception {
+    Path sam =
+        write(
+            "aws.yaml",
+            """
+            Resources:
+              F:
+                Type: AWS::Serverless::Function
+                Properties:
+                  Environment: {Variables: {URL: "https://dynamodb.ca-central-1.amazonaws.com"}}
+            """);
+    run(0, new VariablesCommand(Map.of()), sam);
+    assertPrinted("F: URL names DynamoDB on AWS");
+  }
+
+  @Test
   void variablesOfSamAndServerlessIncludeTheSharedOnes() throws Exception {
     Path sam =
         Files.writeString(

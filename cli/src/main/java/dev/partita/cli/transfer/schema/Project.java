@@ -75,7 +75,8 @@ public final class Project {
     return CloudAssembly.isOne(directory);
   }
 
-  static Path absolute(Path file) {
+  /** The form in which paths are compared. */
+  public static Path absolute(Path file) {
     return file.toAbsolutePath().normalize();
   }
 
