@@ -10,6 +10,7 @@ import dev.partita.engine.metering.PartitionSplitter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 
 /** Splits each partition of a table in the middle, one after another. */
 public final class TableSplit {
@@ -37,7 +38,7 @@ public final class TableSplit {
     table.partitions().stream().map(PartitionPlacement::partition).forEach(left::add);
   }
 
-  /** Begins, and returns how many partitions were split. */
+  /** Begins, and returns how many partitions were split. Fails if a split takes over 30 s. */
   public static CompletableFuture<Integer> begin(
       TableCatalog catalog,
       TableDescriptor table,
@@ -51,8 +52,17 @@ public final class TableSplit {
   private void look() {
     TableDescriptor table = catalog.find(tableId);
     PartitionId next = left.peekFirst();
-    if (table == null || next == null || looks++ == LOOKS_MAX) {
+    if (table == null || next == null) {
       done.complete(count);
+      return;
+    }
+    if (looks++ == LOOKS_MAX) {
+      done.completeExceptionally(
+          new TimeoutException(
+              "split "
+                  + count
+                  + " partitions, but the next split is blocked,"
+                  + " for example by a delayed index"));
       return;
     }
     PartitionMap map = table.partitionMap();
@@ -60,6 +70,7 @@ public final class TableSplit {
     byte[] middle = place < 0 ? null : map.middle(place);
     if (middle == null) {
       left.removeFirst();
+      looks = 0;
       count += place < 0 ? 1 : 0;
       scheduler.execute(this::look);
       return;
