@@ -95,6 +95,9 @@
     <test.timeout>30 m</test.timeout>
     <!-- How many JVMs of a module share its test classes. -->
     <test.forks>1</test.forks>
+    <!-- Whether tests marked @Execution(CONCURRENT) overlap in each fork, and how many. -->
+    <test.concurrent>false</test.concurrent>
+    <test.parallelism>2</test.parallelism>
     <test.tags>!slow</test.tags>
     <!-- Whether the servers of black-box tests share a class data archive, which takes a minute to build. -->
     <test.class-archive>true</test.class-archive>
@@ -228,6 +231,10 @@
             <configurationParameters>
               junit.jupiter.execution.timeout.default = ${test.timeout}
               junit.jupiter.execution.timeout.threaddump.enabled = true
+              junit.jupiter.execution.parallel.enabled = ${test.concurrent}
+              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.parallelism}
             </configurationParameters>
           </properties>
         </configuration>

@@ -60,7 +60,9 @@ if [[ $(uname -s) == Linux && $(id -u) == 0 ]]; then
   export CI=true
   command -v nft >/dev/null || install_packages nftables || fail "no nft"
   command -v curl >/dev/null || install_packages curl || fail "no curl"
-  command -v chromium >/dev/null || command -v google-chrome >/dev/null ||
+  # The headless shell needs half the processor time of the browser.
+  command -v chromium-headless-shell >/dev/null || install_packages chromium-headless-shell ||
+    command -v chromium >/dev/null || command -v google-chrome >/dev/null ||
     install_packages chromium || fail "no browser"
   # Only the slow tier needs these, so they download during the build.
   if [[ $needed == *" slow "* ]]; then

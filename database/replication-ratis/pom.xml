@@ -13,6 +13,9 @@
   <properties>
     <!-- The tests mostly wait, for elections and for members that are gone. -->
     <test.forks>3</test.forks>
+    <test.concurrent>true</test.concurrent>
+    <!-- Clusters in one JVM have the same JMX names, which Ratis logs and otherwise ignores. -->
+    <test.jvm.options>-Dorg.slf4j.simpleLogger.log.org.apache.ratis.util.JmxRegister=off</test.jvm.options>
     <!-- The tests mostly wait for elections, so the optimizing compiler does not pay off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
   </properties>

@@ -11,6 +11,11 @@
   <artifactId>partita-storage</artifactId>
   <description>Ordered key-value storage on RocksDB.</description>
 
+  <properties>
+    <!-- Many tests wait for flushes and compactions. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-base</artifactId></dependency>
     <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>

@@ -11,6 +11,11 @@
   <artifactId>partita-triggers</artifactId>
   <description>Consumes a stream over HTTP and delivers its records in batches, as AWS Lambda does.</description>
 
+  <properties>
+    <test.concurrent>true</test.concurrent>
+    <test.parallelism>5</test.parallelism>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-base</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId></dependency>

@@ -58,7 +58,10 @@ public final class ProgramClasses {
               DIRECTORY.resolveSibling("class-archive.lock"),
               StandardOpenOption.CREATE,
               StandardOpenOption.WRITE)) {
-        var _ = lock.lock();
+        if (lock.tryLock() == null) {
+          // Servers start more slowly without it, but need not wait until it is built.
+          return jvm("-cp", CLASS_PATH);
+        }
         options = archived();
       } catch (IOException e) {
         options = null;
