@@ -115,7 +115,7 @@ final class ExpiringItems implements AutoCloseable {
 
   /** Stops writing, waits until the expired items are deleted, and returns a summary. */
   String judge() throws Exception {
-    close();
+    stop();
     client.get(Patience.MAX.toSeconds(), TimeUnit.SECONDS);
     long now = Instant.now().getEpochSecond();
     Liveness.await(() ->
@@ -125,8 +125,12 @@ final class ExpiringItems implements AutoCloseable {
     return "time to live: %d items deleted, %d kept".formatted(deleted, expiries.size());
   }
 
+  void stop() {
+    isStopped = true;
+  }
+
   @Override
   public void close() {
-    isStopped = true;
+    stop();
   }
 }

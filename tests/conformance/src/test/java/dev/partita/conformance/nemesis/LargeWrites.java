@@ -185,7 +185,7 @@ final class LargeWrites implements AutoCloseable {
    * Stops writing, verifies all items and that the largest writes still succeed. Returns a summary.
    */
   String judge() throws Exception {
-    close();
+    stop();
     int writes = client.get(Patience.MAX.toSeconds(), TimeUnit.SECONDS);
     String summary = "large writes: " + writes + ", acknowledged " + acknowledged;
     for (Register register : registers) {
@@ -196,8 +196,12 @@ final class LargeWrites implements AutoCloseable {
     return summary;
   }
 
+  void stop() {
+    stopped.countDown();
+  }
+
   @Override
   public void close() {
-    stopped.countDown();
+    stop();
   }
 }

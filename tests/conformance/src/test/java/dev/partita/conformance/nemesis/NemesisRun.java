@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -115,16 +113,17 @@ final class NemesisRun {
     Clients clients = new Clients(cluster, history::areWrongNow);
     Workloads workloads =
         new Workloads(operation -> {
-          yieldToStartingNodes(cluster);
+          clients.yieldToStartingNodes();
           return clients.send(operation);
         });
     Liveness liveness = new Liveness(cluster);
     StorageFaults storage = new StorageFaults(cluster, liveness, surroundings, directory);
-    try (LargeWrites large = new LargeWrites(cluster, seed, length);
-        RestoredBackups backups = new RestoredBackups(cluster, history);
-        ExpiringItems expiring = new ExpiringItems(cluster, history);
-        VectorSearches vectors = new VectorSearches(cluster, seed);
+    // Each starts its client at once, so the costly ones come last.
+    try (ExpiringItems expiring = new ExpiringItems(cluster, history);
         Truthfulness truthfulness = Truthfulness.of(cluster, liveness, directory);
+        VectorSearches vectors = new VectorSearches(cluster, seed);
+        RestoredBackups backups = new RestoredBackups(cluster, history);
+        LargeWrites large = new LargeWrites(cluster, seed, length);
         RandomMoves moves = HAS_DEFAULTS ? null : new RandomMoves(cluster, seed)) {
       long lastThird = System.nanoTime() + length.toNanos() / 3 * 2;
       BooleanSupplier mayStayAhead = () -> System.nanoTime() > lastThird;
@@ -156,6 +155,10 @@ final class NemesisRun {
       Patience.await(
           "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
       workloads.stop();
+      large.stop();
+      backups.stop();
+      expiring.stop();
+      vectors.stop();
       assertAll(
           () -> System.out.println(truthfulness.judge()),
           () -> System.out.println(moves == null ? "no moves" : moves.settle()),
@@ -171,13 +174,6 @@ final class NemesisRun {
       System.out.println("damaged files: " + storage.damageCounts());
       System.out.println("failed store requests: " + surroundings.objectStore().counts());
       System.out.println("answers: " + clients.summary());
-    }
-  }
-
-  /** A start runs on one thread, which clients at full speed would starve on a small machine. */
-  private static void yieldToStartingNodes(ServerCluster cluster) {
-    if (cluster.nodes().stream().anyMatch(node -> node.isAlive() && !node.isReady())) {
-      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
     }
   }
 

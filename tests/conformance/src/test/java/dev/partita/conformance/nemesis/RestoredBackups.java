@@ -234,9 +234,14 @@ final class RestoredBackups implements AutoCloseable {
     return writes.state() == Future.State.FAILED || rounds.state() == Future.State.FAILED;
   }
 
+  /** Starts no further round, once each kind of restore has had one. */
+  void stop() {
+    stopped = true;
+  }
+
   /** Ends the last round, rethrows a failure, and returns a summary. */
   String judge() throws Exception {
-    stopped = true;
+    stop();
     int transactions = writes.get(Patience.MAX.toSeconds(), TimeUnit.SECONDS);
     int restores = rounds.get(Patience.MAX.toSeconds(), TimeUnit.SECONDS);
     return "%d restores during %d transactions: %s".formatted(restores, transactions, counts);

@@ -135,7 +135,7 @@ final class VectorSearches implements AutoCloseable {
 
   /** Stops the client, compares searches with the table, and returns a summary. */
   String judge() throws Exception {
-    close();
+    stop();
     client.get(Patience.MAX.toSeconds(), TimeUnit.SECONDS);
     for (int round = 0; round < 3 * nodes; round++) {
       int node = round % nodes;
@@ -161,8 +161,12 @@ final class VectorSearches implements AutoCloseable {
     return "vectors: %d versions, %d searches".formatted(versions, searches);
   }
 
+  void stop() {
+    isStopped = true;
+  }
+
   @Override
   public void close() {
-    isStopped = true;
+    stop();
   }
 }
