@@ -17,6 +17,7 @@ import dev.partita.engine.move.PartitionMoves;
 import dev.partita.engine.router.ReadPool;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.stream.ChangeLogUpkeep;
+import dev.partita.engine.stream.StreamFaults;
 import dev.partita.engine.stream.Streams;
 import dev.partita.engine.stream.UpkeepSettings;
 import dev.partita.engine.testcontrol.TestControls;
@@ -79,7 +80,8 @@ record SideFlows(
             groups.groups(),
             basics.identity(),
             basics.serviceClock(),
-            basics.account() == null ? catalog.secret(SECRETS) : ownSecret());
+            basics.account() == null ? catalog.secret(SECRETS) : ownSecret(),
+            controls == null ? StreamFaults.NONE : controls.streamFaults());
     TransactionCoordinator transactions =
         new TransactionCoordinator(
             TransactionGroups.of(groups.groups()),

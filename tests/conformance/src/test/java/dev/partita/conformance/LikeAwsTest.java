@@ -1,21 +1,29 @@
 package dev.partita.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.GetRecordsResponse;
 import software.amazon.awssdk.services.dynamodb.model.KeysAndAttributes;
+import software.amazon.awssdk.services.dynamodb.model.LimitExceededException;
 import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
+import software.amazon.awssdk.services.dynamodb.model.ShardIteratorType;
+import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
+import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /** Tests {@code --like-aws}, which imitates AWS's behaviour: see docs/use/testing.md. */
 class LikeAwsTest {
@@ -27,7 +35,7 @@ class LikeAwsTest {
 
   @BeforeAll
   static void start() {
-    server = Server.start(directory, "--like-aws");
+    server = Server.start(directory, "--like-aws", "--test-controls");
     client = server.sdk();
   }
 
@@ -126,6 +134,78 @@ class LikeAwsTest {
           assertEquals(BATCH_SIZE, found);
           return reads > 1;
         });
+  }
+
+  private static void control(String name, String body) {
+    RawClient.Answer answer = server.raw().postToAdmin("test-controls/" + name, body);
+    assertEquals(200, answer.status(), answer::text);
+  }
+
+  /** The empty pages before the only record of a stream. */
+  private static int emptyPages(DynamoDbStreamsClient streams, String arn, String shard) {
+    String iterator =
+        streams
+            .getShardIterator(r ->
+                r.streamArn(arn).shardId(shard).shardIteratorType(ShardIteratorType.TRIM_HORIZON))
+            .shardIterator();
+    for (int pages = 0; pages < 10; pages++) {
+      String current = iterator;
+      GetRecordsResponse page = streams.getRecords(r -> r.shardIterator(current));
+      if (!page.records().isEmpty()) {
+        assertEquals(
+            List.of(item(0)), page.records().stream().map(r -> r.dynamodb().newImage()).toList());
+        return pages;
+      }
+      iterator = page.nextShardIterator();
+    }
+    return -1;
+  }
+
+  private static int throttledListings(DynamoDbStreamsClient streams, String arn) {
+    int throttled = 0;
+    for (int call = 0; call < 40; call++) {
+      try {
+        streams.describeStream(r -> r.streamArn(arn));
+      } catch (LimitExceededException refused) {
+        throttled++;
+      }
+    }
+    return throttled;
+  }
+
+  @Test
+  void streamsHaveEmptyPagesAndThrottledListingsOnlyIfNamed() {
+    String table = Tables.name();
+    client.createTable(
+        Tables.request(table, ScalarAttributeType.S)
+            .streamSpecification(
+                s -> s.streamEnabled(true).streamViewType(StreamViewType.NEW_IMAGE))
+            .build());
+    Tables.awaitActive(client, table);
+    client.putItem(r -> r.tableName(table).item(item(0)));
+    String arn = client.describeTable(r -> r.tableName(table)).table().latestStreamArn();
+    try (DynamoDbStreamsClient streams = SdkClients.streams(server.address())) {
+      String shard =
+          streams.describeStream(r -> r.streamArn(arn)).streamDescription().shards().stream()
+              .map(each -> each.shardId())
+              .filter(id -> emptyPages(streams, arn, id) == 0)
+              .findAny()
+              .orElseThrow();
+      control("like-aws", "{'Habits':'all,streams:another'}");
+      assertEquals(0, emptyPages(streams, arn, shard));
+      assertEquals(0, throttledListings(streams, arn));
+
+      control("like-aws", "{'Habits':'streams:" + table + "'}");
+      Set<Integer> runs = new TreeSet<>();
+      for (int round = 0; round < 30; round++) {
+        runs.add(emptyPages(streams, arn, shard));
+      }
+      assertEquals(Set.of(1, 2, 3, 4, 5), runs);
+      int throttled = throttledListings(streams, arn);
+      assertTrue(throttled > 0 && throttled < 20, throttled + " of 40");
+    } finally {
+      control("reset", "{}");
+    }
   }
 
   @Test

@@ -23,6 +23,9 @@ final class IteratorSeal {
   /** With the body a multiple of 3, so that every bit of the base64 text counts. */
   private static final int CODE_LENGTH = 18;
 
+  /** Only an iterator with empty pages has their number, in a byte that is padded to three. */
+  private static final int DELAYED_BODY_LENGTH = BODY_LENGTH + 3;
+
   private final SecretKeySpec key;
 
   /** A seal that opens what was made with the same key. */
@@ -31,13 +34,17 @@ final class IteratorSeal {
   }
 
   String seal(ShardIterator iterator) {
+    boolean isDelayed = iterator.emptyPages() > 0;
     ByteBuffer bytes =
-        ByteBuffer.allocate(BODY_LENGTH + CODE_LENGTH)
+        ByteBuffer.allocate((isDelayed ? DELAYED_BODY_LENGTH : BODY_LENGTH) + CODE_LENGTH)
             .putLong(iterator.streamId())
             .putLong(iterator.partition().value())
             .putInt(iterator.shard())
             .putLong(iterator.sequence())
             .putLong(iterator.created());
+    if (isDelayed) {
+      bytes.put((byte) iterator.emptyPages()).position(DELAYED_BODY_LENGTH);
+    }
     bytes.put(code(iterator.arn(), bytes.array()), 0, CODE_LENGTH);
     return iterator.arn() + SEPARATOR + Base64.getUrlEncoder().encodeToString(bytes.array());
   }
@@ -55,17 +62,25 @@ final class IteratorSeal {
     } catch (IllegalArgumentException malformed) {
       throw StreamErrors.invalidIterator();
     }
-    if (bytes.length != BODY_LENGTH + CODE_LENGTH || !hasItsCode(arn, bytes)) {
+    boolean isDelayed = bytes.length == DELAYED_BODY_LENGTH + CODE_LENGTH;
+    if ((!isDelayed && bytes.length != BODY_LENGTH + CODE_LENGTH) || !hasItsCode(arn, bytes)) {
       throw StreamErrors.invalidIterator();
     }
     ByteBuffer in = ByteBuffer.wrap(bytes);
     return new ShardIterator(
-        arn, in.getLong(), new PartitionId(in.getLong()), in.getInt(), in.getLong(), in.getLong());
+        arn,
+        in.getLong(),
+        new PartitionId(in.getLong()),
+        in.getInt(),
+        in.getLong(),
+        in.getLong(),
+        isDelayed ? in.get() : 0);
   }
 
   private boolean hasItsCode(String arn, byte[] bytes) {
     ByteBuffer expected = ByteBuffer.allocate(CODE_LENGTH).put(code(arn, bytes), 0, CODE_LENGTH);
-    ByteBuffer found = ByteBuffer.allocate(CODE_LENGTH).put(bytes, BODY_LENGTH, CODE_LENGTH);
+    ByteBuffer found =
+        ByteBuffer.allocate(CODE_LENGTH).put(bytes, bytes.length - CODE_LENGTH, CODE_LENGTH);
     return MessageDigest.isEqual(expected.array(), found.array());
   }
 
@@ -74,7 +89,7 @@ final class IteratorSeal {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(key);
       mac.update(arn.getBytes(StandardCharsets.UTF_8));
-      mac.update(bytes, 0, BODY_LENGTH);
+      mac.update(bytes, 0, bytes.length - CODE_LENGTH);
       return mac.doFinal();
     } catch (NoSuchAlgorithmException | InvalidKeyException impossible) {
       throw new IllegalStateException("every Java runtime has " + ALGORITHM, impossible);

@@ -44,6 +44,10 @@ final class StreamErrors {
         "The operation attempted to read past the oldest stream record in a shard.");
   }
 
+  static ApiException throttledListing() {
+    return error(ErrorType.LIMIT_EXCEEDED, "Rate exceeded");
+  }
+
   static ApiException expiredIterator() {
     return error(ErrorType.EXPIRED_ITERATOR, "Shard iterator has expired");
   }

@@ -14,6 +14,8 @@ import dev.partita.model.api.GetShardIteratorRequest;
 import dev.partita.model.api.GetShardIteratorResponse;
 import dev.partita.model.api.ListStreamsRequest;
 import dev.partita.model.api.ListStreamsResponse;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ public final class Streams {
   private final RecordReader reader;
   private final IteratorSeal seal;
   private final Clock serviceClock;
+  private final StreamFaults faults;
 
   /**
    * The streams of this node's tables.
@@ -45,6 +48,17 @@ public final class Streams {
       ServerIdentity identity,
       Clock serviceClock,
       byte[] iteratorKey) {
+    this(catalog, groups, identity, serviceClock, iteratorKey, StreamFaults.NONE);
+  }
+
+  /** The same with the faults that tests have set. */
+  public Streams(
+      TableCatalog catalog,
+      Groups groups,
+      ServerIdentity identity,
+      Clock serviceClock,
+      byte[] iteratorKey,
+      StreamFaults faults) {
     StreamDirectory directory = new StreamDirectory(catalog, groups);
     this.listing = new StreamListing(directory, identity);
     this.descriptions = new StreamDescriptions(directory, identity);
@@ -52,6 +66,7 @@ public final class Streams {
     this.reader = new RecordReader(directory, identity.region());
     this.seal = new IteratorSeal(iteratorKey);
     this.serviceClock = serviceClock;
+    this.faults = faults;
   }
 
   /** ListStreams. */
@@ -61,22 +76,28 @@ public final class Streams {
 
   /** DescribeStream. */
   public CompletableFuture<DescribeStreamResponse> describe(DescribeStreamRequest request) {
+    StreamArn arn = StreamArn.parse(request.streamArn());
+    if (arn != null && faults.drawsThrottledListing(arn.tableName())) {
+      throw StreamErrors.throttledListing();
+    }
     return descriptions.describe(request);
   }
 
   /** GetShardIterator without a timestamp. */
   public CompletableFuture<GetShardIteratorResponse> iterator(GetShardIteratorRequest request) {
-    return positions
-        .find(request, serviceClock.wallMillis())
-        .thenApply(found -> new GetShardIteratorResponse(seal.seal(found)));
+    return positions.find(request, serviceClock.wallMillis()).thenApply(this::issue);
   }
 
   /** GetShardIterator with a timestamp. May read the disk. */
   public CompletableFuture<GetShardIteratorResponse> iteratorAtTime(
       GetShardIteratorRequest request, ReadSteps steps) {
-    return positions
-        .findTime(request, serviceClock.wallMillis(), steps)
-        .thenApply(found -> new GetShardIteratorResponse(seal.seal(found)));
+    return positions.findTime(request, serviceClock.wallMillis(), steps).thenApply(this::issue);
+  }
+
+  private GetShardIteratorResponse issue(ShardIterator found) {
+    String table = Objects.requireNonNull(StreamArn.parse(found.arn())).tableName();
+    return new GetShardIteratorResponse(
+        seal.seal(found.delayed(faults.drawEmptyPages(table), found.created())));
   }
 
   /** The stream from which an iterator reads; null if there is no such iterator. */
@@ -95,6 +116,13 @@ public final class Streams {
     // The clock may have gone back since: a restart undoes how far tests had moved it.
     if (Math.abs(now - iterator.created()) > ITERATOR_MILLIS_MAX) {
       throw StreamErrors.expiredIterator();
+    }
+    if (iterator.emptyPages() > 0) {
+      // The read reports a trimmed position or a deleted stream.
+      String next = seal.seal(iterator.delayed(iterator.emptyPages() - 1, now));
+      return reader
+          .read(iterator, 1, steps)
+          .thenApply(_ -> new GetRecordsResponse(List.of(), next));
     }
     return reader
         .read(iterator, request.limit(), steps)

@@ -1,12 +1,13 @@
 package dev.partita.engine.testcontrol;
 
 import dev.partita.base.Clock;
+import dev.partita.engine.stream.StreamFaults;
 import dev.partita.engine.testcontrol.AwsHabits.Habit;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Draws when and how much tables behave as on AWS, from the seed of their habits. Thread-safe. */
-final class AwsChance {
+final class AwsChance implements StreamFaults {
   /** The lag of stale reads. */
   static final Duration READ_LAG = Duration.ofMillis(30);
 
@@ -21,6 +22,8 @@ final class AwsChance {
   private static final int READS_PER_STALE_ONE = 3;
 
   private static final int BATCHES_PER_PARTIAL_ONE = 4;
+  private static final int LISTINGS_PER_THROTTLED_ONE = 4;
+  private static final int EMPTY_PAGES_MAX = 5;
 
   private final Clock clock;
   private final AtomicLong draws = new AtomicLong();
@@ -67,6 +70,16 @@ final class AwsChance {
     boolean isWhole =
         size < 2 || !habits.has(Habit.BATCHES, tableName) || draw(BATCHES_PER_PARTIAL_ONE) != 0;
     return isWhole ? size : 1 + draw(size - 1);
+  }
+
+  @Override
+  public int drawEmptyPages(String tableName) {
+    return habits.has(Habit.STREAMS, tableName) ? 1 + draw(EMPTY_PAGES_MAX) : 0;
+  }
+
+  @Override
+  public boolean drawsThrottledListing(String tableName) {
+    return habits.has(Habit.STREAMS, tableName) && draw(LISTINGS_PER_THROTTLED_ONE) == 0;
   }
 
   private int draw(int bound) {

@@ -33,7 +33,12 @@ public record AwsHabits(Map<Habit, Set<String>> tables, long seed) {
     /** Tables and indexes take some time to become ACTIVE or to disappear. */
     STATUSES,
     /** Batches return some of their parts unprocessed. */
-    BATCHES;
+    BATCHES,
+    /**
+     * New shard iterators return empty pages first, and DescribeStream is throttled. It is not part
+     * of {@code all}, whose meaning existing test suites and older nodes rely on.
+     */
+    STREAMS;
 
     String word() {
       return name().toLowerCase(Locale.ROOT);
@@ -81,7 +86,7 @@ public record AwsHabits(Map<Habit, Set<String>> tables, long seed) {
 
   private static List<Habit> habits(String word) {
     if (word.equals(ALL) || word.equals("true")) {
-      return List.of(Habit.values());
+      return List.of(Habit.INDEXES, Habit.READS, Habit.STATUSES, Habit.BATCHES);
     }
     for (Habit habit : Habit.values()) {
       if (habit.word().equals(word)) {
@@ -89,7 +94,7 @@ public record AwsHabits(Map<Habit, Set<String>> tables, long seed) {
       }
     }
     throw new IllegalArgumentException(
-        "'" + word + "' is none of indexes, reads, statuses, batches, all and seed:N");
+        "'" + word + "' is none of indexes, reads, statuses, batches, streams, all and seed:N");
   }
 
   /** Whether a table has a habit. */

@@ -5,6 +5,7 @@ import dev.partita.base.Scheduler;
 import dev.partita.engine.controlplane.TransitionDelay;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.move.MovePhase;
+import dev.partita.engine.stream.StreamFaults;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,11 @@ public final class TestControls implements AutoCloseable {
   /** How long tables and indexes stay CREATING, UPDATING and DELETING. */
   public TransitionDelay transitions() {
     return chance::transition;
+  }
+
+  /** Which streams return empty pages and throttle listings. */
+  public StreamFaults streamFaults() {
+    return chance;
   }
 
   /** How far global indexes lag. */

@@ -56,6 +56,17 @@ class IteratorSealTest {
   }
 
   @Test
+  void emptyPagesAreSealedToo() {
+    ShardIterator delayed = ITERATOR.delayed(127, 10);
+    String text = seal.seal(delayed);
+    assertEquals(delayed, seal.open(text));
+    for (int index = 0; index < text.length(); index++) {
+      char other = text.charAt(index) == 'A' ? 'Q' : 'A';
+      assertInvalid(seal, text.substring(0, index) + other + text.substring(index + 1));
+    }
+  }
+
+  @Test
   void theLongestIsShortEnough() {
     ShardIterator longest =
         new ShardIterator(
