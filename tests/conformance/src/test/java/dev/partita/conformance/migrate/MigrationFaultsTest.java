@@ -283,7 +283,7 @@ class MigrationFaultsTest extends MigrationFixture {
   /** Resumes in this process, on a clock that skips the wait for an export. */
   private String resumeInHaste(URI s3) throws Exception {
     List<String> lines = new CopyOnWriteArrayList<>();
-    AtomicLong millis = new AtomicLong(System.currentTimeMillis());
+    AtomicLong nanos = new AtomicLong();
     class Surroundings implements Connector, Report, Clock {
       @Override
       public Endpoint connect(Side side) {
@@ -305,12 +305,12 @@ class MigrationFaultsTest extends MigrationFixture {
 
       @Override
       public long wallMillis() {
-        return millis.addAndGet(60_000);
+        return System.currentTimeMillis();
       }
 
       @Override
       public long monotonicNanos() {
-        return System.nanoTime();
+        return nanos.addAndGet(60_000_000_000L);
       }
     }
     Surroundings all = new Surroundings();

@@ -52,6 +52,7 @@ final class SimulatedAws implements Clock, AutoCloseable {
   private final Map<String, Integer> calls = new HashMap<>();
   private final AtomicLong hurriedNanos = new AtomicLong();
   private volatile long shiftMillis;
+  private volatile long exportNanos;
   private Consumer<String> observer = _ -> {};
 
   /** An error response. */
@@ -87,7 +88,7 @@ final class SimulatedAws implements Clock, AutoCloseable {
 
   @Override
   public long monotonicNanos() {
-    return System.nanoTime() + hurriedNanos.addAndGet(isHurried ? 1_000_000_000L : 0);
+    return System.nanoTime() + exportNanos + hurriedNanos.addAndGet(isHurried ? 1_000_000_000L : 0);
   }
 
   /** Keys that are renewed a little too late. */
@@ -135,6 +136,15 @@ final class SimulatedAws implements Clock, AutoCloseable {
     }
   }
 
+  /**
+   * As {@link #pass}, and also on the monotonic clock until the export is requested. Afterwards
+   * that clock must agree again with the real one, by which stream readers measure their lag.
+   */
+  synchronized void passBeforeExport(Duration time) {
+    pass(time);
+    exportNanos = time.toNanos();
+  }
+
   /** Runs an action between two requests. */
   synchronized void act(Runnable action) {
     action.run();
@@ -158,6 +168,9 @@ final class SimulatedAws implements Clock, AutoCloseable {
   private synchronized Response handle(String target, Map<String, String> headers, byte[] body)
       throws IOException {
     String operation = headers.getOrDefault("x-amz-target", "GET").replaceFirst(".*\\.", "");
+    if (operation.equals("ExportTableToPointInTime")) {
+      exportNanos = 0;
+    }
     calls.merge(operation, 1, Integer::sum);
     observer.accept(operation);
     String token = headers.get("x-amz-security-token");

@@ -79,7 +79,13 @@ final class SimulatedMigration implements Report, Connector, AutoCloseable {
 
     /** Kills it during a request to the source, unless it succeeds before that. */
     void killAt(String operation, int count) {
+      killAt(operation, count, () -> {});
+    }
+
+    /** The same for a request that {@code cause} brings about. */
+    void killAt(String operation, int count, Runnable cause) {
       aws.at(operation, count, this::interrupt);
+      cause.run();
       Patience.await(SimulatedMigration.this::log, () -> !thread.isAlive());
       assertTrue(isKilled || exitCode == 0, SimulatedMigration.this::log);
     }

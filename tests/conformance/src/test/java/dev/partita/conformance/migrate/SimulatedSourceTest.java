@@ -168,14 +168,20 @@ class SimulatedSourceTest {
     Command waiting = migration.start().await(() -> isWaitingForExport(migration));
     waiting.kill();
     aws.pass(Duration.ofMinutes(2));
-    migration.start().killAt("ExportTableToPointInTime", 1);
+    Command resumed = migration.start().await(() -> isWaitingForExport(migration));
+    resumed.killAt(
+        "ExportTableToPointInTime", 1, () -> aws.passBeforeExport(Duration.ofMinutes(2)));
     migration.start().killAt("GET", 2 + random.nextInt(3));
     assertEquals(1, aws.exports.count());
   }
 
   private static boolean isWaitingForExport(SimulatedMigration migration) {
-    return migration.stored("forward/table-0/export.json").get("NotBeforeMillis").number().signum()
-        > 0;
+    return migration
+            .stored("forward/table-0/export.json")
+            .get("NotBeforeMillis")
+            .number()
+            .longValue()
+        > migration.aws.wallMillis();
   }
 
   @Test
@@ -296,7 +302,7 @@ class SimulatedSourceTest {
     migration.selection = Selection.LIVE.from(EXPORT);
     Command first = migration.start().await(() -> isWaitingForExport(migration));
     int probes = aws.calls("Scan");
-    aws.pass(Duration.ofMinutes(2));
+    aws.passBeforeExport(Duration.ofMinutes(2));
     assertContains(first.expect(1), "failed: S3AccessDenied");
     migration.follow();
     migration.assertEqual();
@@ -309,7 +315,7 @@ class SimulatedSourceTest {
     Command copy = migration.start().await(() -> isWaitingForExport(migration));
     long due =
         migration.stored("forward/table-0/export.json").get("NotBeforeMillis").number().longValue();
-    migration.aws.pass(Duration.ofMillis(due - migration.aws.wallMillis()));
+    migration.aws.passBeforeExport(Duration.ofMillis(due - migration.aws.wallMillis()));
     return copy;
   }
 

@@ -78,15 +78,8 @@ public final class ExportCopy {
 
   /** Starts the export if necessary, and waits until it is complete. */
   public Manifest await(TableShape table) throws IOException, InterruptedException {
-    ExportJob job = file.read();
-    if (job.notBeforeMillis() == 0) {
-      job = ExportJob.unstarted(clock.wallMillis() + OVERLAP.toMillis());
-      file.write(job);
-    }
+    ExportJob job = awaitOverlap();
     if (job.arn().isEmpty()) {
-      while (clock.wallMillis() < job.notBeforeMillis()) {
-        Thread.sleep(POLL_MILLIS_FIRST);
-      }
       job = job.started(start(table, job.token()));
       file.write(job);
     }
@@ -96,6 +89,25 @@ public final class ExportCopy {
       file.write(job.loading());
     }
     return manifest;
+  }
+
+  /**
+   * Waits on the monotonic clock, because a step of the wall clock would shorten the wait and lose
+   * writes. That clock does not survive the process, so an interrupted wait starts again.
+   */
+  ExportJob awaitOverlap() throws IOException, InterruptedException {
+    ExportJob job = file.read();
+    if (!job.arn().isEmpty() || job.notBeforeMillis() == ExportJob.DUE) {
+      return job;
+    }
+    long startNanos = clock.monotonicNanos();
+    file.write(job.notBefore(clock.wallMillis() + OVERLAP.toMillis()));
+    while (clock.monotonicNanos() - startNanos < OVERLAP.toNanos()) {
+      Thread.sleep(POLL_MILLIS_FIRST);
+    }
+    ExportJob due = job.notBefore(ExportJob.DUE);
+    file.write(due);
+    return due;
   }
 
   private String start(TableShape table, String token) throws IOException, InterruptedException {
@@ -115,7 +127,7 @@ public final class ExportCopy {
     for (long pause = POLL_MILLIS_FIRST; ; pause = Math.min(2 * pause, POLL_MILLIS_MAX)) {
       JsonTree export = send("DescribeExport", table, Map.of("ExportArn", job.arn()));
       if (export.get("ExportStatus").is("FAILED") && !job.isLoading()) {
-        file.write(ExportJob.unstarted(job.notBeforeMillis()));
+        file.write(ExportJob.unstarted(ExportJob.DUE));
         throw new IOException(
             "the export of %s failed: %s: %s; correct this, then run the command again"
                 .formatted(

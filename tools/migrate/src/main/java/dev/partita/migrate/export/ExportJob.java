@@ -11,11 +11,15 @@ import java.util.UUID;
  * How far the export of a table has come.
  *
  * @param token makes a repeated request start no second export
- * @param notBeforeMillis the earliest time for the request; 0 until the spool has begun
+ * @param notBeforeMillis 0 until the spool has begun, then the expected end of the wait for the
+ *     request (older builds wait for it), then {@link #DUE}
  * @param arn empty until the export has started
  * @param isLoading whether the progress of its files is stored
  */
 record ExportJob(String token, long notBeforeMillis, String arn, boolean isLoading) {
+  /** The wait is over. */
+  static final long DUE = 1;
+
   static final RecordCodec<ExportJob> CODEC =
       new RecordCodec<>(json ->
           new ExportJob(
@@ -26,6 +30,10 @@ record ExportJob(String token, long notBeforeMillis, String arn, boolean isLoadi
 
   static ExportJob unstarted(long notBeforeMillis) {
     return new ExportJob(UUID.randomUUID().toString(), notBeforeMillis, "", false);
+  }
+
+  ExportJob notBefore(long millis) {
+    return new ExportJob(token, millis, arn, isLoading);
   }
 
   ExportJob started(String exportArn) {
