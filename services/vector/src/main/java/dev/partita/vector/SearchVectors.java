@@ -217,7 +217,10 @@ final class SearchVectors implements Operation<SearchRequest.Members> {
     for (Match match : all.subList(0, Math.min(all.size(), request.topK()))) {
       // AWS adds up in doubles, and limits the result to the range of a float.
       double score = Math.clamp(match.score(), -Float.MAX_VALUE, Float.MAX_VALUE);
-      found.add(new AnswerMembers().addItem("Item", match.item()).add("Score", score));
+      found.add(
+          new AnswerMembers()
+              .addItem("Item", match.item(), index.schema().attribute())
+              .add("Score", score));
       itemBytes += match.item().size();
       bytes += RESULT_BYTES + match.chargedBytes();
     }

@@ -32,8 +32,12 @@ public final class AnswerMembers implements ApiResponse {
 
     record Listing(List<Value> elements) implements Value {}
 
-    /** A map of attribute values. */
-    record Attributes(Item item) implements Value {}
+    /**
+     * A map of attribute values.
+     *
+     * @param vector the attribute whose numbers are floats, and written as 1.0 instead of 1
+     */
+    record Attributes(Item item, @Nullable String vector) implements Value {}
   }
 
   /** The members, in order. */
@@ -67,7 +71,12 @@ public final class AnswerMembers implements ApiResponse {
 
   /** Adds a map of attribute values. */
   public AnswerMembers addItem(String name, @Nullable Item item) {
-    return put(name, item == null ? null : new Value.Attributes(item));
+    return addItem(name, item, /* vector= */ null);
+  }
+
+  /** Adds a map of attribute values, of which {@code vector} is a list of floats. */
+  public AnswerMembers addItem(String name, @Nullable Item item, @Nullable String vector) {
+    return put(name, item == null ? null : new Value.Attributes(item, vector));
   }
 
   /** Adds a list of strings. */

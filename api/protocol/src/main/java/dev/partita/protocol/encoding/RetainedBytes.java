@@ -77,7 +77,7 @@ public final class RetainedBytes {
     for (AnswerMembers.Value value : values) {
       bytes +=
           switch (value) {
-            case AnswerMembers.Value.Attributes(Item item) -> of(item);
+            case AnswerMembers.Value.Attributes(Item item, _) -> of(item);
             case AnswerMembers.Value.Structure(AnswerMembers inner) -> ofMembers(inner);
             case AnswerMembers.Value.Listing(var elements) -> ofValues(elements);
             default -> 0;

@@ -265,7 +265,8 @@ class VectorSearchTest {
     assertEquals(Set.of("id", "tenant", "color", "note"), found.apply(ALL, null).keySet());
     assertEquals(Set.of("id", "tenant", "color"), found.apply(SCOPED, null).keySet());
     assertEquals(
-        Map.of("e", AttributeValue.fromL(List.of(number("0.1"), number(16777216), number(0)))),
+        Map.of(
+            "e", AttributeValue.fromL(List.of(number("0.1"), number("16777216.0"), number("0.0")))),
         found.apply(SCOPED, "e, note"));
     assertEquals(Map.of("note", text, "e", list(0.1f)), found.apply(ALL, "e[0], note"));
   }
