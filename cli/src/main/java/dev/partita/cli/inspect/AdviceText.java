@@ -98,14 +98,22 @@ final class AdviceText {
         .toList();
   }
 
-  /** Says that there is no advice, or how much of it is not shown; otherwise empty. */
+  /** Says that there is no advice, or how much of it is not shown or tried; otherwise empty. */
   static String tally(JsonTree report, Baseline baseline) {
+    JsonTree late = report.get("OutOfTime");
+    long remedies = late.isThere() ? Responses.count(late, "Remedies") : 0;
+    int checks = late.get("Checks").elements().size();
+    String time =
+        remedies + checks == 0
+            ? ""
+            : "\nThe time for trials ran out. Remedies not tried: %d. Checks not made: %d.\n"
+                .formatted(remedies, checks);
     int all = report.get("Advice").elements().size();
     int accepted = all - unaccepted(report, baseline).size();
     if (accepted > 0) {
-      return "\nThe baseline accepts " + accepted + " of " + all + " findings.\n";
+      return "\nThe baseline accepts " + accepted + " of " + all + " findings.\n" + time;
     }
-    return all == 0 ? "\nNo advice.\n" : "";
+    return all == 0 && time.isEmpty() ? "\nNo advice.\n" : time;
   }
 
   /** All of a finding below its heading, except its code. */

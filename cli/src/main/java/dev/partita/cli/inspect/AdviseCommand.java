@@ -201,15 +201,26 @@ public final class AdviseCommand implements Callable<Integer> {
           "the server has seen no reads or writes of items"
               + (report.get("OtherAccounts").is("true") ? " in this account; add --suite" : ""));
     }
+    for (JsonTree check : report.get("OutOfTime").get("Checks").elements()) {
+      String rule = Responses.text(check, "Rule");
+      if (failsOn(rule)) {
+        gaps.add("there was no time to check " + rule + " for " + Responses.text(check, "Subject"));
+      }
+    }
     return gaps;
   }
 
+  private boolean failsOn(String rule) {
+    return failOn.contains(ALL)
+        || failOn.contains(rule)
+        || (failOn.isEmpty() && baselineFile != null);
+  }
+
   private boolean hasFailed(JsonTree report, Baseline baseline, PrintWriter err) {
-    boolean failsOnAll = failOn.contains(ALL) || (failOn.isEmpty() && baselineFile != null);
     List<String> failed =
         AdviceText.unaccepted(report, baseline).stream()
             .map(advice -> advice.get("Rule").text())
-            .filter(rule -> failsOnAll || failOn.contains(rule))
+            .filter(this::failsOn)
             .distinct()
             .toList();
     if (!failed.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.partita.inspect.advice;
 
 import static dev.partita.inspect.advice.Findings.text;
 
+import dev.partita.inspect.remedy.Headroom;
 import dev.partita.inspect.remedy.Planner;
 import dev.partita.inspect.remedy.Read;
 import dev.partita.inspect.remedy.Remedy;
@@ -46,9 +47,10 @@ final class FilterRemedies {
     this.trials = trials;
   }
 
-  Choice choose() {
+  /** {@code proposed} are the new indexes of earlier findings. */
+  Choice choose(List<Target> proposed) {
     List<Remedy> remedies =
-        Planner.remedies(table, reads).stream()
+        Planner.remedies(table, reads, proposed).stream()
             .filter(this::hasAllItems)
             .filter(this::hasValidSortKeys)
             .sorted(Comparator.comparingInt(remedy -> preparations(remedy).size()))
@@ -226,6 +228,11 @@ final class FilterRemedies {
     if (reads.isEmpty()) {
       return "Select the items by a key. No index is proposed, because the requests are longer than"
           + " 2 KiB, read several partition keys, or are older than their table.";
+    }
+    if (Headroom.of(table).indexes() <= 0) {
+      return text(
+          "No index is proposed, because the table has reached its limit of %d global indexes.",
+          Headroom.INDEXES_MAX);
     }
     Read first = reads.getFirst();
     boolean varies = reads.stream().anyMatch(read -> !read.filter().equals(first.filter()));

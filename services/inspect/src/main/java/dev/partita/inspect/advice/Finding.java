@@ -10,6 +10,9 @@ final class Finding {
   /** Orders the findings: the saving, or else the cost that is at stake. */
   double weight;
 
+  /** Whether its trial was not run for lack of time. */
+  boolean isOutOfTime;
+
   private final double rate;
 
   Finding(Rule rule, String subject, String evidence, String change, double rate) {
@@ -19,6 +22,11 @@ final class Finding {
     tree.put("Evidence", evidence);
     tree.put("Change", change);
     tree.put("Status", "suggestion");
+  }
+
+  /** Adds a sentence to one of its texts. */
+  void append(String member, String sentence) {
+    tree.merge(member, sentence, (before, _) -> before + " " + sentence);
   }
 
   /** Ranks it by the monthly dollars that it might save at one request a second. */

@@ -11,6 +11,9 @@ final class Findings {
   final List<Finding> advice = new ArrayList<>();
   final List<Map<String, Object>> undecided = new ArrayList<>();
 
+  /** Those of {@link #undecided} that more time would have decided. */
+  final List<Map<String, Object>> outOfTime = new ArrayList<>();
+
   private final double rate;
 
   Findings(double rate) {
@@ -36,6 +39,11 @@ final class Findings {
     entry.put("Subject", subject);
     entry.put("Reason", reason);
     undecided.add(entry);
+  }
+
+  void ranOutOfTime(Rule rule, String subject) {
+    cannotJudge(rule, subject, "the time for trials was used up");
+    outOfTime.add(undecided.getLast());
   }
 
   static double rounded(double value) {

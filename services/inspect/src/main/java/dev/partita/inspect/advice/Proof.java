@@ -17,30 +17,44 @@ import java.util.Map;
 /** Adds a remedy and the verdict of its trial to a finding. */
 record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> preparations) {
   /** {@code dollars} is what the reads cost a month, at one request a second of each pattern. */
-  void addTo(Finding finding, double dollars) {
+  void addTo(Finding finding, double dollars, Proposals proposals) {
+    boolean isNew = remedy.target().kind() == Target.Kind.NEW;
+    if (isNew) {
+      proposals.add(remedy.target(), finding);
+    }
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("Preparations", preparations);
     if (verdict instanceof Verdict.Passed passed) {
       String status = passed.isSampled() ? "sampled" : "proven";
       finding.tree.put("Status", preparations.isEmpty() ? status : "needs-preparation");
       finding.tree.put("Trial", summary(passed));
-      finding.saves(
-          dollars * (1 - passed.unitsAfter() / passed.unitsBefore())
-              - Prices.onDemand(0, passed.addedWriteUnits()),
-          -Prices.storage(passed.addedBytes()));
+      double reads = dollars * (1 - passed.unitsAfter() / passed.unitsBefore());
+      Finding payer = isNew ? proposals.charge(remedy.target(), finding) : null;
+      if (payer == null) {
+        finding.saves(
+            reads - Prices.onDemand(0, passed.addedWriteUnits()),
+            -Prices.storage(passed.addedBytes()));
+      } else {
+        finding.saves(reads, 0);
+        String other = String.valueOf(payer.tree.get("Subject"));
+        finding.append(
+            "Trial", "It shares the index with " + other + ", whose saving includes that cost.");
+        details.put("SharedWith", other);
+      }
       details.put("Sampled", passed.isSampled());
       details.put("UnitsBefore", Findings.rounded(passed.unitsBefore()));
       details.put("UnitsAfter", Findings.rounded(passed.unitsAfter()));
       details.put("AddedWriteUnits", Findings.rounded(passed.addedWriteUnits()));
       details.put("AddedStorageBytes", passed.addedBytes());
       details.put("Runs", passed.runs().stream().map(Proof::tree).toList());
-    } else if (verdict instanceof Verdict.Untried(String reason)) {
-      finding.tree.put("Trial", "Not tried: " + reason + ".");
+    } else if (verdict instanceof Verdict.Untried untried) {
+      finding.tree.put("Trial", "Not tried: " + untried.reason() + ".");
+      finding.isOutOfTime = untried.isOutOfTime();
     }
     Map<String, String> code = new LinkedHashMap<>();
     Rewrite first = remedy.rewrites().getFirst();
     if (remedy.target().isMissing()) {
-      IndexCode index = index(first.read().table());
+      IndexCode index = index(first.read().table(), isNew ? List.of() : proposals.indexes());
       details.put("UpdateTable", index.updateTable());
       code.putAll(index.all());
     }
@@ -52,13 +66,13 @@ record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> prepar
   }
 
   /** A replacement exists beside its predecessor at first, so it needs another name. */
-  private IndexCode index(String name) {
+  private IndexCode index(String name, List<Target> others) {
     Target target = remedy.target();
     long sharers = table.resources().stream().filter(each -> !each.isLocal()).count();
     return new IndexCode(
         name,
         new Target(
-            Planner.unusedName(table, target.index()),
+            Planner.unusedName(table, others, target.index()),
             target.key(),
             target.projection(),
             target.kind()),

@@ -17,6 +17,7 @@ record ReadRules(
     TableUse table,
     List<Read> reads,
     TableTrials trials,
+    Proposals proposals,
     Findings findings) {
   private static final int ITEMS_MIN = 100;
   private static final int FULL_SCANS_MIN = 20;
@@ -65,13 +66,14 @@ record ReadRules(
   }
 
   private void remedy(Rule rule, String consequence) {
-    FilterRemedies.Choice choice = new FilterRemedies(table, reads, trials).choose();
+    FilterRemedies.Choice choice =
+        new FilterRemedies(table, reads, trials).choose(proposals.indexes());
     Finding finding = findings.advise(rule, subject(), reading() + consequence, choice.change());
     double kept =
         (double) pattern.count(Count.ITEMS_RETURNED) / Math.max(1, pattern.count(Count.ITEMS_READ));
     finding.concerns(Prices.of(pattern) * (1 - kept));
     if (choice.proof() != null) {
-      choice.proof().addTo(finding, Prices.of(pattern));
+      choice.proof().addTo(finding, Prices.of(pattern), proposals);
     }
   }
 

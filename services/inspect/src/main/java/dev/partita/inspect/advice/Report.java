@@ -66,6 +66,13 @@ public final class Report {
     report.put("Patterns", patterns.stream().map(each -> row(each, rate)).toList());
     report.put("Advice", findings.advice.stream().map(finding -> finding.tree).toList());
     report.put("Undecided", findings.undecided);
+    report.put(
+        "OutOfTime",
+        Map.of(
+            "Remedies",
+            findings.advice.stream().filter(finding -> finding.isOutOfTime).count(),
+            "Checks",
+            findings.outOfTime));
     return report;
   }
 
@@ -78,14 +85,21 @@ public final class Report {
     Map<Shape, List<Read>> samples = new LinkedHashMap<>();
     patterns.forEach(pattern -> samples.put(pattern.shape(), parser.reads(pattern, table)));
     List<Read> all = samples.values().stream().flatMap(List::stream).toList();
+    Proposals proposals = new Proposals();
     try (TableTrials copies = new TableTrials(trials, table, all)) {
       for (AccessPattern pattern : patterns) {
         new ReadRules(
-                pattern, table, samples.getOrDefault(pattern.shape(), List.of()), copies, findings)
+                pattern,
+                table,
+                samples.getOrDefault(pattern.shape(), List.of()),
+                copies,
+                proposals,
+                findings)
             .apply();
       }
-      new TableRules(table, patterns, samples, copies, findings).apply();
+      new TableRules(table, patterns, samples, copies, proposals, findings).apply();
     }
+    proposals.warnOfLimits(table);
   }
 
   private static double spent(AccessPattern pattern) {

@@ -3,6 +3,7 @@ package dev.partita.inspect.advice;
 import static dev.partita.inspect.advice.Findings.text;
 
 import dev.partita.engine.index.ProjectedAttributes;
+import dev.partita.inspect.remedy.Headroom;
 import dev.partita.inspect.remedy.Read;
 import dev.partita.inspect.remedy.Remedy;
 import dev.partita.inspect.remedy.Rewrite;
@@ -31,6 +32,7 @@ record TableRules(
     List<AccessPattern> patterns,
     Map<Shape, List<Read>> samples,
     TableTrials trials,
+    Proposals proposals,
     Findings findings) {
   private static final int READS_MIN = 20;
   private static final int WRITES_MIN = 100;
@@ -120,6 +122,7 @@ record TableRules(
             && sum(reads, Count.RETURNED_BYTES) < 1_024 * sum(reads, Count.ITEMS_RETURNED);
     ProjectedAttributes smaller = Target.projectionOf(needed);
     if (smaller.type() != ProjectionType.ALL
+        && needed.size() <= Headroom.of(table).without(Target.of(index)).attributes()
         && (paid >= 2 * least || (hasLargeRows && returnsLittle))) {
       Proof proof = tryProjection(index, smaller, reads);
       if (proof != null && proof.verdict() instanceof Verdict.Failed) {
@@ -139,17 +142,21 @@ record TableRules(
                   paid,
                   least,
                   index.writeHalfUnits() / 2.0),
-              (index.isLocal()
-                      ? "A local index cannot be changed. In a new table, give it the projection "
-                      : "Replace it by an index with the projection ")
-                  + (needed.isEmpty() ? "KEYS_ONLY" : "INCLUDE " + String.join(", ", needed))
-                  + ".");
+              replacement(index, needed));
       double dollars = reads.stream().mapToDouble(Prices::of).sum();
       finding.concerns(dollars * (1 - least / Math.max(least, paid)));
       if (proof != null) {
-        proof.addTo(finding, dollars);
+        proof.addTo(finding, dollars, proposals);
       }
     }
+  }
+
+  private static String replacement(ResourceUse index, Set<String> needed) {
+    return (index.isLocal()
+            ? "A local index cannot be changed. In a new table, give it the projection "
+            : "Replace it by an index with the projection ")
+        + (needed.isEmpty() ? "KEYS_ONLY" : "INCLUDE " + String.join(", ", needed))
+        + ".";
   }
 
   /** Null unless the index is global and each of its patterns has samples. */
@@ -164,7 +171,15 @@ record TableRules(
         new Remedy(
             new Target(index.index(), index.key(), smaller, Target.Kind.REPLACEMENT),
             recorded.stream().flatMap(List::stream).map(Rewrite::unchanged).toList());
-    return new Proof(table, remedy, trials.run(remedy), List.of());
+    List<String> preparations =
+        Headroom.of(table).with(remedy.target()).isExceeded()
+            ? List.of(
+                "Delete the index "
+                    + index.index()
+                    + ": the table's limits leave no room for both. Its reads fail until the new"
+                    + " one is active.")
+            : List.of();
+    return new Proof(table, remedy, trials.run(remedy), preparations);
   }
 
   private void hotKey(ResourceUse resource) {
@@ -187,7 +202,9 @@ record TableRules(
     }
     // Tests often use a few of many keys.
     Boolean hasMany = trials.hasManyKeys(resource.index());
-    if (!isHot && hasMany == null && resource.writes() == 0) {
+    if (!isHot && hasMany == null && trials.isOutOfTime()) {
+      findings.ranOutOfTime(Rule.HOT_KEY, name(resource));
+    } else if (!isHot && hasMany == null && resource.writes() == 0) {
       findings.cannotJudge(
           Rule.HOT_KEY, name(resource), "few keys were read, and the stored keys are unknown");
     } else if (isHot || !Boolean.TRUE.equals(hasMany)) {

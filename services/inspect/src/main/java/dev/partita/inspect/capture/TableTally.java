@@ -36,7 +36,7 @@ final class TableTally {
   private final long[] writes = new long[MINUTES];
   private final AttributeKinds.Tally written;
   private String timeToLive = "";
-  private boolean hasVectorIndex;
+  private long vectorAttributes;
   private long deletes;
   private ResourceTally own;
   private Map<String, ResourceTally> indexes = Map.of();
@@ -67,7 +67,11 @@ final class TableTally {
     own = own.redefine(table.keySchema(), ALL);
     readCapacity = table.settings().readCapacityUnits();
     writeCapacity = table.settings().writeCapacityUnits();
-    hasVectorIndex = table.indexes().stream().anyMatch(VectorIndex.class::isInstance);
+    vectorAttributes =
+        VectorIndex.allOf(table).stream()
+            .mapToLong(index ->
+                1L + index.schema().filters().size() + index.projection().nonKeyAttributes().size())
+            .sum();
     TimeToLive expiry = table.derived().timeToLive();
     timeToLive = expiry != null && expiry.marksItems() ? expiry.attribute() : "";
     Map<String, ResourceTally> present = new LinkedHashMap<>();
@@ -167,7 +171,8 @@ final class TableTally {
         name,
         readCapacity,
         writeCapacity,
-        hasVectorIndex,
+        /* hasVectorIndex= */ vectorAttributes > 0,
+        vectorAttributes,
         timeToLive,
         written.snapshot(),
         deletes,

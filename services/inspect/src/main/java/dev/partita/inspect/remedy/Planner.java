@@ -7,6 +7,7 @@ import dev.partita.model.ItemSizes;
 import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
 import dev.partita.model.KeyType;
+import dev.partita.model.api.ProjectionType;
 import dev.partita.model.expression.FilterTerm;
 import dev.partita.model.expression.Projection;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
 
 /** Proposes remedies for the filter of one access pattern. */
 public final class Planner {
-  private static final int GLOBAL_INDEXES_MAX = 20;
   private static final int KEY_ATTRIBUTES_MAX = 4;
   private static final int KEY_NAME_BYTES_MAX = 255;
   private static final int NAME_CHARACTERS_MAX = 200;
@@ -31,21 +31,27 @@ public final class Planner {
   private final TableUse table;
   private final List<Read> reads;
   private final Read first;
+  private final List<Target> proposed;
 
-  private Planner(TableUse table, List<Read> reads) {
+  private Planner(TableUse table, List<Read> reads, List<Target> proposed) {
+    this.proposed = proposed;
     this.table = table;
     this.reads = reads;
     this.first = reads.getFirst();
   }
 
-  /** The remedies that can express all these reads: existing keys first, then new indexes. */
-  public static List<Remedy> remedies(TableUse table, List<Read> reads) {
+  /**
+   * The remedies that can express all these reads: existing keys first, then new indexes.
+   *
+   * @param proposed the new indexes of other findings, which are shared where possible
+   */
+  public static List<Remedy> remedies(TableUse table, List<Read> reads, List<Target> proposed) {
     if (reads.isEmpty()) {
       return List.of();
     }
     List<Target> targets = new ArrayList<>(table.resources().stream().map(Target::of).toList());
-    if (table.indexes().stream().filter(index -> !index.isLocal()).count() < GLOBAL_INDEXES_MAX) {
-      Planner planner = new Planner(table, reads);
+    if (Headroom.of(table).indexes() > 0) {
+      Planner planner = new Planner(table, reads, proposed);
       planner
           .keys()
           .distinct()
@@ -77,12 +83,13 @@ public final class Planner {
         .toList();
   }
 
-  /** A name that no index of the table has. */
-  public static String unusedName(TableUse table, String wanted) {
+  /** A name that no existing or proposed index of the table has. */
+  public static String unusedName(TableUse table, List<Target> proposed, String wanted) {
+    Set<String> taken = proposed.stream().map(Target::index).collect(Collectors.toSet());
     String valid = wanted.replaceAll("[^A-Za-z0-9_.-]", "_");
     String stem = valid.substring(0, Math.min(valid.length(), NAME_CHARACTERS_MAX));
     String name = stem;
-    for (int number = 2; table.resource(name) != null; number++) {
+    for (int number = 2; table.resource(name) != null || taken.contains(name); number++) {
       name = stem + "-" + number;
     }
     return name;
@@ -158,14 +165,24 @@ public final class Planner {
       read.filter().forEach(term -> needed.addAll(term.condition().topLevelAttributes()));
     }
     needed.removeIf(name -> key.contains(name) || table.own().hasKey(name));
+    for (Target other : proposed) {
+      if (other.key().equals(key)
+          && (needsAll
+              ? other.projection().type() == ProjectionType.ALL
+              : other.projection().covers(needed, key, table.own().key()))) {
+        return other;
+      }
+    }
+    boolean isTooMany = needed.size() > Headroom.of(table).attributes();
     return new Target(
         unusedName(
             table,
+            proposed,
             key.attributes().stream()
                 .map(KeyAttribute::name)
                 .collect(Collectors.joining("-", "by-", ""))),
         key,
-        needsAll ? table.own().projected() : Target.projectionOf(needed),
+        needsAll || isTooMany ? table.own().projected() : Target.projectionOf(needed),
         Target.Kind.NEW);
   }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The use of a table, with the schema that it had last.
  *
  * @param readCapacity provisioned for the table and its indexes; 0 on demand
+ * @param vectorAttributes what its vector indexes count towards the limit of projected attributes
  * @param timeToLive the attribute; empty if it is off
  * @param written the attributes of puts and updates
  * @param deletes items
@@ -27,6 +28,7 @@ public record TableUse(
     long readCapacity,
     long writeCapacity,
     boolean hasVectorIndex,
+    long vectorAttributes,
     String timeToLive,
     AttributeKinds written,
     long deletes,
@@ -41,6 +43,7 @@ public record TableUse(
               json.member("ReadCapacity", NUMBER, TableUse::readCapacity),
               json.member("WriteCapacity", NUMBER, TableUse::writeCapacity),
               json.member("VectorIndex", FLAG, TableUse::hasVectorIndex),
+              json.member("VectorAttributes", NUMBER, TableUse::vectorAttributes),
               json.member("TimeToLive", TEXT, TableUse::timeToLive),
               json.member("Written", AttributeKinds.CODEC, TableUse::written),
               json.member("Deletes", NUMBER, TableUse::deletes),
@@ -73,6 +76,7 @@ public record TableUse(
         readCapacity,
         writeCapacity,
         hasVectorIndex,
+        vectorAttributes,
         timeToLive,
         written,
         deletes,
@@ -97,6 +101,7 @@ public record TableUse(
         readCapacity,
         writeCapacity,
         hasVectorIndex || other.hasVectorIndex,
+        Math.max(vectorAttributes, other.vectorAttributes),
         timeToLive.isEmpty() ? other.timeToLive : timeToLive,
         written.plus(other.written),
         deletes + other.deletes,

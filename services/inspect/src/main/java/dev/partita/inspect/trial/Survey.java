@@ -108,7 +108,7 @@ public final class Survey {
     return (long) table.resources().size() * (ITEM_OVERHEAD_BYTES + item.size());
   }
 
-  private static boolean has(Item item, List<KeyAttribute> attributes) {
+  static boolean has(Item item, List<KeyAttribute> attributes) {
     for (KeyAttribute attribute : attributes) {
       AttributeValue value = item.get(attribute.name());
       if (value == null || !attribute.takes(value)) {

@@ -8,7 +8,7 @@ import dev.partita.inspect.traffic.AttributeKinds;
 import dev.partita.inspect.traffic.TableUse;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
-import dev.partita.model.KeyAttribute;
+import dev.partita.model.KeySchema;
 import dev.partita.model.ValueOrder;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
@@ -74,6 +74,11 @@ public final class TableTrials implements AutoCloseable {
     return known.hasManyKeys(index);
   }
 
+  /** Whether it is for lack of time, if the stored items are not all known. */
+  public boolean isOutOfTime() {
+    return obstacle == null || obstacle.equals(Trials.OUT_OF_TIME) || survey != null;
+  }
+
   private @Nullable Survey read(Predicate<Survey> isEnough) {
     Survey begun = new Survey(table, reads, trials.copyBytesMax());
     try {
@@ -82,8 +87,7 @@ public final class TableTrials implements AutoCloseable {
     } catch (IOException | RuntimeException failure) {
       // The table or its account may be deleted meanwhile.
       LOGGER.debug("failed to read a table for a trial", failure);
-      obstacle =
-          trials.nanosLeft() <= 0 ? Trials.outOfTime().getMessage() : "the table could not be read";
+      obstacle = trials.nanosLeft() <= 0 ? Trials.OUT_OF_TIME : "the table could not be read";
       return null;
     }
   }
@@ -131,23 +135,26 @@ public final class TableTrials implements AutoCloseable {
     if (original == null) {
       Copy copy = new Copy(trials, name);
       original = copy;
-      obstacle = "the table could not be copied";
-      copy.load(table.resources().stream().map(Target::of).toList(), items.sample());
-      obstacle = null;
+      try {
+        copy.load(table.resources().stream().map(Target::of).toList(), items.sample());
+      } catch (IOException | RuntimeException failure) {
+        obstacle = trials.nanosLeft() <= 0 ? Trials.OUT_OF_TIME : "the table could not be copied";
+        throw failure;
+      }
     }
     return original;
   }
 
-  /** The items without the values that the new index rejects, as its preparation leaves them. */
-  private static List<Item> prepared(Survey items, Target target) {
-    List<Item> prepared = new ArrayList<>(items.sample());
-    for (KeyAttribute key : target.key().attributes()) {
-      prepared.replaceAll(item -> {
-        AttributeValue value = item.get(key.name());
-        return value == null || key.takes(value) ? item : without(item, List.of(key.name()));
-      });
-    }
-    return prepared;
+  /**
+   * What the index holds of the items: nothing else of this copy is read. An item with a value that
+   * the index rejects is left out, as its preparation leaves it out of the index.
+   */
+  private List<Item> prepared(Survey items, Target target) {
+    KeySchema tableKey = table.own().key();
+    return items.sample().stream()
+        .filter(item -> Survey.has(item, target.key().attributes()))
+        .map(item -> target.projection().project(item, target.key(), tableKey))
+        .toList();
   }
 
   private static Item without(Item item, List<String> names) {
@@ -176,10 +183,12 @@ public final class TableTrials implements AutoCloseable {
       found += expected.count;
       runs.add(new Verdict.Run(rewrite, expected.units, actual.units));
     }
-    if (found == 0) {
-      return new Verdict.Untried("none of the recorded requests finds an item now");
-    }
     int copied = items.sample().size();
+    boolean isPartial = copied < items.itemCount() || !items.hasReadAll();
+    if (found == 0) {
+      return new Verdict.Untried(
+          "none of the recorded requests finds an item " + (isPartial ? "in the sample" : "now"));
+    }
     AttributeKinds kinds = items.kinds();
     boolean isChecked =
         target.key().attributes().stream()
@@ -188,7 +197,7 @@ public final class TableTrials implements AutoCloseable {
     return new Verdict.Passed(
         runs,
         copied,
-        copied < items.itemCount() || !items.hasReadAll() || !isChecked,
+        isPartial || !isChecked,
         (after.writeUnits(index) - before.writeUnits(index)) / copied,
         (after.bytes(index) - before.bytes(index)) * items.itemCount() / copied);
   }

@@ -19,6 +19,9 @@ public record Trials(
   /** The time for all trials of a report. */
   public static final Duration TIME_MAX = Duration.ofSeconds(30);
 
+  static final String OUT_OF_TIME =
+      "the " + TIME_MAX.toSeconds() + " seconds for trials were used up";
+
   private static final long COPY_BYTES_MAX = 16 << 20;
   private static final int COPY_SHARE = 128;
   private static final int SANDBOX_SHARE = 16;
@@ -43,6 +46,6 @@ public record Trials(
   }
 
   static IOException outOfTime() {
-    return new IOException("the " + TIME_MAX.toSeconds() + " seconds for trials were used up");
+    return new IOException(OUT_OF_TIME);
   }
 }

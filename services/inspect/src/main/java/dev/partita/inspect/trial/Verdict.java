@@ -9,7 +9,12 @@ public sealed interface Verdict {
   record Failed(String reason) implements Verdict {}
 
   /** Nothing speaks for or against it. */
-  record Untried(String reason) implements Verdict {}
+  record Untried(String reason) implements Verdict {
+    /** Whether the reason is that the time for trials was used up. */
+    public boolean isOutOfTime() {
+      return reason.equals(Trials.OUT_OF_TIME);
+    }
+  }
 
   /**
    * Both forms of each read returned the same.

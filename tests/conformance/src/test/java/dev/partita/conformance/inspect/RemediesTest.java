@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -250,6 +251,112 @@ class RemediesTest {
         expect("ignored-page", "suggestion", "before the filter").toString().contains("set Limit"));
     scan("author = :x OR author = :y", XY);
     expect("scan", "proven", "the partition key author,", "one query for each value");
+  }
+
+  private void scanFor(String attribute, String projection) {
+    table.call(
+        "Scan",
+        "'FilterExpression':'%s = :x','ExpressionAttributeValues':{%s},'ProjectionExpression':'%s'"
+            .formatted(attribute, X, projection));
+  }
+
+  /** Indexes on g that project so many attributes each. */
+  private static String indexes(int... included) {
+    return IntStream.range(0, included.length)
+        .mapToObj(n ->
+            "{'IndexName':'old%s','KeySchema':[{'AttributeName':'g','KeyType':'HASH'}],'Projection':{%s}}"
+                .formatted(
+                    n,
+                    included[n] == 0
+                        ? "'ProjectionType':'ALL'"
+                        : IntStream.range(0, included[n])
+                            .mapToObj(each -> "'i" + each + "'")
+                            .collect(
+                                Collectors.joining(
+                                    ",", "'ProjectionType':'INCLUDE','NonKeyAttributes':[", "]"))))
+        .collect(Collectors.joining(",", ON_DEMAND + "'GlobalSecondaryIndexes':[", "]"));
+  }
+
+  private void createWide(String members) {
+    table.create(members, ",{'AttributeName':'g','AttributeType':'S'}");
+    table.fill(
+        20,
+        n ->
+            key(n, 0)
+                + text("a", n % 4)
+                + text("b", n % 5)
+                + text("c", n)
+                + text("g", n % 2)
+                + text("pad", "x".repeat(3_000)));
+  }
+
+  private void readLittleOfOld0() {
+    IntStream.range(0, 20)
+        .forEach(n -> table.query("g", n % 2, ",'IndexName':'old0','ProjectionExpression':'b, c'"));
+  }
+
+  @Test
+  void theLimitOfProjectedAttributes() {
+    createWide(
+        indexes(0, 20, 20, 20, 20, 18)
+            + ",'VectorIndexes':[{'IndexName':'near','VectorAttribute':{'AttributeName':'v'},"
+            + "'Dimensions':2,'DistanceFunction':'EUCLIDEAN','Projection':{'ProjectionType':'KEYS_ONLY'}}]");
+    clear();
+    readLittleOfOld0();
+    assertEquals(List.of(), table.rules());
+    clear();
+    scanFor("a", "c");
+    scanFor("b", "c");
+    List<JsonNode> both = table.report("Advice", "Subject");
+    assertEquals(2, both.size());
+    for (JsonNode each : both) {
+      assertTrue(each.get("Change").asText().endsWith("limit of 100 projected attributes."));
+      assertEquals("INCLUDE", each.findValue("ProjectionType").asText());
+    }
+    clear();
+    scanFor("a", "b, c");
+    JsonNode remedy = expect("scan", "proven").get("Remedy");
+    assertEquals("ALL", remedy.findValue("ProjectionType").asText());
+    RemedyCheck check = new RemedyCheck(table);
+    check.apply(remedy);
+    remedy.get("Runs").forEach(check::compare);
+  }
+
+  @Test
+  void theLimitOfIndexes() {
+    createWide(indexes(new int[20]));
+    clear();
+    scanFor("a", "c");
+    assertFalse(expect("scan", "suggestion", "limit of 20 global indexes").has("Remedy"));
+    readLittleOfOld0();
+    expect("projection", "needs-preparation", "Delete the index old0");
+  }
+
+  @Test
+  void findingsShareAnIndex() {
+    createWide(indexes(1));
+    scanFor("a", "b, c");
+    scanFor("a", "c");
+    scanFor("a", "g");
+    Map<String, JsonNode> found = new HashMap<>();
+    for (JsonNode each : table.report("Advice", "Subject")) {
+      JsonNode request = each.at("/Remedy/Runs/0/Original");
+      found.put(request.get("ProjectionExpression").asText(), each);
+    }
+    JsonNode payer = found.get("b, c");
+    JsonNode sharer = found.get("c");
+    assertEquals(payer.at("/Remedy/UpdateTable"), sharer.at("/Remedy/UpdateTable"));
+    assertEquals(payer.get("Subject"), sharer.at("/Remedy/SharedWith"));
+    // The reads save the same, and a write unit a second costs $1.64 a month.
+    assertEquals(
+        1.64,
+        sharer.get("MonthlySaving").asDouble() - payer.get("MonthlySaving").asDouble(),
+        0.011);
+    // Another projection needs another name.
+    RemedyCheck check = new RemedyCheck(table);
+    check.apply(payer.get("Remedy"));
+    check.apply(found.get("g").get("Remedy"));
+    found.values().forEach(each -> each.at("/Remedy/Runs").forEach(check::compare));
   }
 
   @Test

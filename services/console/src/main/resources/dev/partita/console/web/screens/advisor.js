@@ -20,7 +20,7 @@ const DOLLARS = new Intl.NumberFormat('en-US', { style: 'currency', currency: 'U
  * @typedef {Finding & {Evidence: string, Change: string, Status: string, Trial?: string,
  *   MonthlySaving?: number, Remedy?: {Preparations: string[], Code: Record<string, string>}}} Advice
  * @typedef {{SilentNodes: string[], Untracked: number, OtherAccounts: boolean, Patterns: AccessPattern[],
- *   Advice: Advice[],
+ *   Advice: Advice[], OutOfTime: {Remedies: number, Checks: Finding[]},
  *   Undecided: (Finding & {Reason: string})[]}} AdviceReport
  */
 
@@ -163,6 +163,8 @@ export function Advisor({ parameters }) {
     inspected(report, (data) => [
       data.Untracked > 0 &&
         warning('Some patterns found no room and are missing. Clear to restart.'),
+      data.OutOfTime.Remedies + data.OutOfTime.Checks.length > 0 &&
+        warning('The time for trials ran out, so some remedies and checks were not tried.'),
       data.Patterns.length === 0
         ? empty(
             'No requests yet',
