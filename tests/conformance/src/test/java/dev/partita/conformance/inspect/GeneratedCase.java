@@ -44,13 +44,27 @@ final class GeneratedCase {
   private final boolean hasIndex;
   private final boolean projectsAll;
   private final int partitions;
+  private final Trap trap;
+
+  /** Data on which a wrong remedy passes a trial of the recorded requests. */
+  enum Trap {
+    NONE,
+    /** The source index lacks items that only unrecorded values select, by a filter with NOT. */
+    SPARSE_SOURCE,
+    /** An index's partition key, which the filter invites as a sort key, is too long for one. */
+    LONG_KEY
+  }
 
   GeneratedCase(RawClient client, long seed) {
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.table = new Application(client, "case" + seed);
     ATTRIBUTES.forEach(name -> types.put(name, pick("S", "S", "N", "B")));
-    this.indexed = pick("a", "a", "b");
-    this.hasIndex = random.nextBoolean();
+    this.trap = seed % 8 == 0 ? Trap.SPARSE_SOURCE : seed % 8 == 4 ? Trap.LONG_KEY : Trap.NONE;
+    this.indexed = trap == Trap.NONE ? pick("a", "a", "b") : "b";
+    this.hasIndex = random.nextBoolean() || trap != Trap.NONE;
+    if (trap == Trap.LONG_KEY) {
+      types.put("b", pick("S", "B"));
+    }
     this.projectsAll = random.nextInt(3) > 0;
     this.partitions = pick(1, 2);
   }
@@ -76,6 +90,23 @@ final class GeneratedCase {
     return value(attribute, random.nextInt(VALUES));
   }
 
+  /** No request has the last value of a in a case with a sparse source. */
+  private String requestedValue(String attribute) {
+    return value(attribute, random.nextInt(trap == Trap.SPARSE_SOURCE ? VALUES - 1 : VALUES));
+  }
+
+  /** Valid in a partition key, and invalid in a sort key. */
+  private String longValue(String attribute) {
+    int bytes = pick(1_025, 2_048);
+    return types.get(attribute).equals("B")
+        ? "{'B':'" + Base64.getEncoder().encodeToString(new byte[bytes]) + "'}"
+        : "{'S':'" + "v".repeat(bytes) + "'}";
+  }
+
+  Trap trap() {
+    return trap;
+  }
+
   void run() {
     create();
     write();
@@ -93,7 +124,7 @@ final class GeneratedCase {
       table.create();
       return;
     }
-    String sortKey = pick("c", "c", "sk", "");
+    String sortKey = trap == Trap.SPARSE_SOURCE ? "c" : pick("c", "c", "sk", "");
     keys.add(indexed);
     keys.addAll(sortKey.equals("c") ? Set.of("c") : Set.of());
     table.create(
@@ -118,7 +149,7 @@ final class GeneratedCase {
     Map<String, Double> missing = new HashMap<>();
     Map<String, Double> odd = new HashMap<>();
     for (String name : ATTRIBUTES) {
-      missing.put(name, pick(0.0, 0.0, 0.01, 0.4));
+      missing.put(name, trap == Trap.SPARSE_SOURCE ? 0.0 : pick(0.0, 0.0, 0.01, 0.4));
       odd.put(name, keys.contains(name) ? 0.0 : pick(0.0, 0.0, 0.0, 0.0, 0.01, 0.3));
     }
     if (random.nextInt(6) == 0 && !keys.contains("a")) {
@@ -154,7 +185,21 @@ final class GeneratedCase {
               "BatchWriteItem",
               "'RequestItems':{'%s':[%s]}".formatted(table.table(), String.join(",", puts))));
     }
+    if (trap != Trap.NONE) {
+      writes.add(
+          Map.entry(
+              "BatchWriteItem",
+              "'RequestItems':{'%s':[{'PutRequest':{'Item':{%s}}}]}"
+                  .formatted(table.table(), trapItem())));
+    }
     writes.forEach(write -> json(send(write)));
+  }
+
+  private String trapItem() {
+    String key = Application.key("p0", "trap");
+    return trap == Trap.SPARSE_SOURCE
+        ? key + ",'a':" + value("a", VALUES - 1) + ",'b':" + anyValue("b")
+        : key + ",'a':" + anyValue("a") + ",'b':" + longValue("b");
   }
 
   RawClient.Answer send(Map.Entry<String, String> write) {
@@ -164,6 +209,12 @@ final class GeneratedCase {
 
   /** Placeholders such as :a1 stand for a value of that attribute. */
   private IntFunction<Map.Entry<String, String>> pattern() {
+    if (trap == Trap.SPARSE_SOURCE) {
+      return request(
+          "Scan", "a = :a1 AND " + pick("c <> :c1", "NOT c = :c1", "(c = :c1 OR b <> :b1)"));
+    } else if (trap == Trap.LONG_KEY) {
+      return request("Scan", "a = :a1 AND b " + pick("=", ">", "<=") + " :b1");
+    }
     String filter =
         pick(
             "a = :a1",
@@ -206,7 +257,7 @@ final class GeneratedCase {
     boolean isQuery = kind.equals("Query");
     boolean readsIndex =
         hasIndex
-            && random.nextInt(3) == 0
+            && (random.nextInt(3) == 0 || trap == Trap.SPARSE_SOURCE)
             && (!isQuery || keys.stream().noneMatch(key -> filter.contains(":" + key)));
     String key =
         !isQuery
@@ -244,7 +295,7 @@ final class GeneratedCase {
                                       default ->
                                           sendsOddValue && round == 1 && name.equals(":a1")
                                               ? ODD_VALUES.get(random.nextInt(3))
-                                              : anyValue(name.substring(1, 2));
+                                              : requestedValue(name.substring(1, 2));
                                     }))
                         .collect(Collectors.joining(",")),
                     options));

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.ServerProcess;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ class ProvenRemediesTest {
   @Test
   void noProvenRemedyIsWrong() {
     Map<String, Integer> statuses = new TreeMap<>();
+    Map<GeneratedCase.Trap, Integer> provenByTrap = new EnumMap<>(GeneratedCase.Trap.class);
     for (int seed = FIRST_SEED; seed < FIRST_SEED + CASES; seed++) {
       json(client.postToAdmin("requests/clear", "{}"));
       GeneratedCase generated = new GeneratedCase(client, seed);
@@ -59,6 +61,7 @@ class ProvenRemediesTest {
       statuses.merge(status, 1, Integer::sum);
       try {
         if (status.equals("proven")) {
+          provenByTrap.merge(generated.trap(), 1, Integer::sum);
           check(generated, finding.get("Remedy"));
         } else if (status.equals("needs-preparation")) {
           checkNeed(generated, finding.get("Remedy"));
@@ -69,8 +72,12 @@ class ProvenRemediesTest {
       }
       json(client.post("DeleteTable", "{'TableName':'" + generated.table.table() + "'}"));
     }
-    System.out.println("Remedies by status: " + statuses);
+    System.out.println("Remedies by status: " + statuses + "; proven by trap: " + provenByTrap);
     assertTrue(statuses.getOrDefault("proven", 0) >= CASES / 4, statuses.toString());
+    if (CASES >= 40) {
+      assertEquals(
+          GeneratedCase.Trap.values().length, provenByTrap.size(), provenByTrap.toString());
+    }
   }
 
   private static JsonNode finding(Application table) {
