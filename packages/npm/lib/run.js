@@ -3,6 +3,7 @@
 const { execFile } = require("node:child_process");
 const path = require("node:path");
 const { promisify } = require("node:util");
+const { adviseOn } = require("./advise.js");
 const { start } = require("./index.js");
 const { findLauncher } = require("./launcher.js");
 
@@ -12,6 +13,8 @@ const { findLauncher } = require("./launcher.js");
  *   are created, and the variables of its functions are set.
  * @property {boolean | string[]} [triggers] Runs the template's stream handlers. An array has more
  *   options of `partita triggers`.
+ * @property {boolean | string[]} [advise] Prints the advisor's report at the end of the run, which
+ *   fails if that command does. An array has more options of `partita advise`, such as `--baseline`.
  * @property {string} [init] A directory with schemas and items, as for `--init`.
  * @property {string[]} [options] More options of `partita start`.
  */
@@ -56,13 +59,15 @@ async function variablesOf(words) {
  * @param {string} root the base of relative paths
  * @returns {Promise<{ run: import("./worker.js").Run, stop: () => Promise<void> }>}
  */
-async function startRun({ template, triggers = false, init, options = [], ...unknown }, root) {
+async function startRun({ template, triggers = false, advise = false, init, options = [], ...unknown }, root) {
   for (const name of Object.keys(unknown)) {
-    throw new TypeError(`unknown setting ${name}; the settings are template, triggers, init and options`);
+    throw new TypeError(`unknown setting ${name}; the settings are template, triggers, advise, init and options`);
   }
   if (!Array.isArray(options)) throw new TypeError("options must be an array of strings");
-  if (typeof triggers !== "boolean" && !Array.isArray(triggers)) {
-    throw new TypeError("triggers must be a boolean or an array of strings");
+  for (const [name, value] of Object.entries({ triggers, advise })) {
+    if (typeof value !== "boolean" && !Array.isArray(value)) {
+      throw new TypeError(`${name} must be a boolean or an array of strings`);
+    }
   }
   if (triggers && template === undefined) throw new TypeError("triggers needs a template");
   const sources = [template, init].flatMap((each) => (each === undefined ? [] : [path.resolve(root, each)]));
@@ -79,7 +84,14 @@ async function startRun({ template, triggers = false, init, options = [], ...unk
   const triggerWords = triggers
     ? ["--template", sources[0], "--endpoint", endpoint, ...naming, ...(triggers === true ? [] : triggers)]
     : undefined;
-  return { run: { endpoint, region, account, variables, triggerWords }, stop: () => partita.stop() };
+  const stop = async () => {
+    try {
+      if (advise) adviseOn(endpoint, advise === true ? [] : advise, root);
+    } finally {
+      await partita.stop();
+    }
+  };
+  return { run: { endpoint, region, account, variables, triggerWords }, stop };
 }
 
 module.exports = { startRun };

@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 
 from ._account import Account
+from ._advise import advise
 from ._child import StartError
 from ._server import Partita
 from ._shared import Broker, BrokerClient, Servers
@@ -30,6 +31,20 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("partita_template", "template or cdk.out with the worker's tables and variables")
     parser.addini("partita_triggers", "run the stream handlers of partita_template", "bool", False)
     parser.addini("partita_trigger_options", "more options of partita triggers", type="args")
+    parser.addini("partita_advise", "report at the end of the run: true, or options of partita advise", type="args")
+
+
+def _advise_words(config: pytest.Config) -> list[str] | None:
+    """More options of `partita advise`, or None if there is no report."""
+    words = list(config.getini("partita_advise"))
+    flag = " ".join(words).lower()
+    if flag in ("", "false"):
+        return None
+    if flag != "true" and not flag.startswith("-"):
+        raise pytest.UsageError("partita_advise must be true, false or options of partita advise")
+    if not config.getini("partita_worker"):
+        raise pytest.UsageError("partita_advise needs partita_worker")
+    return [] if flag == "true" else words
 
 
 def _worker_settings(config: pytest.Config) -> Settings | None:
@@ -55,6 +70,7 @@ def _worker_settings(config: pytest.Config) -> Settings | None:
 def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
     """Sets the variables before conftest.py can import the application."""
     settings = _worker_settings(early_config)
+    _advise_words(early_config)  # Refuses a wrong value before any test runs.
     if settings is not None:
         cleanup = ExitStack()
         early_config.add_cleanup(cleanup.close)
@@ -68,6 +84,27 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line(
         "markers", "partita(init=None, options=()): overrides partita_init and partita_options"
     )
+
+
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    config = session.config
+    words = _advise_words(config)
+    is_complete = session.exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED)
+    # With pytest-xdist, the controller reports for all workers.
+    if words is None or not is_complete or config.getoption("collectonly") or hasattr(config, "workerinput"):
+        return
+    result = advise(_WORKERS[config].endpoint, words, config.rootpath)
+    terminal = config.pluginmanager.get_plugin("terminalreporter")
+    if terminal is None:
+        print(result.stdout, end="")
+    else:
+        terminal.write_line("")
+        terminal.section("partita advise")
+        terminal.write(result.stdout)
+        if result.returncode:
+            terminal.write_line(f"The run fails: partita advise ended with exit code {result.returncode}", red=True)
+    if result.returncode:
+        session.exitstatus = pytest.ExitCode.TESTS_FAILED
 
 
 @pytest.fixture(scope="session")

@@ -13,7 +13,7 @@ await servers[0].controls.shiftClock("soon");
 export const accounts: Account[] = [await servers[0].fork(), useAccount()(), await useAccount({})({ task: {} }).fork()];
 export const stop: () => Promise<void> = await shareServer({ init: "tables" });
 
-export const plugin: { name: string } = partita({ template: "cdk.out", triggers: true });
+export const plugin: { name: string } = partita({ template: "cdk.out", triggers: true, advise: ["--baseline", "advice.json"] });
 export const delivered: number = await workerAccount().waitForTriggers();
 // @ts-expect-error: not a setting
 partita({ port: 8000 });

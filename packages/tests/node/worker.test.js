@@ -52,15 +52,34 @@ test("without the fixtures, the application calls the decoy", async () => {
 });
 
 const vitest = [commandOf("vitest"), "run"];
-for (const [name, words] of [
-  ["Vitest", [...vitest, "--minWorkers=2", "--maxWorkers=2"]],
+const baseline = (name) => ["--baseline", `../../advice-${name}.json`];
+const globals = (advise) => `--globals=${JSON.stringify({ partita: { init: "../../tables", advise } })}`;
+for (const [name, words, advise = false] of [
+  ["Vitest", [...vitest, "--minWorkers=2", "--maxWorkers=2"], baseline("accepted")],
   ["Vitest in a thread that keeps its modules", [...vitest, "--pool=threads", "--no-isolate", "--no-file-parallelism"]],
-  ["Jest", [commandOf("jest"), "--maxWorkers=2", `--cacheDirectory=${home}/jest`]],
+  ["Jest", [commandOf("jest"), "--maxWorkers=2", `--cacheDirectory=${home}/jest`, globals(true)], true],
 ]) {
   test(`${name} gives it the worker's account`, async () => {
     calls = 0;
-    assert.match(await node(words, "worker", { ...shell, NO_COLOR: "1" }), /6 passed/);
+    const output = await node(words, "worker", { ...shell, NO_COLOR: "1", ADVISE: JSON.stringify(advise) });
+    assert.match(output, /6 passed/);
+    // Each of the six tests sends two.
+    assert.equal(/^ +12 .* PutItem Orders/m.test(output), advise !== false, output);
     assert.equal(calls, 0);
+  });
+}
+
+for (const [name, words] of [
+  ["Vitest", [...vitest, "first"]],
+  ["Jest", [commandOf("jest"), "first", "--forceExit", `--cacheDirectory=${home}/jest`, globals(baseline("cheaper"))]],
+]) {
+  test(`${name} fails a run that costs more than its baseline`, async () => {
+    const run = node(words, "worker", { NO_COLOR: "1", ADVISE: JSON.stringify(baseline("cheaper")) });
+    await assert.rejects(run, ({ message }) => {
+      assert.match(message, /Tests:? +2 passed/);
+      assert.match(message, /Scan Orders: 2.0 units a request, was 0.1/);
+      return true;
+    });
   });
 }
 
@@ -110,6 +129,7 @@ test("a template gives the worker its tables and variables", async (t) => {
   const lib = path.join(directoryOf("partita"), "lib");
   const { startRun } = require(path.join(lib, "run.js"));
   await assert.rejects(startRun({ triggers: true }, __dirname), /triggers needs a template/);
+  await assert.rejects(startRun({ advise: "advice.json" }, __dirname), /advise must be a boolean or an array/);
   await assert.rejects(startRun({ templates: "a" }, __dirname), /unknown setting templates/);
   const options = ["--table-name", "Orders=named", "--parameter=Stage=test", "--region", "eu-west-1"];
   const { run, stop } = await startRun({ template: "../template.yaml", options }, __dirname);

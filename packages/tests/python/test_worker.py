@@ -1,6 +1,7 @@
 """Runs pytest with partita_worker, in a shell that points at a decoy which stands for AWS."""
 
 import os
+import re
 import subprocess
 import sys
 import threading
@@ -94,8 +95,11 @@ def test_default_clients_ignore_the_shell(tmp_path, decoy):
     shell |= dict.fromkeys(["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"], "123456789012")
     flags = "IGNORE_CONFIGURED_ENDPOINT_URLS", "ENDPOINT_DISCOVERY_ENABLED", "USE_FIPS_ENDPOINT", "USE_DUALSTACK_ENDPOINT"
     shell |= {f"AWS_{flag}": "true" for flag in flags} | {"AWS_DEFAULTS_MODE": "auto", "no_proxy": "", "NO_PROXY": ""}
-    result = python(tmp_path, shell, "-m", "pytest", "-n", "2")
+    advise = f"partita_advise=--baseline {TABLES.parent / 'advice-accepted.json'}"
+    result = python(tmp_path, shell, "-m", "pytest", "-n", "2", "-o", advise)
     assert "5 passed" in result.stdout, result.stdout
+    assert (result.returncode, result.stdout.count("Access patterns")) == (0, 1), result.stdout
+    assert re.search(r"^ +8 .* PutItem Orders", result.stdout, re.MULTILINE), result.stdout
     assert decoy.calls == []
     assert len(set((tmp_path / "endpoints").read_text().split())) == 1
 
@@ -120,11 +124,25 @@ def test_second(partita_worker):
     assert "PutItem on Orders without the worker's access key" in output
 
 
-def test_a_setting_without_effect_is_refused(tmp_path):
-    (tmp_path / "pytest.ini").write_text("[pytest]\npartita_template = template.yaml\n")
+def test_a_run_that_costs_more_than_its_baseline_fails(tmp_path):
+    (tmp_path / "pytest.ini").write_text(
+        f"[pytest]\npartita_worker = true\npartita_init = {TABLES}\npartita_advise = --baseline advice.json\n"
+    )
+    (tmp_path / "advice.json").write_text((TABLES.parent / "advice-cheaper.json").read_text())
+    (tmp_path / "tests").mkdir()
+    (tmp_path / "tests/test_app.py").write_text(APPLICATION + "def test_scans(): assert keys() == ['seed']\n")
+    result = python(tmp_path / "tests", {}, "-m", "pytest")
+    assert "1 passed" in result.stdout, result.stdout
+    assert "Scan Orders: 2.0 units a request, was 0.1" in result.stdout
+    assert result.returncode == pytest.ExitCode.TESTS_FAILED
+
+
+@pytest.mark.parametrize("setting", ["partita_template = template.yaml", "partita_advise = true"])
+def test_a_setting_without_effect_is_refused(tmp_path, setting):
+    (tmp_path / "pytest.ini").write_text(f"[pytest]\n{setting}\n")
     result = python(tmp_path, {}, "-m", "pytest")
     assert result.returncode == pytest.ExitCode.USAGE_ERROR
-    assert "partita_template needs partita_worker" in result.stdout
+    assert f"{setting.split()[0]} needs partita_worker" in result.stdout
 
 
 def test_a_template_gives_the_worker_its_tables_and_variables(tmp_path):

@@ -33,12 +33,27 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
   static void resetWorker(ExtensionContext context) throws IOException, InterruptedException {
     PartitaWorker worker = find(context, PartitaWorker.class);
     if (worker != null) {
-      WORKER.reset(options(worker.init(), worker.options()));
+      reset(worker, context);
     }
+  }
+
+  private static Partita reset(PartitaWorker worker, ExtensionContext context)
+      throws IOException, InterruptedException {
+    List<String> options = options(worker.init(), worker.options());
+    AdviceReport report = AdviceReport.of(context);
+    if (report == null) {
+      return WORKER.reset(options);
+    }
+    report.requireSame(options);
+    Partita partita = WORKER.reset(options);
+    report.include(WORKER.database());
+    return partita;
   }
 
   @Override
   public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
+    // A run without a worker must learn that it gets no report.
+    AdviceReport.of(context);
     context.getStore(NAMESPACE).put(Session.class, start(context));
   }
 
@@ -52,7 +67,7 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
       throw new ExtensionConfigurationException(
           "@PartitaWorker excludes Partita's other annotations on " + context.getDisplayName());
     } else if (worker != null) {
-      Partita partita = WORKER.reset(options(worker.init(), worker.options()));
+      Partita partita = reset(worker, context);
       resources.add(() -> WorkerServer.checkKeys(partita));
       return new Session(partita, resources);
     } else if (test != null && account != null) {

@@ -11,6 +11,15 @@ final class ServerCommand {
   private ServerCommand() {}
 
   static List<String> create() throws IOException {
+    return of("dev.partita.cli.SupervisedServer");
+  }
+
+  /** The command {@code partita} of the same build. */
+  static List<String> cli() throws IOException {
+    return of("dev.partita.cli.PartitaCommand");
+  }
+
+  private static List<String> of(String mainClass) throws IOException {
     Path home = Path.of(System.getProperty("user.home"));
     Path cache =
         Path.of(System.getProperty("partita.cache", home.resolve(".cache/partita").toString()));
@@ -35,7 +44,7 @@ final class ServerCommand {
       command.add("-Djava.library.path=" + natives);
       classPath = lib + File.separator + "*";
     }
-    command.addAll(List.of("-cp", classPath, "dev.partita.cli.SupervisedServer"));
+    command.addAll(List.of("-cp", classPath, mainClass));
     return command;
   }
 }

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +18,15 @@ final class WorkerServer {
   private static final String REGION = "--region";
 
   /** The SDK treats a profile file that is not a regular file as empty. */
-  private static final String NO_FILE = "/dev/null";
+  static final String NO_FILE = "/dev/null";
 
   private final ChildServer child;
   private @Nullable URI endpoint;
   private @Nullable List<String> running;
+  private int starts;
+
+  /** One life of the server, between two restarts. */
+  record Database(URI endpoint, List<String> options, int number) {}
 
   WorkerServer(ChildServer.Command command) {
     this.child = new ChildServer(command);
@@ -35,6 +40,11 @@ final class WorkerServer {
     }
     redirectClients(current, region(options));
     return new Partita(current, ACCOUNT);
+  }
+
+  /** The database of the last {@link #reset}. */
+  synchronized Database database() {
+    return new Database(Objects.requireNonNull(endpoint), Objects.requireNonNull(running), starts);
   }
 
   /**
@@ -75,6 +85,7 @@ final class WorkerServer {
 
   private URI restart(List<String> options) throws IOException, InterruptedException {
     running = null;
+    starts++;
     List<String> words = new ArrayList<>(options);
     for (String flag : List.of("--accounts", "--inspect")) {
       if (options.stream().noneMatch(word -> word.equals(flag) || word.startsWith(flag + "="))) {
