@@ -264,7 +264,8 @@ class RemediesTest {
   private static String indexes(int... included) {
     return IntStream.range(0, included.length)
         .mapToObj(n ->
-            "{'IndexName':'old%s','KeySchema':[{'AttributeName':'g','KeyType':'HASH'}],'Projection':{%s}}"
+            ("{'IndexName':'old%s','KeySchema':[{'AttributeName':'g','KeyType':'HASH'}],"
+                    + "'Projection':{%s}}")
                 .formatted(
                     n,
                     included[n] == 0
@@ -300,7 +301,8 @@ class RemediesTest {
     createWide(
         indexes(0, 20, 20, 20, 20, 18)
             + ",'VectorIndexes':[{'IndexName':'near','VectorAttribute':{'AttributeName':'v'},"
-            + "'Dimensions':2,'DistanceFunction':'EUCLIDEAN','Projection':{'ProjectionType':'KEYS_ONLY'}}]");
+            + "'Dimensions':2,'DistanceFunction':'EUCLIDEAN',"
+            + "'Projection':{'ProjectionType':'KEYS_ONLY'}}]");
     clear();
     readLittleOfOld0();
     assertEquals(List.of(), table.rules());
