@@ -37,6 +37,12 @@ sealed class OnDemandAppender extends GrpcLogAppender permits DirectAppender {
     ReplicationProgress.wakeUpdater(getServer());
   }
 
+  /** Without a stream, Ratis would not wait at all, although it has nothing to send. */
+  @Override
+  public long getWaitTimeMs() {
+    return hasAppendEntries() ? super.getWaitTimeMs() : getHeartbeatWaitTimeMs();
+  }
+
   /** Ratis ignores the term of a new member, which then rejects its requests for ever. */
   @Override
   public boolean onFollowerTerm(long followerTerm) {
