@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The disks of a cluster really fill up. Prints how long writes wait. */
 @Tag("slow")
-@Tag("long")
 class FullDiskClusterTest {
   private static final int FOUNDERS = 3;
 
@@ -53,7 +52,8 @@ class FullDiskClusterTest {
             FOUNDERS,
             Collections.nCopies(
                 FOUNDERS + 1,
-                new ServerCluster.Host("127.0.0.1", Map.of("PARTITA_BALANCE_AFTER", "2"))),
+                new ServerCluster.Host("127.0.0.1", Map.of("PARTITA_BALANCE_AFTER", "2"))
+                    .withoutTls()),
             directory,
             "--replication-groups=3",
             "--memory=512M");
@@ -77,6 +77,13 @@ class FullDiskClusterTest {
   }
 
   @Test
+  void theOtherNodesServeWhileALeadersDiskIsFull() throws Exception {
+    oneDiskIsFull(operator.leader(0), BELOW_RESERVE);
+    oneDiskIsFull(operator.leader(1), 0);
+  }
+
+  @Tag("long")
+  @Test
   void theOtherNodesServeWhileDisksAreFull() throws Exception {
     oneDiskIsFull(operator.leader(0), BELOW_RESERVE);
     oneDiskIsFull(operator.leader(1), 0);
@@ -96,14 +103,15 @@ class FullDiskClusterTest {
       assertTrue(status.get("NextStep").asText().startsWith("free disk space"), status::toString);
       awaitReadiness(node, 503);
       awaitReadiness((node + 1) % FOUNDERS, 200);
+      long written = writers.writes();
       awaitNoHandOver();
-      writers.awaitMore(200);
+      writers.awaitMore(written + 200 - writers.writes());
       System.out.printf(
           "%d bytes free: all handed over in %d ms; %s%n", freeBytes, millis, writers);
       free(node);
       operator.awaitHealthy();
       awaitReadiness(node, 200);
-      Patience.await(node + " leads again", () -> leaders().contains(node));
+      Operator.await(() -> node + " leads again", () -> leaders().contains(node));
       writers.verify();
     }
     operator.avoid(Set.of());
@@ -146,7 +154,7 @@ class FullDiskClusterTest {
       awaitLeadsNothing(node);
       String name = "{'Node':'" + Control.name(node) + "'}";
       operator.post("cluster/drain", name);
-      Patience.await(
+      Operator.await(
           () -> "only the full node has problems: " + operator.get("cluster").get("Problems"),
           () ->
               operator
@@ -154,8 +162,9 @@ class FullDiskClusterTest {
                   .get("Problems")
                   .valueStream()
                   .allMatch(problem -> problem.asText().contains(Control.name(node))));
-      Patience.await(
-          "the node is removed", () -> operator.postOnce("cluster/remove", name).status() == 200);
+      Operator.await(
+          () -> "the node is removed",
+          () -> operator.postOnce("cluster/remove", name).status() == 200);
       cluster.kill(node);
       operator.awaitHealthy();
       writers.awaitMore(200);
@@ -179,7 +188,7 @@ class FullDiskClusterTest {
   }
 
   private void awaitLeadsNothing(int node) {
-    Patience.await(
+    Operator.await(
         () -> "others than " + node + " lead: " + leaders(),
         () -> Collections.disjoint(leaders(), List.of(node, -1)));
   }
