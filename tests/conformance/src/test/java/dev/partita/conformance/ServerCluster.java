@@ -25,7 +25,6 @@ public final class ServerCluster implements AutoCloseable {
   /** A variable of a {@link Host} that names its zone. */
   public static final String ZONE = "TEST_ZONE";
 
-  private static final String PLAIN = "TEST_PLAIN";
   private static final String CLUSTER = "test";
   private static final String CERTIFICATES = "certificates";
 
@@ -42,18 +41,6 @@ public final class ServerCluster implements AutoCloseable {
      */
     public static final Host STEADY =
         new Host("127.0.0.1", Map.of(ServerProcess.ELECTION_MILLIS, "3000"));
-
-    /**
-     * A copy that has no certificate. TLS is a large part of a node's processor time in tests, so
-     * this suits those whose subject lies above the connections.
-     */
-    public Host withoutTls() {
-      return with(Map.of(PLAIN, "true"));
-    }
-
-    private boolean hasTls() {
-      return !environment.containsKey(PLAIN);
-    }
 
     /** A copy with more variables; preloaded libraries add up. */
     public Host with(Map<String, String> more) {
@@ -141,11 +128,6 @@ public final class ServerCluster implements AutoCloseable {
     return start(Collections.nCopies(size, Host.STEADY), directory, options);
   }
 
-  /** Like the method above, {@linkplain Host#withoutTls without TLS}. */
-  public static ServerCluster startPlain(int size, Path directory, String... options) {
-    return start(Collections.nCopies(size, Host.STEADY.withoutTls()), directory, options);
-  }
-
   /** Starts a cluster with nodes that find each other under names of their own. */
   public static ServerCluster start(List<Host> hosts, Path directory, String... options) {
     return found(hosts.size(), hosts, directory, options);
@@ -155,9 +137,7 @@ public final class ServerCluster implements AutoCloseable {
   public static ServerCluster found(
       int founders, List<Host> hosts, Path directory, String... options) {
     ServerCluster cluster = new ServerCluster(founders, hosts, directory, options);
-    if (hosts.stream().anyMatch(Host::hasTls)) {
-      cluster.makeCertificates();
-    }
+    cluster.makeCertificates();
     cluster.startUpTo(founders);
     return cluster;
   }
@@ -203,9 +183,7 @@ public final class ServerCluster implements AutoCloseable {
   private ServerProcess launch(int node, Map<String, String> more) {
     Map<String, String> environment = new HashMap<>(hosts.get(node).with(more).environment());
     environment.put("PARTITA_CLUSTER", CLUSTER);
-    if (hosts.get(node).hasTls()) {
-      environment.put("PARTITA_CERTIFICATES", certificates().toString());
-    }
+    environment.put("PARTITA_CERTIFICATES", certificates().toString());
     environment.put("PARTITA_NODE", "node" + node);
     environment.put(
         "PARTITA_NODES",

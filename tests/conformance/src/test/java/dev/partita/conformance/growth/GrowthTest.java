@@ -41,7 +41,7 @@ class GrowthTest {
   /** Few, so that each is written several times while the balancer measures a load. */
   private static final int KEYS = 240;
 
-  /** Leaves two processors time to move partitions. */
+  /** Leaves two processors time to start nodes. */
   private static final int WRITES_PER_SECOND = 80;
 
   /** One write unit; together enough for the balancer to look at sizes. */
@@ -143,10 +143,7 @@ class GrowthTest {
 
   private void grow(Writers writers) {
     writers.awaitMore(KEYS);
-    // A start runs on one thread, which the full load would starve on a small machine.
-    writers.limit(WRITES_PER_SECOND / 4);
     cluster.startOthers();
-    writers.limit(WRITES_PER_SECOND);
     awaitDivided(writers);
   }
 

@@ -27,7 +27,6 @@ class SaturationTest {
   void aSaturatedDefaultClusterSpreadsItsLeaders(@TempDir Path directory) throws Exception {
     Host host =
         Host.STEADY
-            .withoutTls()
             .with(QuickBalancer.SETTINGS)
             .with(Map.of("PARTITA_REPLICATION_GROUPS", "auto", "PARTITA_BALANCE_MIN_LOAD", "5"));
     List<Host> hosts = Collections.nCopies(NODES, host);

@@ -52,8 +52,7 @@ class FullDiskClusterTest {
             FOUNDERS,
             Collections.nCopies(
                 FOUNDERS + 1,
-                new ServerCluster.Host("127.0.0.1", Map.of("PARTITA_BALANCE_AFTER", "2"))
-                    .withoutTls()),
+                new ServerCluster.Host("127.0.0.1", Map.of("PARTITA_BALANCE_AFTER", "2"))),
             directory,
             "--replication-groups=3",
             "--memory=512M");

@@ -27,7 +27,7 @@ class MoveKillsTest {
   @Test
   void killsDuringAMoveLoseNothing(@TempDir Path directory) throws Exception {
     try (ServerCluster cluster =
-            ServerCluster.startPlain(
+            ServerCluster.startSteady(
                 FULL ? 5 : 3,
                 directory,
                 "--replication-groups=3",
@@ -49,7 +49,6 @@ class MoveKillsTest {
     Workloads workloads =
         new Workloads(operation -> {
           LockSupport.parkNanos(THINK_NANOS);
-          clients.yieldToStartingNodes();
           return clients.send(operation);
         });
     clients.expectFaults();

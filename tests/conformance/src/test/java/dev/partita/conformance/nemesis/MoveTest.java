@@ -76,7 +76,7 @@ class MoveTest {
       }
     }
     cluster =
-        ServerCluster.startPlain(
+        ServerCluster.startSteady(
             NODES, directory, "--replication-groups=" + GROUPS, "--memory=512M", "--test-controls");
     operator = new Operator(cluster);
     operator.post("cluster/pause-balancer", "{}");

@@ -23,7 +23,7 @@ class SpaceReclaimTest {
   @Test
   void aDeletedTableFreesItsSpaceOnEveryReplica(@TempDir Path directory) {
     try (ServerCluster cluster =
-        ServerCluster.startPlain(
+        ServerCluster.startSteady(
             NODES, directory, "--replication-groups", "1", "--memory", "512M")) {
       Control control = new Control(cluster);
       control.createTable("large", "");

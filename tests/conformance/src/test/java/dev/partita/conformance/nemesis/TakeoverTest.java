@@ -60,7 +60,7 @@ class TakeoverTest {
     String agent = defect.agent(directory);
     List<Host> hosts = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
-      hosts.add(network.host(node, agent).withoutTls());
+      hosts.add(network.host(node, agent));
     }
     try (network;
         ServerCluster cluster =
