@@ -55,6 +55,7 @@ class TrialDatabaseTest {
           0,
           0,
           false,
+          0,
           "",
           AttributeKinds.NONE,
           0,
@@ -89,7 +90,7 @@ class TrialDatabaseTest {
                   Map.of(),
                   Map.of()),
               TABLE);
-  private final Remedy right = Planner.remedies(TABLE, reads).getFirst();
+  private final Remedy right = Planner.remedies(TABLE, reads, List.of()).getFirst();
 
   private DataDirectory directory;
 

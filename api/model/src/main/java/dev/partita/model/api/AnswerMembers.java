@@ -37,7 +37,12 @@ public final class AnswerMembers implements ApiResponse {
      *
      * @param vector the attribute whose numbers are floats, and written as 1.0 instead of 1
      */
-    record Attributes(Item item, @Nullable String vector) implements Value {}
+    record Attributes(Item item, @Nullable String vector) implements Value {
+      /** A map without a vector. */
+      public Attributes(Item item) {
+        this(item, null);
+      }
+    }
   }
 
   /** The members, in order. */
