@@ -103,6 +103,8 @@
     <test.class-archive>true</test.class-archive>
     <!-- Except in the long tier, tests end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- Only cli's bill of materials is shipped, and each one hashes all libraries. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
     <!-- So that -Dtest=NAME works together with -am. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>

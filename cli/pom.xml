@@ -69,6 +69,7 @@
   </dependencies>
 
   <properties>
+    <cyclonedx.skip>false</cyclonedx.skip>
     <maven.compiler.release/>
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
