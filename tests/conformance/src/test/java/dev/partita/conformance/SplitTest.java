@@ -27,7 +27,7 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /** Tests that clients notice nothing when partitions are split, except for shards of streams. */
 @ParameterizedClass(name = "{0} groups")
-@ValueSource(ints = {1, 4})
+@ValueSource(ints = {1, 3})
 @ExtendWith(SharedServer.class)
 class SplitTest extends TestControlsFixture {
   private static final int WRITERS = 4;
