@@ -1,9 +1,7 @@
 package dev.partita.conformance;
 
-import dev.partita.cli.InProcess;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,8 +34,7 @@ public record CommandRun(int exitCode, String output) {
   public static CommandRun of(Map<String, String> environment, String input, String... words)
       throws IOException, InterruptedException {
     if (input.isEmpty() && CLIENT_COMMAND.matcher(String.join(" ", words)).matches()) {
-      StringWriter output = new StringWriter();
-      return new CommandRun(InProcess.run(environment, output, words), output.toString());
+      return LocalCommand.run(environment, words);
     }
     return inChildProcess(environment, input, words);
   }

@@ -6,8 +6,8 @@ import java.net.URI;
 import java.util.Map;
 
 /**
- * Runs a command in this JVM for which {@link CommandRun} would start a process. The arguments must
- * not make it use standard input or write items to standard output.
+ * Runs a command in this JVM, also one for which {@link CommandRun} would start a process. The
+ * arguments must not make it use standard input or write items to standard output.
  */
 final class LocalCommand {
   private LocalCommand() {}

@@ -10,6 +10,7 @@ import dev.partita.conformance.CommandRun;
 import dev.partita.conformance.RawClient.Answer;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.testing.Directories;
 import dev.partita.testing.FreePorts;
 import dev.partita.testing.reference.Json;
 import java.io.IOException;
@@ -78,11 +79,7 @@ class DamageTest {
 
   @BeforeEach
   void copyOriginal() throws IOException {
-    try (Stream<Path> files = Files.walk(original)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, data().resolve(original.relativize(file)));
-      }
-    }
+    Directories.copy(original, data());
   }
 
   private Path data() {
