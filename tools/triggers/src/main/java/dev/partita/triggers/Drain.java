@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a caller wait until a consumer has processed its stream. A round is complete when each shard
- * has returned an empty page to a request of that round, with nothing left to deliver. On Partita,
- * unlike on AWS, such a page follows all acknowledged writes. During a round, the readers skip
- * their pauses. Thread-safe, with one caller at a time.
+ * has returned an empty page to a request of that round, without moving its iterator and with
+ * nothing left to deliver. On Partita, unlike on AWS, such a page follows all acknowledged writes.
+ * During a round, the readers skip their pauses. Thread-safe, with one caller at a time.
  */
 final class Drain {
   /** The value of {@link #round} while nobody waits. */

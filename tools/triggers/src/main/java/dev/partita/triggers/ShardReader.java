@@ -52,6 +52,9 @@ final class ShardReader {
   /** Whether the server has refused the position, so that the oldest record is next. */
   private boolean isTrimmed;
 
+  /** Whether the last page was empty, but is known not to prove the end of the shard. */
+  private boolean isSkipping;
+
   private boolean atEnd;
   private boolean gone;
   private long lastSaveNanos;
@@ -208,17 +211,16 @@ final class ShardReader {
       }
       long round = parts.drain().round();
       // A small page may be empty only because the server has skipped internal records.
-      int limit =
-          Math.min(
-              round == Drain.IDLE ? buffer.room() : Integer.MAX_VALUE, StreamsClient.RECORDS_MAX);
+      int wanted = round == Drain.IDLE && !isSkipping ? buffer.room() : Integer.MAX_VALUE;
+      int limit = Math.min(wanted, StreamsClient.RECORDS_MAX);
       List<StreamRecord> page = readPage(limit);
-      if (page.isEmpty() && buffer.isEmpty() && !atEnd) {
+      if (page.isEmpty() && buffer.isEmpty() && !atEnd && !isSkipping) {
         parts.drain().reachedEnd(shardId, round);
       }
       moreAtOnce =
           page.size() == limit
               || page.stream().mapToLong(record -> record.json().size()).sum() >= LARGE_PAGE_BYTES;
-      if (!moreAtOnce && !atEnd && !freshness.isCrossing()) {
+      if (!moreAtOnce && !atEnd && !isSkipping && !freshness.isCrossing()) {
         Duration left = buffer.isEmpty() ? Duration.ofDays(1) : windowLeft(since);
         Duration poll = parts.settings().pace().pollInterval();
         parts
@@ -241,6 +243,9 @@ final class ShardReader {
     try {
       long sentNanos = parts.clock().monotonicNanos();
       RecordsPage page = nextPage(limit);
+      isSkipping =
+          page.records().isEmpty()
+              && PartitaIterators.hasMoved(iterator.orElse(""), page.nextIterator().orElse(""));
       iterator = page.nextIterator();
       atEnd = iterator.isEmpty();
       wanted = page.records().stream().filter(this::isWanted).toList();
@@ -250,7 +255,7 @@ final class ShardReader {
         isTrimmed = false;
       }
       saveUnwanted();
-      if (!atEnd || !page.records().isEmpty()) {
+      if ((!atEnd && !isSkipping) || !page.records().isEmpty()) {
         freshness.read(page, new ShardFreshness.Moment(sentNanos, serverTime()));
         advanceWatermark();
       }
