@@ -14,6 +14,7 @@ Resources:
           TABLE_ARN: !GetAtt Orders.Arn
           STAGE: !Ref Stage
           DISPUTED: first
+          DATABASE_URL: !Sub https://dynamodb.${AWS::Region}.amazonaws.com
           AWS_ENDPOINT_URL_DYNAMODB: overridden
   Second:
     Type: AWS::Serverless::Function

@@ -76,11 +76,17 @@ async function startRun({ template, triggers = false, advise = false, init, opti
   const naming = ["--table-name", "--parameter"].flatMap((name) =>
     valuesOf(options, name).map((value) => `${name}=${value}`),
   );
-  const variables =
-    template === undefined ? {} : await variablesOf([sources[0], "--region", region, "--account", account, ...naming]);
   const flags = ["--accounts", "--inspect"].filter((flag) => !options.some((word) => word.split("=")[0] === flag));
   const partita = await start({ options: [...sources.map((each) => `--init=${each}`), ...options, ...flags] });
   const { endpoint } = partita;
+  const words = [sources[0], "--endpoint", endpoint, "--region", region, "--account", account, ...naming];
+  let variables;
+  try {
+    variables = template === undefined ? {} : await variablesOf(words);
+  } catch (error) {
+    await partita.stop();
+    throw error;
+  }
   const triggerWords = triggers
     ? ["--template", sources[0], "--endpoint", endpoint, ...naming, ...(triggers === true ? [] : triggers)]
     : undefined;

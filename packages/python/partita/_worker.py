@@ -107,12 +107,12 @@ class WorkerAccount(Account):
         self._triggers = None
 
 
-def _template_variables(settings: Settings) -> dict[str, str]:
+def _template_variables(settings: Settings, endpoint: str) -> dict[str, str]:
     """The variables of all functions of the template, except those on which they disagree."""
     if settings.template is None:
         return {}
     words = [settings.template, "--region", settings.region, "--account", settings.default_account]
-    command = [str(LAUNCHER), "variables", "--format", "json", *words, *settings.naming]
+    command = [str(LAUNCHER), "variables", "--format", "json", "--endpoint", endpoint, *words, *settings.naming]
     result = subprocess.run(command, capture_output=True, encoding="utf-8")
     if result.returncode:
         raise StartError(result.stderr)
@@ -131,11 +131,11 @@ def _run(settings: Settings, cleanup: ExitStack) -> tuple[str, dict[str, str]]:
     """The endpoint and the template's variables. Starts a server unless a parent process has."""
     shared = json.loads(os.environ.get(_SHARED_RUN, "{}"))
     if shared.get("settings") != asdict(settings):
-        variables = _template_variables(settings)
         sources = [f"--init={source}" for source in (settings.template, settings.init) if source]
         given = {word.split("=")[0] for word in settings.options}
         flags = [flag for flag in ("--accounts", "--inspect") if flag not in given]
         server = cleanup.enter_context(start(options=[*sources, *settings.options, *flags]))
+        variables = _template_variables(settings, server.endpoint)
         shared = {"settings": asdict(settings), "endpoint": server.endpoint, "variables": variables}
         cleanup.callback(change, change({_SHARED_RUN: json.dumps(shared)}))
     return shared["endpoint"], shared["variables"]

@@ -137,5 +137,6 @@ test("a template gives the worker its tables and variables", async (t) => {
   const account = await require(path.join(lib, "worker.js")).enter(run);
   const { TABLE_ARN, STAGE, DISPUTED, AWS_REGION, AWS_ENDPOINT_URL_DYNAMODB } = process.env;
   assert.deepEqual([STAGE, DISPUTED, AWS_REGION, AWS_ENDPOINT_URL_DYNAMODB], ["test", undefined, "eu-west-1", run.endpoint]);
+  assert.equal(process.env.DATABASE_URL, run.endpoint);
   assert.equal((await call(account, "DescribeTable", { TableName: "named" })).Table.TableArn, TABLE_ARN);
 });

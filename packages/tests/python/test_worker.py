@@ -157,6 +157,7 @@ import os, boto3
 def test_variables(partita_worker):
     names = "STAGE", "DISPUTED", "AWS_REGION", "AWS_ENDPOINT_URL_DYNAMODB"
     assert [os.environ.get(name) for name in names] == ["test", None, "eu-west-1", partita_worker.endpoint]
+    assert os.environ["DATABASE_URL"] == partita_worker.endpoint
     table = boto3.client("dynamodb", **partita_worker.client_options).describe_table(TableName="named")
     assert table["Table"]["TableArn"] == os.environ["TABLE_ARN"]
 """

@@ -15,15 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The functions of a template, which is read again when one of its files changes. Thread-safe. */
 final class TemplateFunctions implements AutoCloseable {
-  private static final Pattern AWS_ENDPOINT =
-      Pattern.compile(
-          "(?i)\\b(dynamodb|ddb)[a-z0-9.-]*\\.[a-z0-9-]+\\.(amazonaws\\.com|api\\.aws)");
-
   private final Path source;
   private final Project.Options options;
   private final Consumer<String> report;
@@ -45,7 +40,7 @@ final class TemplateFunctions implements AutoCloseable {
     this.versions = versions(project.files());
   }
 
-  /** Reports the variables and parameters that have no effect, or that lead to AWS. */
+  /** Reports the variables and parameters that have no effect. */
   static void warn(Project project, List<LambdaFunction> functions, Consumer<String> report) {
     for (LambdaFunction function : functions) {
       function
@@ -54,15 +49,6 @@ final class TemplateFunctions implements AutoCloseable {
               report.accept(
                   "warning: %s: left out %s, which depends on %s"
                       .formatted(function.path(), name, reference)));
-      function
-          .variables()
-          .forEach((name, value) -> {
-            if (AWS_ENDPOINT.matcher(value).find()) {
-              report.accept(
-                  "warning: %s: %s names DynamoDB on AWS; a client that uses it is not redirected"
-                      .formatted(function.path(), name));
-            }
-          });
     }
     project
         .unusedParameters()

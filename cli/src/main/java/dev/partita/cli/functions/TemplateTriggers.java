@@ -200,7 +200,8 @@ public final class TemplateTriggers {
 
   /** The function's own, and those that lead its SDK to the server that the stream is on. */
   private Map<String, String> variables(LambdaFunction function) {
-    Map<String, String> variables = new HashMap<>(function.variables());
+    Map<String, String> variables =
+        AwsEndpoints.redirect(function.variables(), settings.endpoint.address());
     String name = function.settings().getOrDefault("FunctionName", function.id());
     variables.put("AWS_LAMBDA_FUNCTION_NAME", name);
     variables.put("AWS_LAMBDA_LOG_GROUP_NAME", "/aws/lambda/" + name);

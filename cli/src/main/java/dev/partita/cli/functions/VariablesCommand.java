@@ -9,6 +9,7 @@ import dev.partita.cli.transfer.schema.Project;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -85,6 +86,12 @@ public final class VariablesCommand implements Callable<Integer> {
       description = "Default: AWS_ACCESS_KEY_ID if it has twelve digits, or 000000000000.")
   private @Nullable String account;
 
+  @Option(
+      names = "--endpoint",
+      paramLabel = "URL",
+      description = "Replaces the endpoints of DynamoDB on AWS in the values.")
+  private @Nullable URI endpoint;
+
   /** Creates the command for these environment variables. */
   public VariablesCommand(Map<String, String> environment) {
     this.environment = environment;
@@ -95,6 +102,10 @@ public final class VariablesCommand implements Callable<Integer> {
     CommandLine command = Objects.requireNonNull(spec, "not parsed").commandLine();
     Consumer<String> report =
         line -> command.getErr().println(Printable.line("partita variables: " + line));
+    if (endpoint != null
+        && (endpoint.getHost() == null || !endpoint.toString().matches("https?://.*"))) {
+      throw new ParameterException(command, "--endpoint must be an http or https URL");
+    }
     Project project = new Project(template.read(null, deployment(command)), report);
     List<LambdaFunction> functions;
     try {
@@ -108,7 +119,7 @@ public final class VariablesCommand implements Callable<Integer> {
     }
     TemplateFunctions.warn(project, functions, report);
     Map<String, Map<String, String>> all = new LinkedHashMap<>();
-    functions.forEach(function -> all.put(function.path(), function.variables()));
+    functions.forEach(function -> all.put(function.path(), variables(function, report)));
     if (format == Format.JSON) {
       command.getOut().println(new JsonTree(all).json());
     } else {
@@ -116,6 +127,22 @@ public final class VariablesCommand implements Callable<Integer> {
     }
     command.getOut().flush();
     return 0;
+  }
+
+  private Map<String, String> variables(LambdaFunction function, Consumer<String> report) {
+    if (endpoint != null) {
+      return AwsEndpoints.redirect(function.variables(), endpoint);
+    }
+    function
+        .variables()
+        .forEach((name, value) -> {
+          if (AwsEndpoints.occursIn(value)) {
+            report.accept(
+                "warning: %s: %s names DynamoDB on AWS; --endpoint replaces it"
+                    .formatted(function.path(), name));
+          }
+        });
+    return function.variables();
   }
 
   private Deployment deployment(CommandLine command) {

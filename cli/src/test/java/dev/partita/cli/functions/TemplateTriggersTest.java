@@ -58,7 +58,8 @@ class TemplateTriggersTest {
           Type: AWS::Serverless::Function
           Properties:
             CodeUri: src
-            Environment: {Variables: {LABEL: first}}
+            Environment:
+              Variables: {LABEL: first, URL: "https://dynamodb.eu-west-1.amazonaws.com"}
             Events:
               Change:
                 Type: DynamoDB
@@ -272,7 +273,7 @@ class TemplateTriggersTest {
         """
         import os, words
         def handler(event, context):
-            names = ["LABEL", "AWS_ENDPOINT_URL_DYNAMODB"]
+            names = ["LABEL", "AWS_ENDPOINT_URL_DYNAMODB", "URL"]
             with open("log.txt", "a") as log:
                 print(words.WORD, context.function_name, *map(os.getenv, names), file=log)
         """);
@@ -296,7 +297,7 @@ class TemplateTriggersTest {
     }
     assertEquals(
         Stream.of("old OnOrder first ", "newer OnOrder first ", "newer OnOrder second ")
-            .map(line -> line + api.endpoint().address())
+            .map(line -> line + api.endpoint().address() + " " + api.endpoint().address())
             .toList(),
         Files.readAllLines(directory.resolve("src/log.txt")));
   }

@@ -200,6 +200,9 @@ class ProjectsTest extends TransferFixture {
             """);
     run(0, new VariablesCommand(Map.of()), sam);
     assertPrinted("F: URL names DynamoDB on AWS");
+    run(0, new VariablesCommand(Map.of()), sam, "--endpoint", "http://127.0.0.1:1/");
+    assertPrinted("export URL='http://127.0.0.1:1'");
+    run(2, new VariablesCommand(Map.of()), sam, "--endpoint", "localhost:1");
   }
 
   @Test
