@@ -1,11 +1,13 @@
 package dev.partita.console;
 
+import dev.partita.base.ListPrices;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.http.Responder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -49,6 +51,20 @@ public final class ConsoleFiles {
           library("style-mod.js", "style-mod", "src/style-mod.js"),
           library("w3c-keyname.js", "w3c-keyname", "index.js"),
           library("crelt.js", "crelt", "index.js"));
+
+  private static final String PRICES =
+      """
+      export default { readRequests: %s, writeRequests: %s, readUnitHour: %s, writeUnitHour: %s,
+        gigabyteMonth: %s, gigabyteSearched: %s, gigabyteIndexed: %s };
+      """
+          .formatted(
+              ListPrices.MILLION_READ_UNITS,
+              ListPrices.MILLION_WRITE_UNITS,
+              ListPrices.READ_UNIT_HOUR,
+              ListPrices.WRITE_UNIT_HOUR,
+              ListPrices.GIGABYTE_MONTH,
+              ListPrices.GIGABYTE_SEARCHED,
+              ListPrices.GIGABYTE_INDEXED);
 
   private record WebJarFile(String artifact, String path) {}
 
@@ -102,6 +118,9 @@ public final class ConsoleFiles {
   }
 
   private static byte @Nullable [] find(String name) throws IOException {
+    if (name.equals("data/list-prices.js")) {
+      return PRICES.getBytes(StandardCharsets.UTF_8);
+    }
     WebJarFile library = LIBRARIES.get(name);
     if (library == null) {
       return read("web/" + name);

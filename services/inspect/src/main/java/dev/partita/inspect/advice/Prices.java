@@ -1,34 +1,33 @@
 package dev.partita.inspect.advice;
 
+import dev.partita.base.ListPrices;
 import dev.partita.inspect.traffic.AccessPattern;
 import dev.partita.inspect.traffic.Count;
 
-/** US dollars for the Standard table class in us-east-1. */
+/** Monthly costs in US dollars, at {@link ListPrices}. */
 final class Prices {
   static final double MONTH_SECONDS = 730 * 3_600;
 
   /** What auto scaling aims for by default. */
   static final double UTILIZATION = 0.7;
 
-  private static final double READ_REQUEST = 0.125e-6;
-  private static final double WRITE_REQUEST = 0.625e-6;
-  private static final double READ_UNIT_MONTH = 0.00013 * 730;
-  private static final double WRITE_UNIT_MONTH = 0.00065 * 730;
+  private static final double READ_REQUEST = ListPrices.MILLION_READ_UNITS / 1e6;
+  private static final double WRITE_REQUEST = ListPrices.MILLION_WRITE_UNITS / 1e6;
+  private static final double READ_UNIT_MONTH = ListPrices.READ_UNIT_HOUR * 730;
+  private static final double WRITE_UNIT_MONTH = ListPrices.WRITE_UNIT_HOUR * 730;
 
   private static final double GIGABYTE = 1 << 30;
-  private static final double GIGABYTE_MONTH = 0.25;
-  private static final double GIGABYTE_SEARCHED = 0.002;
 
   private Prices() {}
 
   /** A month of storing so many bytes. */
   static double storage(long bytes) {
-    return bytes / GIGABYTE * GIGABYTE_MONTH;
+    return bytes / GIGABYTE * ListPrices.GIGABYTE_MONTH;
   }
 
   /** A month of vector searches that are charged so many bytes a second. */
   static double searches(double bytes) {
-    return MONTH_SECONDS * bytes / GIGABYTE * GIGABYTE_SEARCHED;
+    return MONTH_SECONDS * bytes / GIGABYTE * ListPrices.GIGABYTE_SEARCHED;
   }
 
   /** A month of one request of a pattern a second. */

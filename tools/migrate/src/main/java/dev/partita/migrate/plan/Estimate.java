@@ -1,5 +1,6 @@
 package dev.partita.migrate.plan;
 
+import dev.partita.base.ListPrices;
 import dev.partita.migrate.remote.TableShape;
 import dev.partita.migrate.state.Selection;
 import java.time.Duration;
@@ -11,13 +12,11 @@ import java.time.Duration;
  * @param bytes that the copy reads
  */
 record Estimate(TablePlan plan, double readBudget, double items, double bytes) {
-  /** List prices in US dollars, for the Standard table class in us-east-1. */
-  private static final double READ_UNIT = 0.125e-6;
-
-  private static final double WRITE_UNIT = 0.625e-6;
-  private static final double STREAM_REQUEST = 0.2e-6;
-  private static final double TRANSFER_BYTE = 0.09e-9;
-  private static final double EXPORT_BYTE = 0.1e-9;
+  private static final double READ_UNIT = ListPrices.MILLION_READ_UNITS / 1e6;
+  private static final double WRITE_UNIT = ListPrices.MILLION_WRITE_UNITS / 1e6;
+  private static final double STREAM_REQUEST = ListPrices.MILLION_STREAM_REQUESTS / 1e6;
+  private static final double TRANSFER_BYTE = ListPrices.GIGABYTE_TRANSFERRED / 1e9;
+  private static final double EXPORT_BYTE = ListPrices.GIGABYTE_EXPORTED / 1e9;
   private static final double POLLS_PER_DAY = 4 * 86_400;
 
   static Estimate of(TablePlan plan, Request request) {

@@ -1,18 +1,10 @@
 // The monthly cost of observed traffic.
 
+import listPrices from './list-prices.js';
+
 const HOURS_PER_MONTH = 730;
 
-/** Starting values in US dollars, for the Standard table class in us-east-1. */
-export const DEFAULT_PRICES = {
-  readRequests: 0.125,
-  writeRequests: 0.625,
-  readUnitHour: 0.00013,
-  writeUnitHour: 0.00065,
-  gigabyteMonth: 0.25,
-  gigabyteSearched: 0.002,
-  gigabyteIndexed: 0.52,
-  utilizationPercent: 70,
-};
+export const DEFAULT_PRICES = { ...listPrices, utilizationPercent: 70 };
 
 /**
  * @param {{units: number, peakPerSecond: number, seconds: number}} usage `units` were consumed in `seconds`
