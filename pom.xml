@@ -45,6 +45,7 @@
     <module>tools/bench</module>
     <module>tools/triggers</module>
     <module>tools/migrate</module>
+    <module>tools/transfer</module>
     <module>cli</module>
     <module>junit</module>
     <module>tests/testing</module>
@@ -129,6 +130,7 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-triggers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-migrate</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-transfer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-itemfile</artifactId><version>${project.version}</version></dependency>

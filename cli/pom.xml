@@ -21,10 +21,10 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-triggers</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-migrate</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-transfer</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency>
       <groupId>org.jline</groupId><artifactId>jline-reader</artifactId>
