@@ -178,7 +178,7 @@ class TrialDatabaseTest {
     assertTrue(large.isSampled());
     assertEquals(5, large.copiedItems());
     assertEquals(
-        new Verdict.Untried("the 30 seconds for trials were used up"),
+        new Verdict.Untried("the 30 seconds for trials were used up", /* isOutOfTime= */ true),
         run(right, 40, 1, Duration.ZERO));
     assertEquals(
         new Verdict.Untried("none of the recorded requests finds an item now"),

@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
 /** The trials of one table. It reads and copies the table when first needed. Not thread-safe. */
 public final class TableTrials implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(TableTrials.class);
+  private static final Verdict.Untried GONE = new Verdict.Untried("the table no longer exists");
 
   private final Trials trials;
   private final TableUse table;
@@ -39,7 +40,7 @@ public final class TableTrials implements AutoCloseable {
   private final String name;
   private @Nullable Survey survey;
   private @Nullable Copy original;
-  private @Nullable String obstacle;
+  private Verdict.@Nullable Untried obstacle;
 
   /** {@code reads} are the samples of all patterns of the table. */
   public TableTrials(Trials trials, TableUse table, List<Read> reads) {
@@ -53,7 +54,7 @@ public final class TableTrials implements AutoCloseable {
             .findFirst()
             .orElse(table.name());
     this.stored = trials.tables().find(table.name(), name);
-    this.obstacle = stored == null ? "the table no longer exists" : null;
+    this.obstacle = stored == null ? GONE : null;
   }
 
   /** The counts of the stored items; null if they cannot be read. */
@@ -76,7 +77,7 @@ public final class TableTrials implements AutoCloseable {
 
   /** Whether it is for lack of time, if the stored items are not all known. */
   public boolean isOutOfTime() {
-    return obstacle == null || obstacle.equals(Trials.OUT_OF_TIME) || survey != null;
+    return obstacle == null || obstacle.isOutOfTime() || survey != null;
   }
 
   private @Nullable Survey read(Predicate<Survey> isEnough) {
@@ -87,7 +88,7 @@ public final class TableTrials implements AutoCloseable {
     } catch (IOException | RuntimeException failure) {
       // The table or its account may be deleted meanwhile.
       LOGGER.debug("failed to read a table for a trial", failure);
-      obstacle = trials.nanosLeft() <= 0 ? Trials.OUT_OF_TIME : "the table could not be read";
+      obstacle = trials.untried("the table could not be read");
       return null;
     }
   }
@@ -98,8 +99,7 @@ public final class TableTrials implements AutoCloseable {
     List<Rewrite> rewrites =
         remedy.rewrites().stream().filter(each -> each.read().table().equals(name)).toList();
     if (items == null || obstacle != null || rewrites.isEmpty()) {
-      return new Verdict.Untried(
-          Objects.requireNonNullElse(obstacle, "the table no longer exists"));
+      return Objects.requireNonNullElse(obstacle, GONE);
     }
     try {
       Copy before = original(items);
@@ -120,7 +120,7 @@ public final class TableTrials implements AutoCloseable {
       LOGGER.debug("failed to copy a table or to repeat a read", rejected);
       return new Verdict.Untried("the table could not be copied, or the read not be repeated");
     } catch (IOException failure) {
-      return new Verdict.Untried(String.valueOf(failure.getMessage()));
+      return trials.untried(String.valueOf(failure.getMessage()));
     }
   }
 
@@ -138,7 +138,7 @@ public final class TableTrials implements AutoCloseable {
       try {
         copy.load(table.resources().stream().map(Target::of).toList(), items.sample());
       } catch (IOException | RuntimeException failure) {
-        obstacle = trials.nanosLeft() <= 0 ? Trials.OUT_OF_TIME : "the table could not be copied";
+        obstacle = trials.untried("the table could not be copied");
         throw failure;
       }
     }

@@ -19,7 +19,7 @@ public record Trials(
   /** The time for all trials of a report. */
   public static final Duration TIME_MAX = Duration.ofSeconds(30);
 
-  static final String OUT_OF_TIME =
+  private static final String OUT_OF_TIME =
       "the " + TIME_MAX.toSeconds() + " seconds for trials were used up";
 
   private static final long COPY_BYTES_MAX = 16 << 20;
@@ -39,8 +39,19 @@ public record Trials(
     return deadlineNanos - clock.monotonicNanos();
   }
 
+  private boolean isOver() {
+    return nanosLeft() <= 0 || Thread.currentThread().isInterrupted();
+  }
+
+  /** The verdict after a failure. Lack of time takes precedence over {@code reason}. */
+  Verdict.Untried untried(String reason) {
+    return isOver()
+        ? new Verdict.Untried(OUT_OF_TIME, /* isOutOfTime= */ true)
+        : new Verdict.Untried(reason);
+  }
+
   void checkTime() throws IOException {
-    if (nanosLeft() <= 0 || Thread.currentThread().isInterrupted()) {
+    if (isOver()) {
       throw outOfTime();
     }
   }

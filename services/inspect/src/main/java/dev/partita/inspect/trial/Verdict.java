@@ -9,10 +9,10 @@ public sealed interface Verdict {
   record Failed(String reason) implements Verdict {}
 
   /** Nothing speaks for or against it. */
-  record Untried(String reason) implements Verdict {
-    /** Whether the reason is that the time for trials was used up. */
-    public boolean isOutOfTime() {
-      return reason.equals(Trials.OUT_OF_TIME);
+  record Untried(String reason, boolean isOutOfTime) implements Verdict {
+    /** For a reason that more time would not remove. */
+    public Untried(String reason) {
+      this(reason, /* isOutOfTime= */ false);
     }
   }
 
