@@ -89,9 +89,11 @@ final class FilterRemedies {
     if (stored + written > 0) {
       warnings.add(
           text(
-              "Do not use the index %s: it is sparse, and misses %s without %s.",
+              "Do not use the index %s: it %s without %s.",
               index.index(),
-              stored > 0 ? counted(stored, "item") : "the items of " + counted(written, "write"),
+              stored > 0
+                  ? "is sparse, and misses " + counted(stored, "item")
+                  : "may miss the items of " + counted(written, "write"),
               String.join(", ", unproven)));
     }
     return stored + written == 0;
@@ -160,6 +162,13 @@ final class FilterRemedies {
               text(
                   "Omit %s from writes in which it is %s: %s would have failed.",
                   key.name(), kinds(written), counted(sum(written), "recorded write")));
+        }
+        long copies = table.written().count(key.name(), ValueKind.COPIED);
+        if (copies > 0) {
+          steps.add(
+              text(
+                  "Check that the values that %s copied to %s are valid keys.",
+                  counted(copies, "recorded update"), key.name()));
         }
       }
     }

@@ -6,6 +6,8 @@ import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
 import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
+import dev.partita.model.expression.Assignment;
+import dev.partita.model.expression.Update;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +67,26 @@ final class ResourceTally {
     if (!key.sortKeys().isEmpty() && has(item, key.partitionKeys()) && !has(item, key.sortKeys())) {
       omitted++;
     }
+  }
+
+  /** Notices an update that wrote no row here, although it gave its item a partition key. */
+  void updatedWithoutRow(Update update, KeySchema tableKey) {
+    boolean isInTableKey = true;
+    boolean isChanged = false;
+    for (KeyAttribute attribute : key.partitionKeys()) {
+      isInTableKey &= tableKey.contains(attribute.name());
+      isChanged |= sets(update, attribute);
+    }
+    if ((isChanged || (isInTableKey && update.createsItem()))
+        && !key.sortKeys().stream()
+            .allMatch(each -> tableKey.contains(each.name()) || sets(update, each))) {
+      omitted++;
+    }
+  }
+
+  private static boolean sets(Update update, KeyAttribute attribute) {
+    Assignment assignment = Assignment.of(update, attribute.name());
+    return assignment.value() != null || assignment.mayCopy();
   }
 
   private static boolean has(Item item, List<KeyAttribute> attributes) {

@@ -12,6 +12,7 @@ import dev.partita.inspect.traffic.ValueKind;
 import dev.partita.model.api.Capacity;
 import dev.partita.model.api.ConsumedCapacity;
 import dev.partita.model.api.ProjectionType;
+import dev.partita.model.expression.Assignment;
 import dev.partita.model.expression.Update;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -120,7 +121,11 @@ final class TableTally {
   }
 
   private static ValueKind kind(Update update, String attribute) {
-    Update.Foreseen value = update.foreseen(attribute);
+    Assignment assignment = Assignment.of(update, attribute);
+    if (assignment.mayCopy()) {
+      return ValueKind.COPIED;
+    }
+    Update.Foreseen value = assignment.value();
     if (value == null) {
       return update.reachesInto(attribute) ? ValueKind.OTHER : ValueKind.REMOVED;
     }
@@ -143,7 +148,24 @@ final class TableTally {
       own.wrote(items, capacity.table() == null ? 0 : capacity.table().capacityUnits());
       wrote(items, capacity.localSecondaryIndexes());
       wrote(items, capacity.globalSecondaryIndexes());
+      for (Access access : asked.accesses) {
+        Update update = access.update();
+        if (update != null && access.table().equals(name)) {
+          updated(update, capacity);
+        }
+      }
     }
+  }
+
+  /** The updated item is unknown, but it has a row in each index that charged for the update. */
+  private void updated(Update update, ConsumedCapacity capacity) {
+    indexes.forEach((index, tally) -> {
+      Map<String, Capacity> charged =
+          tally.isLocal ? capacity.localSecondaryIndexes() : capacity.globalSecondaryIndexes();
+      if (charged == null || !charged.containsKey(index)) {
+        tally.updatedWithoutRow(update, own.key());
+      }
+    });
   }
 
   private void wrote(int items, @Nullable Map<String, Capacity> byIndex) {

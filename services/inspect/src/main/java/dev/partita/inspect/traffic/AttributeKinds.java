@@ -48,7 +48,10 @@ public record AttributeKinds(Map<String, Map<String, Long>> counts, boolean isPa
     Map<ValueKind, Long> unfit = new EnumMap<>(ValueKind.class);
     for (ValueKind kind : ValueKind.values()) {
       long count = count(key.name(), kind);
-      if (count > 0 && kind != ValueKind.REMOVED && kind != ValueKind.of(key.type())) {
+      if (count > 0
+          && kind != ValueKind.REMOVED
+          && kind != ValueKind.COPIED
+          && kind != ValueKind.of(key.type())) {
         unfit.put(kind, count);
       }
     }

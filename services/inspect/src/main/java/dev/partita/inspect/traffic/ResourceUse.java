@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param index empty for the table itself
  * @param types of the key attributes, in order; empty from a node of an older version
- * @param omitted the puts that had its partition key, but not its sort key
+ * @param omitted the writes that may have left an item with its partition key, but no sort key
  * @param projection ALL, INCLUDE or KEYS_ONLY
  * @param writes at least the items that were written to it
  * @param keys lower bounds of the accesses to its most frequent partition keys

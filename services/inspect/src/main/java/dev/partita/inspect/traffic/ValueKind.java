@@ -14,7 +14,9 @@ public enum ValueKind {
   EMPTY("an empty value"),
   LONG("over 1,024 bytes"),
   OTHER("a boolean, set, list or map"),
-  /** An update removed the attribute, or copied another whose type is unknown. */
+  /** An update copied another attribute, whose type is unknown. */
+  COPIED("a copy"),
+  /** An update removed the attribute. */
   REMOVED("nothing");
 
   private final String description;
