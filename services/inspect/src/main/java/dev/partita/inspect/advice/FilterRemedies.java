@@ -244,6 +244,12 @@ final class FilterRemedies {
           Headroom.INDEXES_MAX);
     }
     Read first = reads.getFirst();
+    List<String> unprojected = Planner.unprojected(table, first);
+    if (!unprojected.isEmpty()) {
+      return text(
+          "Correct the filter first: the index does not project %s.",
+          String.join(", ", unprojected));
+    }
     boolean varies = reads.stream().anyMatch(read -> !read.filter().equals(first.filter()));
     String sparse =
         varies

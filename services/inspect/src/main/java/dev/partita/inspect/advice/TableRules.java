@@ -101,7 +101,10 @@ record TableRules(
         return;
       }
       needed.addAll(plan.projected());
-      needed.addAll(plan.filtered());
+      // A filter finds other attributes absent, and must continue to.
+      plan.filtered().stream()
+          .filter(name -> index.projection().equals("ALL") || index.included().contains(name))
+          .forEach(needed::add);
     }
     needed.removeIf(attribute -> index.hasKey(attribute) || table.own().hasKey(attribute));
     if ((!index.projection().equals("ALL") && needed.containsAll(index.included()))

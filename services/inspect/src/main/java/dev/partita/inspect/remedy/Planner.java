@@ -46,7 +46,7 @@ public final class Planner {
    * @param proposed the new indexes of other findings, which are shared where possible
    */
   public static List<Remedy> remedies(TableUse table, List<Read> reads, List<Target> proposed) {
-    if (reads.isEmpty()) {
+    if (reads.isEmpty() || !unprojected(table, reads.getFirst()).isEmpty()) {
       return List.of();
     }
     List<Target> targets = new ArrayList<>(table.resources().stream().map(Target::of).toList());
@@ -71,6 +71,13 @@ public final class Planner {
       }
     }
     return remedies;
+  }
+
+  /** The filter's attributes that its index lacks. Another index would not find them absent. */
+  public static List<String> unprojected(TableUse table, Read read) {
+    Set<String> names = new TreeSet<>();
+    read.filter().forEach(term -> names.addAll(term.condition().topLevelAttributes()));
+    return read.source().projected().missing(names, read.source().key(), table.own().key());
   }
 
   /** The sort key attributes of an existing index that an item may lack and still match. */
