@@ -19,9 +19,7 @@ record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> prepar
   /** {@code dollars} is what the reads cost a month, at one request a second of each pattern. */
   void addTo(Finding finding, double dollars, Proposals proposals) {
     boolean isNew = remedy.target().kind() == Target.Kind.NEW;
-    if (isNew) {
-      proposals.add(remedy.target(), finding);
-    }
+    proposals.add(remedy, finding);
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("Preparations", preparations);
     if (verdict instanceof Verdict.Passed passed) {

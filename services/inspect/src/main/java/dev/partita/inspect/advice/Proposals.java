@@ -3,29 +3,43 @@ package dev.partita.inspect.advice;
 import static dev.partita.inspect.advice.Findings.text;
 
 import dev.partita.inspect.remedy.Headroom;
+import dev.partita.inspect.remedy.Remedy;
 import dev.partita.inspect.remedy.Target;
+import dev.partita.inspect.traffic.ResourceUse;
 import dev.partita.inspect.traffic.TableUse;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The new indexes that the findings of one table propose. Several findings may share one. */
+/** The remedies of the findings of one table. They may share an index, or exclude each other. */
 final class Proposals {
-  private final Set<Target> indexes = new LinkedHashSet<>();
+  private final Map<Finding, Remedy> remedies = new LinkedHashMap<>();
   private final Map<Target, Finding> payers = new HashMap<>();
-  private final List<Finding> findings = new ArrayList<>();
 
-  List<Target> indexes() {
-    return List.copyOf(indexes);
+  private Stream<Target> targets() {
+    return remedies.values().stream().map(Remedy::target).distinct();
   }
 
-  void add(Target index, Finding finding) {
-    indexes.add(index);
-    findings.add(finding);
+  /** The new indexes, without replacements. */
+  List<Target> indexes() {
+    return targets().filter(target -> target.kind() == Target.Kind.NEW).toList();
+  }
+
+  void add(Remedy remedy, Finding finding) {
+    remedies.put(finding, remedy);
+  }
+
+  /** The subjects of the findings whose remedies read an index and meet a condition. */
+  List<String> readers(String index, Predicate<Remedy> condition) {
+    return remedies.entrySet().stream()
+        .filter(each -> each.getValue().target().index().equals(index))
+        .filter(each -> condition.test(each.getValue()))
+        .map(each -> String.valueOf(each.getKey().tree.get("Subject")))
+        .toList();
   }
 
   /** The finding whose saving already includes the cost of the index; if none, this one's does. */
@@ -36,8 +50,10 @@ final class Proposals {
   /** Each index fits the table, but the user must choose if they do not fit together. */
   void warnOfLimits(TableUse table) {
     Headroom room = Headroom.of(table);
+    List<Target> indexes = targets().filter(Target::isMissing).toList();
     for (Target index : indexes) {
-      room = room.with(index);
+      ResourceUse replaced = table.resource(index.index());
+      room = (replaced == null ? room : room.without(Target.of(replaced))).with(index);
     }
     if (room.isExceeded()) {
       String warning =
@@ -47,7 +63,11 @@ final class Proposals {
               room.indexes() < 0
                   ? Headroom.INDEXES_MAX + " global indexes"
                   : Headroom.ATTRIBUTES_MAX + " projected attributes");
-      findings.forEach(finding -> finding.append("Change", warning));
+      remedies.forEach((finding, remedy) -> {
+        if (remedy.target().isMissing()) {
+          finding.append("Change", warning);
+        }
+      });
     }
   }
 }

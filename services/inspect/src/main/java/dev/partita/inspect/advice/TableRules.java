@@ -4,6 +4,7 @@ import static dev.partita.inspect.advice.Findings.text;
 
 import dev.partita.engine.index.ProjectedAttributes;
 import dev.partita.inspect.remedy.Headroom;
+import dev.partita.inspect.remedy.Planner;
 import dev.partita.inspect.remedy.Read;
 import dev.partita.inspect.remedy.Remedy;
 import dev.partita.inspect.remedy.Rewrite;
@@ -17,6 +18,7 @@ import dev.partita.inspect.traffic.TableUse;
 import dev.partita.inspect.trial.TableTrials;
 import dev.partita.inspect.trial.Verdict;
 import dev.partita.model.api.ProjectionType;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -76,8 +78,8 @@ record TableRules(
     if (findings.suffices(Rule.UNUSED_INDEX, name(index), reads, READS_MIN, "reads of the table")
         && findings.suffices(
             Rule.UNUSED_INDEX, name(index), index.writes(), WRITES_MIN, "writes to the index")) {
-      findings
-          .advise(
+      Finding finding =
+          findings.advise(
               Rule.UNUSED_INDEX,
               name(index),
               text(
@@ -87,8 +89,11 @@ record TableRules(
                   ? "Unless a program that did not run here reads it, leave it out of a new"
                       + " table and"
                       + " copy the items: a local index cannot be deleted."
-                  : "Delete the index, unless a program that did not run here reads it.")
-          .concerns(Prices.onDemand(0, index.writeHalfUnits() / 2.0 / index.writes()));
+                  : "Delete the index, unless a program that did not run here reads it.");
+      finding.concerns(Prices.onDemand(0, index.writeHalfUnits() / 2.0 / index.writes()));
+      for (String reader : proposals.readers(index.index(), _ -> true)) {
+        finding.append("Change", "Keep it if you apply the remedy for " + reader + ".");
+      }
     }
   }
 
@@ -127,7 +132,8 @@ record TableRules(
     if (smaller.type() != ProjectionType.ALL
         && needed.size() <= Headroom.of(table).without(Target.of(index)).attributes()
         && (paid >= 2 * least || (hasLargeRows && returnsLittle))) {
-      Proof proof = tryProjection(index, smaller, reads);
+      Target target = new Target(index.index(), index.key(), smaller, Target.Kind.REPLACEMENT);
+      Proof proof = tryProjection(index, target, reads);
       if (proof != null && proof.verdict() instanceof Verdict.Failed) {
         return;
       }
@@ -150,8 +156,20 @@ record TableRules(
       finding.concerns(dollars * (1 - least / Math.max(least, paid)));
       if (proof != null) {
         proof.addTo(finding, dollars, proposals);
+      } else {
+        conflicts(target).forEach(step -> finding.append("Change", step));
       }
     }
+  }
+
+  /** A trial covers the recorded reads of an index, but not those that other remedies add. */
+  private List<String> conflicts(Target smaller) {
+    return proposals
+        .readers(smaller.index(), remedy -> !Planner.worksOn(table, remedy, smaller))
+        .stream()
+        .map(reader ->
+            text("Choose between this and the remedy for %s, which needs more attributes.", reader))
+        .toList();
   }
 
   private static String replacement(ResourceUse index, Set<String> needed) {
@@ -164,7 +182,7 @@ record TableRules(
 
   /** Null unless the index is global and each of its patterns has samples. */
   private @Nullable Proof tryProjection(
-      ResourceUse index, ProjectedAttributes smaller, List<AccessPattern> reads) {
+      ResourceUse index, Target smaller, List<AccessPattern> reads) {
     List<List<Read>> recorded =
         reads.stream().map(read -> samples.getOrDefault(read.shape(), List.of())).toList();
     if (index.isLocal() || recorded.contains(List.of())) {
@@ -172,16 +190,15 @@ record TableRules(
     }
     Remedy remedy =
         new Remedy(
-            new Target(index.index(), index.key(), smaller, Target.Kind.REPLACEMENT),
-            recorded.stream().flatMap(List::stream).map(Rewrite::unchanged).toList());
-    List<String> preparations =
-        Headroom.of(table).with(remedy.target()).isExceeded()
-            ? List.of(
-                "Delete the index "
-                    + index.index()
-                    + ": the table's limits leave no room for both. Its reads fail until the new"
-                    + " one is active.")
-            : List.of();
+            smaller, recorded.stream().flatMap(List::stream).map(Rewrite::unchanged).toList());
+    List<String> preparations = new ArrayList<>(conflicts(smaller));
+    if (Headroom.of(table).with(smaller).isExceeded()) {
+      preparations.add(
+          "Delete the index "
+              + index.index()
+              + ": the table's limits leave no room for both. Its reads fail until the new"
+              + " one is active.");
+    }
     return new Proof(table, remedy, trials.run(remedy), preparations);
   }
 

@@ -80,6 +80,12 @@ public final class Planner {
     return read.source().projected().missing(names, read.source().key(), table.own().key());
   }
 
+  /** Whether the queries of a remedy also work on this variant of its index. */
+  public static boolean worksOn(TableUse table, Remedy remedy, Target variant) {
+    return remedy.rewrites().stream()
+        .allMatch(each -> new Rewriter(each.read(), variant, table.own().key()).rewrite() != null);
+  }
+
   /** The sort key attributes of an existing index that an item may lack and still match. */
   public static List<String> unprovenKeys(TableUse table, Remedy remedy) {
     Read read = remedy.rewrites().getFirst().read();
