@@ -55,6 +55,7 @@ class TrialDatabaseTest {
           0,
           0,
           false,
+          List.of(),
           0,
           "",
           AttributeKinds.NONE,

@@ -37,6 +37,7 @@ final class TableTally {
   private final long[] writes = new long[MINUTES];
   private final AttributeKinds.Tally written;
   private String timeToLive = "";
+  private List<String> vectorIndexes = List.of();
   private long vectorAttributes;
   private long deletes;
   private ResourceTally own;
@@ -68,6 +69,7 @@ final class TableTally {
     own = own.redefine(table.keySchema(), ALL);
     readCapacity = table.settings().readCapacityUnits();
     writeCapacity = table.settings().writeCapacityUnits();
+    vectorIndexes = VectorIndex.allOf(table).stream().map(VectorIndex::name).toList();
     vectorAttributes =
         VectorIndex.allOf(table).stream()
             .mapToLong(index ->
@@ -194,6 +196,7 @@ final class TableTally {
         readCapacity,
         writeCapacity,
         /* hasVectorIndex= */ vectorAttributes > 0,
+        vectorIndexes,
         vectorAttributes,
         timeToLive,
         written.snapshot(),

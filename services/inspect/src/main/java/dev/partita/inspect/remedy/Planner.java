@@ -13,6 +13,7 @@ import dev.partita.model.expression.Projection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -98,7 +99,8 @@ public final class Planner {
 
   /** A name that no existing or proposed index of the table has. */
   public static String unusedName(TableUse table, List<Target> proposed, String wanted) {
-    Set<String> taken = proposed.stream().map(Target::index).collect(Collectors.toSet());
+    Set<String> taken = new HashSet<>(table.vectorIndexes());
+    proposed.forEach(target -> taken.add(target.index()));
     String valid = wanted.replaceAll("[^A-Za-z0-9_.-]", "_");
     String stem = valid.substring(0, Math.min(valid.length(), NAME_CHARACTERS_MAX));
     String name = stem;

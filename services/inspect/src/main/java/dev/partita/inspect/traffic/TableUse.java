@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The use of a table, with the schema that it had last.
  *
  * @param readCapacity provisioned for the table and its indexes; 0 on demand
+ * @param vectorIndexes their names; empty from a node of an older version
  * @param vectorAttributes what its vector indexes count towards the limit of projected attributes
  * @param timeToLive the attribute; empty if it is off
  * @param written the attributes of puts and updates
@@ -28,6 +29,7 @@ public record TableUse(
     long readCapacity,
     long writeCapacity,
     boolean hasVectorIndex,
+    List<String> vectorIndexes,
     long vectorAttributes,
     String timeToLive,
     AttributeKinds written,
@@ -43,6 +45,7 @@ public record TableUse(
               json.member("ReadCapacity", NUMBER, TableUse::readCapacity),
               json.member("WriteCapacity", NUMBER, TableUse::writeCapacity),
               json.member("VectorIndex", FLAG, TableUse::hasVectorIndex),
+              json.member("VectorIndexes", listOf(TEXT), TableUse::vectorIndexes),
               json.member("VectorAttributes", NUMBER, TableUse::vectorAttributes),
               json.member("TimeToLive", TEXT, TableUse::timeToLive),
               json.member("Written", AttributeKinds.CODEC, TableUse::written),
@@ -76,6 +79,7 @@ public record TableUse(
         readCapacity,
         writeCapacity,
         hasVectorIndex,
+        vectorIndexes,
         vectorAttributes,
         timeToLive,
         written,
@@ -88,7 +92,7 @@ public record TableUse(
 
   /** An upper bound of its memory. */
   public long bytes() {
-    long bytes = 200L * minuteReads.size();
+    long bytes = 200L * minuteReads.size() + 300L * vectorIndexes.size();
     for (String attribute : written.counts().keySet()) {
       bytes += AttributeKinds.ATTRIBUTE_BYTES + 2L * attribute.length();
     }
@@ -101,6 +105,7 @@ public record TableUse(
         readCapacity,
         writeCapacity,
         hasVectorIndex || other.hasVectorIndex,
+        vectorIndexes.isEmpty() ? other.vectorIndexes : vectorIndexes,
         Math.max(vectorAttributes, other.vectorAttributes),
         timeToLive.isEmpty() ? other.timeToLive : timeToLive,
         written.plus(other.written),
