@@ -88,14 +88,11 @@ public final class Report {
     Proposals proposals = new Proposals();
     try (TableTrials copies = new TableTrials(trials, table, all)) {
       for (AccessPattern pattern : patterns) {
-        new ReadRules(
-                pattern,
-                table,
-                samples.getOrDefault(pattern.shape(), List.of()),
-                copies,
-                proposals,
-                findings)
-            .apply();
+        List<Read> reads = samples.getOrDefault(pattern.shape(), List.of());
+        try (TableTrials own = new TableTrials(trials, table, reads)) {
+          TableTrials chosen = own.exists() && !copies.covers(reads) ? own : copies;
+          new ReadRules(pattern, table, reads, chosen, proposals, findings).apply();
+        }
       }
       new TableRules(table, patterns, samples, copies, proposals, findings).apply();
     }

@@ -57,6 +57,16 @@ public final class TableTrials implements AutoCloseable {
     this.obstacle = stored == null ? GONE : null;
   }
 
+  /** Whether the table is still stored. */
+  public boolean exists() {
+    return stored != null;
+  }
+
+  /** Whether one of these reads named the stored table. In a test suite, names differ. */
+  public boolean covers(List<Read> some) {
+    return some.stream().anyMatch(read -> read.table().equals(name));
+  }
+
   /** The counts of the stored items; null if they cannot be read. */
   public @Nullable Survey survey() {
     if (survey == null && obstacle == null) {

@@ -130,6 +130,21 @@ class SuiteAdviceTest {
   }
 
   @Test
+  void triesEachPatternOnItsOwnTable() {
+    for (String name : List.of("a", "b")) {
+      new Application(client, "own_3f9a2c1" + name)
+          .create()
+          .fill(4, n -> key(n, 0) + text(name, n))
+          .call("Scan", FILTER.replace("g =", name + " ="));
+    }
+    assertEquals(
+        List.of(
+            "Scan own_* FILTER a = ?: proven. Read 4 items to return 1",
+            "Scan own_* FILTER b = ?: proven. Read 4 items to return 1"),
+        findings());
+  }
+
+  @Test
   void aBaselineFailsOnlyOnWhatIsWorse(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("advice.json");
     String baseline = "--baseline=" + file;
