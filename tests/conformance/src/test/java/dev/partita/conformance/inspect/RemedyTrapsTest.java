@@ -90,6 +90,11 @@ class RemedyTrapsTest {
     table.fill(6, n -> key(n, 0) + text("g", n % 3) + text("since", n));
   }
 
+  private static String indexOnG(String name, String projection) {
+    return "{'IndexName':'%s','KeySchema':[{'AttributeName':'g','KeyType':'HASH'}],".formatted(name)
+        + "'Projection':{%s}}".formatted(projection);
+  }
+
   private void fillWide() {
     table.fill(
         12,
@@ -183,8 +188,6 @@ class RemedyTrapsTest {
 
   @Test
   void aSmallerProjectionCountsTowardsTheLimit() {
-    String index =
-        "{'IndexName':'%s','KeySchema':[{'AttributeName':'g','KeyType':'HASH'}],'Projection':{%s}}";
     String eleven =
         IntStream.range(0, 11)
             .mapToObj(n -> "'i" + n + "'")
@@ -192,7 +195,7 @@ class RemedyTrapsTest {
                 Collectors.joining(",", "'ProjectionType':'INCLUDE','NonKeyAttributes':[", "]"));
     table.create(
         IntStream.range(0, 10)
-            .mapToObj(n -> index.formatted(n == 0 ? "byG" : "old" + n, n == 0 ? ALL : eleven))
+            .mapToObj(n -> indexOnG(n == 0 ? "byG" : "old" + n, n == 0 ? ALL : eleven))
             .collect(Collectors.joining(",", ON_DEMAND + "'GlobalSecondaryIndexes':[", "]")),
         G);
     fillWide();
