@@ -7,13 +7,19 @@ import dev.partita.model.api.BatchExecuteStatementRequest;
 import dev.partita.model.api.BatchGetItemRequest;
 import dev.partita.model.api.BatchWriteItemRequest;
 import dev.partita.model.api.DeleteItemRequest;
+import dev.partita.model.api.DescribeStreamRequest;
 import dev.partita.model.api.ExecuteStatementRequest;
 import dev.partita.model.api.ExecuteTransactionRequest;
 import dev.partita.model.api.GetItemRequest;
+import dev.partita.model.api.GetRecordsRequest;
+import dev.partita.model.api.GetShardIteratorRequest;
+import dev.partita.model.api.ListStreamsRequest;
+import dev.partita.model.api.OperationRequest;
 import dev.partita.model.api.PutItemRequest;
 import dev.partita.model.api.QueryRequest;
 import dev.partita.model.api.ScanRequest;
 import dev.partita.model.api.TransactGetItemsRequest;
+import dev.partita.model.api.TransactWriteItemsRequest;
 import dev.partita.model.api.UpdateItemRequest;
 
 /** Makes requests report their capacity to an inspector. Authorization sees the original. */
@@ -35,43 +41,8 @@ public final class InspectedRequests {
               INDEXES,
               sent.projectionExpression(),
               sent.expressionAttributeNames());
-      case QueryRequest sent ->
-          new QueryRequest(
-              sent.tableName(),
-              sent.indexName(),
-              sent.select(),
-              sent.attributesToGet(),
-              sent.limit(),
-              sent.consistentRead(),
-              sent.keyConditions(),
-              sent.queryFilter(),
-              sent.conditionalOperator(),
-              sent.scanIndexForward(),
-              sent.exclusiveStartKey(),
-              INDEXES,
-              sent.projectionExpression(),
-              sent.filterExpression(),
-              sent.keyConditionExpression(),
-              sent.expressionAttributeNames(),
-              sent.expressionAttributeValues());
-      case ScanRequest sent ->
-          new ScanRequest(
-              sent.tableName(),
-              sent.indexName(),
-              sent.attributesToGet(),
-              sent.limit(),
-              sent.select(),
-              sent.scanFilter(),
-              sent.conditionalOperator(),
-              sent.exclusiveStartKey(),
-              INDEXES,
-              sent.totalSegments(),
-              sent.segment(),
-              sent.projectionExpression(),
-              sent.filterExpression(),
-              sent.expressionAttributeNames(),
-              sent.expressionAttributeValues(),
-              sent.consistentRead());
+      case QueryRequest sent -> query(sent);
+      case ScanRequest sent -> scan(sent);
       case BatchGetItemRequest sent -> new BatchGetItemRequest(sent.requestItems(), INDEXES);
       case TransactGetItemsRequest sent ->
           new TransactGetItemsRequest(sent.transactItems(), INDEXES);
@@ -89,61 +60,111 @@ public final class InspectedRequests {
       case ExecuteTransactionRequest sent ->
           new ExecuteTransactionRequest(
               sent.transactStatements(), sent.clientRequestToken(), INDEXES);
-      default -> write(request);
-    };
-  }
-
-  private static ApiRequest write(ApiRequest request) {
-    return switch (request) {
-      case PutItemRequest sent ->
-          new PutItemRequest(
-              sent.tableName(),
-              sent.item(),
-              sent.expected(),
-              sent.conditionalOperator(),
-              sent.conditionExpression(),
-              sent.expressionAttributeNames(),
-              sent.expressionAttributeValues(),
-              sent.returnValues(),
-              INDEXES,
-              sent.returnItemCollectionMetrics(),
-              sent.returnValuesOnConditionCheckFailure(),
-              sent.toleratedIndexes());
-      case UpdateItemRequest sent ->
-          new UpdateItemRequest(
-              sent.tableName(),
-              sent.key(),
-              sent.attributeUpdates(),
-              sent.updateExpression(),
-              sent.expected(),
-              sent.conditionalOperator(),
-              sent.conditionExpression(),
-              sent.expressionAttributeNames(),
-              sent.expressionAttributeValues(),
-              sent.returnValues(),
-              INDEXES,
-              sent.returnItemCollectionMetrics(),
-              sent.returnValuesOnConditionCheckFailure());
-      case DeleteItemRequest sent ->
-          new DeleteItemRequest(
-              sent.tableName(),
-              sent.key(),
-              sent.expected(),
-              sent.conditionalOperator(),
-              sent.conditionExpression(),
-              sent.expressionAttributeNames(),
-              sent.expressionAttributeValues(),
-              sent.returnValues(),
-              INDEXES,
-              sent.returnItemCollectionMetrics(),
-              sent.returnValuesOnConditionCheckFailure());
+      case PutItemRequest sent -> put(sent);
+      case UpdateItemRequest sent -> update(sent);
+      case DeleteItemRequest sent -> delete(sent);
       case BatchWriteItemRequest sent ->
           new BatchWriteItemRequest(
               sent.requestItems(),
               INDEXES,
               sent.returnItemCollectionMetrics(),
               sent.toleratedIndexes());
-      default -> request;
+      case TransactWriteItemsRequest _,
+          ListStreamsRequest _,
+          DescribeStreamRequest _,
+          GetShardIteratorRequest _,
+          GetRecordsRequest _,
+          OperationRequest<?> _ ->
+          request;
     };
+  }
+
+  private static QueryRequest query(QueryRequest sent) {
+    return new QueryRequest(
+        sent.tableName(),
+        sent.indexName(),
+        sent.select(),
+        sent.attributesToGet(),
+        sent.limit(),
+        sent.consistentRead(),
+        sent.keyConditions(),
+        sent.queryFilter(),
+        sent.conditionalOperator(),
+        sent.scanIndexForward(),
+        sent.exclusiveStartKey(),
+        INDEXES,
+        sent.projectionExpression(),
+        sent.filterExpression(),
+        sent.keyConditionExpression(),
+        sent.expressionAttributeNames(),
+        sent.expressionAttributeValues());
+  }
+
+  private static ScanRequest scan(ScanRequest sent) {
+    return new ScanRequest(
+        sent.tableName(),
+        sent.indexName(),
+        sent.attributesToGet(),
+        sent.limit(),
+        sent.select(),
+        sent.scanFilter(),
+        sent.conditionalOperator(),
+        sent.exclusiveStartKey(),
+        INDEXES,
+        sent.totalSegments(),
+        sent.segment(),
+        sent.projectionExpression(),
+        sent.filterExpression(),
+        sent.expressionAttributeNames(),
+        sent.expressionAttributeValues(),
+        sent.consistentRead());
+  }
+
+  private static PutItemRequest put(PutItemRequest sent) {
+    return new PutItemRequest(
+        sent.tableName(),
+        sent.item(),
+        sent.expected(),
+        sent.conditionalOperator(),
+        sent.conditionExpression(),
+        sent.expressionAttributeNames(),
+        sent.expressionAttributeValues(),
+        sent.returnValues(),
+        INDEXES,
+        sent.returnItemCollectionMetrics(),
+        sent.returnValuesOnConditionCheckFailure(),
+        sent.toleratedIndexes());
+  }
+
+  private static UpdateItemRequest update(UpdateItemRequest sent) {
+    return new UpdateItemRequest(
+        sent.tableName(),
+        sent.key(),
+        sent.attributeUpdates(),
+        sent.updateExpression(),
+        sent.expected(),
+        sent.conditionalOperator(),
+        sent.conditionExpression(),
+        sent.expressionAttributeNames(),
+        sent.expressionAttributeValues(),
+        sent.returnValues(),
+        INDEXES,
+        sent.returnItemCollectionMetrics(),
+        sent.returnValuesOnConditionCheckFailure());
+  }
+
+  private static DeleteItemRequest delete(DeleteItemRequest sent) {
+    return new DeleteItemRequest(
+        sent.tableName(),
+        sent.key(),
+        sent.expected(),
+        sent.conditionalOperator(),
+        sent.conditionExpression(),
+        sent.expressionAttributeNames(),
+        sent.expressionAttributeValues(),
+        sent.returnValues(),
+        INDEXES,
+        sent.returnItemCollectionMetrics(),
+        sent.returnValuesOnConditionCheckFailure());
   }
 }

@@ -15,9 +15,13 @@ import dev.partita.model.api.BatchExecuteStatementRequest;
 import dev.partita.model.api.BatchGetItemRequest;
 import dev.partita.model.api.BatchWriteItemRequest;
 import dev.partita.model.api.DeleteItemRequest;
+import dev.partita.model.api.DescribeStreamRequest;
 import dev.partita.model.api.ExecuteStatementRequest;
 import dev.partita.model.api.ExecuteTransactionRequest;
 import dev.partita.model.api.GetItemRequest;
+import dev.partita.model.api.GetRecordsRequest;
+import dev.partita.model.api.GetShardIteratorRequest;
+import dev.partita.model.api.ListStreamsRequest;
 import dev.partita.model.api.OperationRequest;
 import dev.partita.model.api.PutItemRequest;
 import dev.partita.model.api.QueryRequest;
@@ -133,7 +137,10 @@ final class Analysis {
         String name = members == null ? null : members.text("IndexName");
         index = name == null ? "" : ExpressionText.shortened(name, NAME_CHARACTERS_MAX);
       }
-      default -> {}
+      case ListStreamsRequest _,
+          DescribeStreamRequest _,
+          GetShardIteratorRequest _,
+          GetRecordsRequest _ -> {}
     }
   }
 
