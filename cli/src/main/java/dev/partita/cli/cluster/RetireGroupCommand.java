@@ -1,6 +1,7 @@
 package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
+import dev.partita.server.admin.response.GroupState;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -53,11 +54,11 @@ final class RetireGroupCommand extends GrowthSubcommand {
   /** Returns false if the group stops draining instead. */
   private boolean awaitRetirement(AdminClient client) throws IOException, InterruptedException {
     while (true) {
-      Optional<Map<?, ?>> listed =
-          ClusterStatus.objects(poll(client, "cluster/groups").get("Groups")).stream()
-              .filter(each -> ClusterStatus.number(each.get("Group")) == group)
+      Optional<GroupState> listed =
+          GroupState.LIST_CODEC.fromTree(poll(client, "cluster/groups")).stream()
+              .filter(each -> each.group() == group)
               .findFirst();
-      if (listed.isEmpty() || !"DRAINING".equals(listed.get().get("State"))) {
+      if (listed.isEmpty() || !"DRAINING".equals(listed.get().state())) {
         return listed.isEmpty();
       }
     }

@@ -19,7 +19,6 @@ import dev.partita.engine.move.PartitionMoves;
 import dev.partita.engine.placement.GroupChangeException;
 import dev.partita.engine.placement.GroupChanges;
 import dev.partita.engine.testcontrol.TestControls;
-import dev.partita.json.JsonType;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.admin.response.GroupState;
 import dev.partita.server.admin.response.Move;
@@ -110,7 +109,7 @@ public final class GrowthRoutes {
   }
 
   private void listGroups(AdminParameters parameters, AdminReply reply) {
-    reply.done(Map.of("Groups", JsonType.listOf(GroupState.CODEC).toTree(groupStates(catalog))));
+    reply.done(GroupState.LIST_CODEC.toTree(groupStates(catalog)));
   }
 
   /** The moves in progress and the balancer's state; empty unless this node leads the metadata. */

@@ -5,10 +5,8 @@ import dev.partita.global.link.RegionLinks;
 import dev.partita.global.replication.ReplicaStatus;
 import dev.partita.global.replication.Replication;
 import dev.partita.global.replication.Verification;
-import dev.partita.model.AttributeValue;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,23 +130,10 @@ public final class ReplicationRoutes implements AutoCloseable {
   }
 
   private static Map<String, Object> example(Verification.Example example) {
-    Map<String, Object> key = new LinkedHashMap<>();
-    example.key().attributes().forEach((name, value) -> key.put(name, keyValue(value)));
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Key", key);
+    ScrubReportJson.putKey(fields, example.key());
     fields.put("Replicas", example.byRegion());
     return fields;
-  }
-
-  /** In DynamoDB JSON, so that it can be pasted into a GetItem request. */
-  private static Map<String, String> keyValue(AttributeValue value) {
-    return switch (value) {
-      case AttributeValue.StringValue text -> Map.of("S", text.value());
-      case AttributeValue.NumberValue number -> Map.of("N", number.value().toString());
-      case AttributeValue.BinaryValue binary ->
-          Map.of("B", Base64.getEncoder().encodeToString(binary.value().array()));
-      case AttributeValue other -> throw new IllegalStateException("not a key: " + other);
-    };
   }
 
   void writeMetrics(MetricsText text) {

@@ -80,7 +80,8 @@ final class ScrubReportJson {
     return answer;
   }
 
-  private static void putKey(Map<String, Object> answer, @Nullable Item key) {
+  /** Adds a key in DynamoDB JSON, so that it can be pasted into a GetItem request. */
+  static void putKey(Map<String, Object> answer, @Nullable Item key) {
     if (key != null) {
       Map<String, Object> attributes = new LinkedHashMap<>();
       key.attributes().forEach((name, value) -> attributes.put(name, keyValue(value)));
