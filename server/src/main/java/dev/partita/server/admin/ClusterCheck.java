@@ -2,6 +2,7 @@ package dev.partita.server.admin;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.NodeCalls;
 import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
@@ -19,9 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,36 +65,20 @@ final class ClusterCheck {
     network.receive(KIND, (_, request, responder) -> receive(request.body(), responder));
   }
 
-  /** Takes what a node has found, in JSON; or null, and why there is nothing. */
-  private interface Found {
-    void accept(byte @Nullable [] reports, String problem);
-  }
-
   /** Checks tables, or one index of one. */
   void run(List<TableDescriptor> tables, @Nullable String indexName, AdminReply reply)
       throws AdminException {
     Map<NodeId, List<Integer>> groups = groupsByNode();
-    Map<NodeId, byte[]> reports = new ConcurrentHashMap<>();
-    Map<NodeId, String> problems = new ConcurrentHashMap<>();
-    AtomicInteger missing = new AtomicInteger(groups.size());
+    NodeCalls<FieldReader> calls = new NodeCalls<>();
     groups.forEach((node, ofNode) -> {
-      Found found =
-          (part, problem) -> {
-            if (part == null) {
-              problems.put(node, problem);
-            } else {
-              reports.put(node, part);
-            }
-            if (missing.decrementAndGet() == 0) {
-              answer(reports, problems, reply);
-            }
-          };
       if (node.equals(here)) {
-        check(tables, indexName, ofNode, found);
+        Consumer<@Nullable FieldReader> local = calls.expect(node);
+        check(tables, indexName, ofNode, body -> local.accept(FieldReader.ofRecord(body)));
       } else {
-        ask(node, tables, indexName, ofNode, found);
+        calls.send(network, node, request(tables, indexName, ofNode), FieldReader::ofRecord);
       }
     });
+    calls.whenDone((answers, failures) -> answer(answers, failures, reply));
   }
 
   /** Which node checks which groups. */
@@ -126,20 +109,22 @@ final class ClusterCheck {
   }
 
   private void check(
-      List<TableDescriptor> tables, @Nullable String indexName, List<Integer> groups, Found found) {
-    Consumer<List<ScrubReport>> done =
-        reports -> found.accept(AdminJson.write(CheckIndexCommand.answer(reports)), "");
-    if (!scrubber.start(tables, indexName, group -> groups.contains(group.value()), done)) {
-      found.accept(null, BUSY);
-    }
-  }
-
-  private void ask(
-      NodeId node,
       List<TableDescriptor> tables,
       @Nullable String indexName,
       List<Integer> groups,
-      Found found) {
+      Transport.Responder responder) {
+    Consumer<List<ScrubReport>> done =
+        reports -> {
+          byte[] json = AdminJson.write(CheckIndexCommand.answer(reports));
+          responder.answer(new FieldWriter().bytes(REPORTS, json).toRecord());
+        };
+    if (!scrubber.start(tables, indexName, group -> groups.contains(group.value()), done)) {
+      responder.answer(new FieldWriter().toRecord());
+    }
+  }
+
+  private static Transport.Request request(
+      List<TableDescriptor> tables, @Nullable String indexName, List<Integer> groups) {
     FieldWriter question = new FieldWriter();
     tables.forEach(table -> question.text(TABLE, table.name()));
     groups.forEach(group -> question.text(GROUP, group.toString()));
@@ -150,20 +135,7 @@ final class ClusterCheck {
         (int)
             Math.min(
                 ANSWER_BYTES_MAX, ANSWER_BYTES + (long) ANSWER_BYTES_PER_TABLE * tables.size());
-    network.send(
-        node,
-        new Transport.Request(KIND, question.toRecord(), answerBytesMax, TIMEOUT_MILLIS),
-        reply -> {
-          switch (reply) {
-            case Transport.Reply.Answer(byte[] body) -> {
-              FieldReader answer = FieldReader.ofRecord(body);
-              found.accept(answer.has(REPORTS) ? answer.bytes(REPORTS) : null, BUSY);
-            }
-            case Transport.Reply.NotReached(Transport.Reason reason) ->
-                found.accept(null, reason.text());
-            case Transport.Reply.Lost(Transport.Reason reason) -> found.accept(null, reason.text());
-          }
-        });
+    return new Transport.Request(KIND, question.toRecord(), answerBytesMax, TIMEOUT_MILLIS);
   }
 
   private void receive(byte[] body, Transport.Responder responder) {
@@ -174,24 +146,28 @@ final class ClusterCheck {
         tables,
         question.has(INDEX) ? question.text(INDEX) : null,
         question.texts(GROUP).stream().map(Integer::valueOf).toList(),
-        (reports, _) -> {
-          FieldWriter answer = new FieldWriter();
-          responder.answer((reports == null ? answer : answer.bytes(REPORTS, reports)).toRecord());
-        });
+        responder);
   }
 
   private static void answer(
-      Map<NodeId, byte[]> reports, Map<NodeId, String> problems, AdminReply reply) {
+      Map<NodeId, FieldReader> answers, Map<NodeId, Transport.Reason> failures, AdminReply reply) {
+    Map<NodeId, String> problems = new TreeMap<>();
+    failures.forEach((node, reason) -> problems.put(node, reason.text()));
+    answers.forEach((node, answer) -> {
+      if (!answer.has(REPORTS)) {
+        problems.put(node, BUSY);
+      }
+    });
     if (!problems.isEmpty()) {
       StringBuilder words = new StringBuilder("not everything was checked:");
-      new TreeMap<>(problems).forEach((node, why) -> words.append(" node " + node + ": " + why));
+      problems.forEach((node, why) -> words.append(" node " + node + ": " + why));
       reply.failed(problems.containsValue(BUSY) ? CONFLICT : UNAVAILABLE, words.toString());
       return;
     }
     Map<String, Object> sum = new LinkedHashMap<>();
     try {
-      for (byte[] part : new TreeMap<>(reports).values()) {
-        add(sum, AdminJson.read(part));
+      for (FieldReader part : answers.values()) {
+        add(sum, AdminJson.read(part.bytes(REPORTS)));
       }
       reply.done(sum);
     } catch (AdminException malformed) {

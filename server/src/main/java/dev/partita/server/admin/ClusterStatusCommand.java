@@ -1,6 +1,7 @@
 package dev.partita.server.admin;
 
 import dev.partita.base.NodeId;
+import dev.partita.engine.cluster.NodeCalls;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.admin.response.ClusterReport;
@@ -13,14 +14,11 @@ import dev.partita.server.health.DiskVerdict;
 import dev.partita.server.health.LossTolerance;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -73,24 +71,11 @@ final class ClusterStatusCommand implements AdminCommand.Action {
           case "false" -> false;
           default -> throw AdminException.badRequest(IGNORE_CLOCKS + " must be true or false");
         };
-    List<ClusterNode> members =
-        parts.catalog().membership().members().stream()
-            .sorted(Comparator.comparing(ClusterNode::id))
-            .toList();
-    Map<NodeId, NodeStatus> statuses = new ConcurrentHashMap<>();
-    AtomicInteger missing = new AtomicInteger(members.size());
-    for (ClusterNode node : members) {
-      ask(
-          node.id(),
-          reported -> {
-            if (reported != null) {
-              statuses.put(node.id(), reported);
-            }
-            if (missing.decrementAndGet() == 0) {
-              reply.done(ClusterReport.CODEC.toTree(report(members, statuses, ignoresClocks)));
-            }
-          });
-    }
+    List<ClusterNode> members = List.copyOf(parts.catalog().membership().members());
+    NodeCalls<NodeStatus> calls = new NodeCalls<>();
+    members.forEach(node -> ask(node.id(), calls.expect(node.id())));
+    calls.whenDone((statuses, _) ->
+        reply.done(ClusterReport.CODEC.toTree(report(members, statuses, ignoresClocks))));
   }
 
   private void ask(NodeId node, Consumer<@Nullable NodeStatus> end) {
@@ -154,9 +139,9 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     verdict = DiskVerdict.add(verdict, parts.catalog().membership(), replicas.keySet(), full);
     full.removeAll(silent);
     verdict = health.addLinks(verdict, full);
-    verdict = DivergenceVerdict.add(verdict, new TreeMap<>(statuses).values());
+    verdict = DivergenceVerdict.add(verdict, statuses.values());
     verdict = health.addNodes(verdict);
-    ClusterVerdict withClocks = ClockVerdict.add(verdict, new TreeMap<>(statuses).values());
+    ClusterVerdict withClocks = ClockVerdict.add(verdict, statuses.values());
     verdict = ignoresClocks ? verdict : withClocks;
     return new ClusterReport(
         parts.catalog().format(),

@@ -6,6 +6,7 @@ import dev.partita.base.Transport;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.ResourceMeter;
 import dev.partita.engine.capacity.Throttle.Access;
+import dev.partita.engine.cluster.NodeCalls;
 import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.membership.ClusterNode;
@@ -27,9 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,7 @@ public final class TableHeat {
   private final Capacities capacities;
   private final SplitHistory splits;
   private final RecentScaling scaling;
-  private final @Nullable NodeId self;
+  private final NodeId self;
   private final @Nullable Transport network;
   private final HeatGauge gauge;
 
@@ -102,7 +101,7 @@ public final class TableHeat {
     this.capacities = capacities;
     this.splits = splits;
     this.scaling = scaling;
-    this.self = self;
+    this.self = self == null ? new NodeId("local") : self;
     this.network = network;
     this.gauge = new HeatGauge(catalog, groups, capacities, scheduler);
     if (network != null) {
@@ -173,16 +172,19 @@ public final class TableHeat {
         recorder == null || historySeconds == 0
             ? null
             : recorder.window(historySeconds, partitionCount(table));
-    List<NodeId> others = new ArrayList<>();
-    for (ClusterNode node : catalog.membership().nodes().values()) {
-      if (network != null && node.isMember() && !node.id().equals(self)) {
-        others.add(node.id());
+    NodeCalls<NodeHeat> calls = new NodeCalls<>();
+    Consumer<@Nullable NodeHeat> local = calls.expect(self);
+    gauge.measure(table, heats -> local.accept(new NodeHeat(heats, recorded(table, window))));
+    for (ClusterNode node : catalog.membership().members()) {
+      if (network != null && !node.id().equals(self)) {
+        calls.send(network, node.id(), request(table, window), NodeHeat::read);
       }
     }
-    Measured measured =
-        new Measured(table, window, others.size() + 1, answer -> addScaling(answer, end));
-    gauge.measure(table, heats -> measured.add(self, heats, recorded(table, window)));
-    others.forEach(node -> ask(node, measured));
+    calls.whenDone((answers, failures) -> {
+      Measured measured = new Measured(table, window);
+      answers.forEach(measured::add);
+      addScaling(measured.answer(failures.keySet()), end);
+    });
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a failure is no change
@@ -207,10 +209,9 @@ public final class TableHeat {
         });
   }
 
-  private void ask(NodeId node, Measured measured) {
-    FieldWriter question = new FieldWriter().text(TABLE, measured.asked.name());
-    long cells = partitionCount(measured.asked);
-    HeatWindow window = measured.window;
+  private static Transport.Request request(TableDescriptor table, @Nullable HeatWindow window) {
+    FieldWriter question = new FieldWriter().text(TABLE, table.name());
+    long cells = partitionCount(table);
     if (window != null) {
       // A node of an earlier version ignores these fields.
       question.integer(START, window.start()).integer(END, window.end());
@@ -218,79 +219,42 @@ public final class TableHeat {
       cells *= 1 + window.periods();
     }
     long answerBytes = ANSWER_BYTES + ANSWER_BYTES_PER_PARTITION * cells;
-    Objects.requireNonNull(network)
-        .send(
-            node,
-            new Transport.Request(
-                KIND,
-                question.toRecord(),
-                (int) Math.min(ANSWER_BYTES_MAX, answerBytes),
-                TIMEOUT_MILLIS),
-            reply -> {
-              if (reply instanceof Transport.Reply.Answer(byte[] body)) {
-                FieldReader answer = FieldReader.ofRecord(body);
-                measured.add(
-                    node,
-                    answer.nested(PARTITION).stream().map(PartitionHeat::read).toList(),
-                    answer.has(HISTORY)
-                        ? WindowLoads.read(answer.nested(HISTORY).getFirst())
-                        : null);
-              } else {
-                measured.miss(node);
-              }
-            });
+    return new Transport.Request(
+        KIND, question.toRecord(), (int) Math.min(ANSWER_BYTES_MAX, answerBytes), TIMEOUT_MILLIS);
+  }
+
+  private record NodeHeat(List<PartitionHeat> partitions, @Nullable WindowLoads history) {
+    static NodeHeat read(byte[] body) {
+      FieldReader answer = FieldReader.ofRecord(body);
+      return new NodeHeat(
+          answer.nested(PARTITION).stream().map(PartitionHeat::read).toList(),
+          answer.has(HISTORY) ? WindowLoads.read(answer.nested(HISTORY).getFirst()) : null);
+    }
   }
 
   /** Adds up what the nodes have measured. */
   private final class Measured {
     private final TableDescriptor asked;
-    private final Consumer<Map<String, Object>> end;
-    private final AtomicInteger missing;
     private final Map<Long, PartitionHeat> heats = new HashMap<>();
-    private final List<String> silent = new ArrayList<>();
     private final @Nullable HeatWindow window;
     private final WindowLoads loads = new WindowLoads();
     private final List<String> withoutHistory = new ArrayList<>();
 
-    Measured(
-        TableDescriptor asked,
-        @Nullable HeatWindow window,
-        int nodes,
-        Consumer<Map<String, Object>> end) {
+    Measured(TableDescriptor asked, @Nullable HeatWindow window) {
       this.window = window;
       this.asked = asked;
-      this.end = end;
-      this.missing = new AtomicInteger(nodes);
     }
 
-    void add(@Nullable NodeId node, List<PartitionHeat> ofNode, @Nullable WindowLoads recorded) {
-      synchronized (heats) {
-        if (recorded != null) {
-          loads.addAll(recorded);
-        } else if (window != null && node != null) {
-          withoutHistory.add(node.text());
-        }
-        ofNode.forEach(heat -> heats.merge(heat.partition(), heat, PartitionHeat::plus));
+    void add(NodeId node, NodeHeat ofNode) {
+      if (ofNode.history != null) {
+        loads.addAll(ofNode.history);
+      } else if (window != null) {
+        withoutHistory.add(node.text());
       }
-      count();
+      ofNode.partitions.forEach(heat -> heats.merge(heat.partition(), heat, PartitionHeat::plus));
     }
 
-    void miss(NodeId node) {
-      synchronized (heats) {
-        silent.add(node.text());
-      }
-      count();
-    }
-
-    private void count() {
-      if (missing.decrementAndGet() == 0) {
-        synchronized (heats) {
-          end.accept(answer());
-        }
-      }
-    }
-
-    private Map<String, Object> answer() {
+    Map<String, Object> answer(Set<NodeId> silent) {
       TableDescriptor latest = catalog.find(asked.tableId());
       TableDescriptor table = latest == null ? asked : latest;
       ResourceMeter meter = capacities.resource(table.tableId());
@@ -313,7 +277,7 @@ public final class TableHeat {
       answer.put("GlobalIndexes", indexes);
       answer.put("Advice", advice);
       if (!silent.isEmpty()) {
-        answer.put("SilentNodes", silent);
+        answer.put("SilentNodes", silent.stream().map(NodeId::text).toList());
       }
       if (!withoutHistory.isEmpty()) {
         answer.put("NodesWithoutHistory", withoutHistory);

@@ -3,6 +3,7 @@ package dev.partita.server.testcontrol;
 import dev.partita.base.NodeId;
 import dev.partita.base.ShiftableClock;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.NodeCalls;
 import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.membership.ClusterNode;
@@ -15,12 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -167,38 +167,21 @@ public final class SharedControls {
   }
 
   private void ask(FieldWriter question, Answers end) {
-    Map<NodeId, FieldReader> answers = new ConcurrentSkipListMap<>();
-    Map<NodeId, String> problems = new ConcurrentSkipListMap<>();
-    Transport others = transport;
-    List<NodeId> nodes =
-        others == null
-            ? List.of()
-            : catalog.membership().members().stream()
-                .map(ClusterNode::id)
-                .filter(node -> !node.equals(here.node()))
-                .toList();
-    if (others == null || nodes.isEmpty()) {
+    NodeCalls<FieldReader> calls = new NodeCalls<>();
+    for (ClusterNode node : catalog.membership().members()) {
+      if (transport != null && !node.id().equals(here.node())) {
+        calls.send(
+            transport,
+            node.id(),
+            new Transport.Request(KIND, question.toRecord(), ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
+            FieldReader::ofRecord);
+      }
+    }
+    calls.whenDone((answers, failures) -> {
+      Map<NodeId, String> problems = new TreeMap<>();
+      failures.forEach((node, reason) -> problems.put(node, why(reason)));
       end.accept(answers, problems);
-      return;
-    }
-    AtomicInteger missing = new AtomicInteger(nodes.size());
-    for (NodeId node : nodes) {
-      others.send(
-          node,
-          new Transport.Request(KIND, question.toRecord(), ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
-          reply -> {
-            switch (reply) {
-              case Transport.Reply.Answer(byte[] body) ->
-                  answers.put(node, FieldReader.ofRecord(body));
-              case Transport.Reply.NotReached(Transport.Reason reason) ->
-                  problems.put(node, why(reason));
-              case Transport.Reply.Lost(Transport.Reason reason) -> problems.put(node, why(reason));
-            }
-            if (missing.decrementAndGet() == 0) {
-              end.accept(answers, problems);
-            }
-          });
-    }
+    });
   }
 
   private static String why(Transport.Reason reason) {

@@ -7,6 +7,7 @@ import dev.partita.base.RandomSource;
 import dev.partita.base.Transport;
 import dev.partita.base.Version;
 import dev.partita.base.arn.Arn;
+import dev.partita.engine.cluster.NodeCalls;
 import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.leadercall.CallResult;
 import dev.partita.engine.leadercall.LeaderCall;
@@ -25,9 +26,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -357,26 +358,15 @@ public final class ClusterEntry {
             .integer(NEWEST_FORMAT, formats.newest())
             .text(ACCOUNT, account)
             .toRecord();
-    List<ClusterMember> others = configuration.others();
-    CountDownLatch replies = new CountDownLatch(others.size());
-    Map<NodeId, EntryAnswer> answers = new TreeMap<>();
-    for (ClusterMember other : others) {
-      transport.send(
-          other.id(),
-          new Transport.Request(KIND, question, ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
-          reply -> {
-            if (reply instanceof Transport.Reply.Answer(byte[] body)) {
-              synchronized (answers) {
-                answers.put(other.id(), EntryAnswer.read(body));
-              }
-            }
-            replies.countDown();
-          });
+    Transport.Request request =
+        new Transport.Request(KIND, question, ANSWER_BYTES_MAX, TIMEOUT_MILLIS);
+    NodeCalls<EntryAnswer> calls = new NodeCalls<>();
+    for (ClusterMember other : configuration.others()) {
+      calls.send(transport, other.id(), request, EntryAnswer::read);
     }
-    replies.await();
-    synchronized (answers) {
-      return new TreeMap<>(answers);
-    }
+    BlockingQueue<Map<NodeId, EntryAnswer>> result = new ArrayBlockingQueue<>(1);
+    calls.whenDone((answers, _) -> result.add(answers));
+    return result.take();
   }
 
   private void answer(Transport.Request request, Transport.Responder responder) {

@@ -3,6 +3,7 @@ package dev.partita.server.cluster;
 import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.NodeCalls;
 import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
@@ -15,8 +16,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -139,32 +138,20 @@ final class Finalization {
   /** Asks all nodes for the newest format that they read; those that do not answer are left out. */
   private void askAll(
       Collection<ClusterNode> members, int format, Consumer<Map<NodeId, Integer>> end) {
-    Map<NodeId, Integer> newest = Collections.synchronizedMap(new TreeMap<>());
-    AtomicInteger missing = new AtomicInteger(members.size());
+    NodeCalls<Integer> calls = new NodeCalls<>();
     byte[] question = new FieldWriter().integer(FORMAT, format).toRecord();
     for (ClusterNode member : members) {
       if (member.id().equals(here)) {
-        newest.put(here, note(format));
-        countDown(missing, newest, end);
-        continue;
+        calls.expect(here).accept(note(format));
+      } else {
+        calls.send(
+            transport,
+            member.id(),
+            new Transport.Request(KIND, question, ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
+            body -> (int) FieldReader.ofRecord(body).integer(NEWEST, 0));
       }
-      transport.send(
-          member.id(),
-          new Transport.Request(KIND, question, ANSWER_BYTES_MAX, TIMEOUT_MILLIS),
-          reply -> {
-            if (reply instanceof Transport.Reply.Answer(byte[] body)) {
-              newest.put(member.id(), (int) FieldReader.ofRecord(body).integer(NEWEST, 0));
-            }
-            countDown(missing, newest, end);
-          });
     }
-  }
-
-  private static void countDown(
-      AtomicInteger missing, Map<NodeId, Integer> newest, Consumer<Map<NodeId, Integer>> end) {
-    if (missing.decrementAndGet() == 0) {
-      end.accept(newest);
-    }
+    calls.whenDone((newest, _) -> end.accept(newest));
   }
 
   private void store(Collection<ClusterNode> asked, int format, Consumer<@Nullable String> end) {
