@@ -42,6 +42,7 @@
     <module>services/dax</module>
     <module>services/console</module>
     <module>server</module>
+    <module>tools/load</module>
     <module>tools/bench</module>
     <module>tools/triggers</module>
     <module>tools/migrate</module>
@@ -127,6 +128,7 @@
       <dependency><groupId>dev.partita</groupId><artifactId>partita-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.partita</groupId><artifactId>partita-load</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-triggers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.partita</groupId><artifactId>partita-migrate</artifactId><version>${project.version}</version></dependency>

@@ -18,6 +18,7 @@
     <dependency><groupId>dev.partita</groupId><artifactId>partita-itemfile</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-peer</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-load</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-bench</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-triggers</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-migrate</artifactId></dependency>

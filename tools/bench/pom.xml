@@ -9,20 +9,27 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>partita-bench</artifactId>
-  <description>The load generator and the benchmark reports.</description>
+  <description>The benchmark laboratory, which produces Partita's published figures.</description>
 
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-base</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-client</artifactId></dependency>
-    <dependency><groupId>dev.partita</groupId><artifactId>partita-dax</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-load</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.mongodb</groupId><artifactId>bson</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier><scope>runtime</scope></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier><scope>runtime</scope></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><classifier>${rocksdb.classifier}</classifier></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>checks</id>
+      <activation><property><name>!program.only</name></property></activation>
+      <dependencies>
+        <dependency><groupId>dev.partita</groupId><artifactId>partita-load</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -5,11 +5,8 @@ import dev.partita.bench.Benchmark;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
 import dev.partita.bench.JsonReport;
-import dev.partita.bench.KeyDistribution;
-import dev.partita.bench.OperationMix;
 import dev.partita.bench.StreamBenchmark;
 import dev.partita.bench.StreamReport;
-import dev.partita.bench.StreamView;
 import dev.partita.bench.TextReport;
 import dev.partita.bench.backup.BackupBenchmark;
 import dev.partita.bench.backup.BackupReport;
@@ -19,8 +16,16 @@ import dev.partita.bench.regions.ReplicaBenchmark;
 import dev.partita.bench.regions.ReplicaReport;
 import dev.partita.cli.bench.AccessBenchmark;
 import dev.partita.cli.bench.AccessReport;
+import dev.partita.cli.bench.AccountRatesCommand;
+import dev.partita.cli.bench.CompareCommand;
+import dev.partita.cli.bench.EncryptionRatesCommand;
+import dev.partita.cli.bench.MigrationRatesCommand;
+import dev.partita.cli.bench.RestoreRatesCommand;
+import dev.partita.cli.bench.VectorsCommand;
+import dev.partita.cli.bench.YcsbCommand;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.ServerOptions;
+import dev.partita.cli.options.Surroundings;
 import dev.partita.client.Endpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,134 +64,6 @@ import picocli.CommandLine.Spec;
     })
 final class BenchCommand implements Callable<Integer> {
 
-  /** Options about the table. */
-  static final class TableOptions {
-    @Option(names = "--table", paramLabel = "NAME", description = "Created if missing.")
-    String name = "bench";
-
-    @Option(
-        names = "--global-indexes",
-        paramLabel = "N",
-        description = "Global secondary indexes of the table; every put changes a row in each.")
-    int globalIndexes;
-
-    @Option(
-        names = "--stream",
-        paramLabel = "VIEW_TYPE",
-        description =
-            "The table has a stream: KEYS_ONLY, NEW_IMAGE, OLD_IMAGE or NEW_AND_OLD_IMAGES.")
-    @Nullable StreamView stream;
-
-    BenchmarkSettings.Table read() {
-      return new BenchmarkSettings.Table(name, globalIndexes, Optional.ofNullable(stream));
-    }
-  }
-
-  /** Options about the workload. */
-  static final class WorkloadOptions {
-    @Option(
-        names = "--operation",
-        paramLabel = "OP",
-        description = "put, get, query, update, transact, mixed, or weights: get=80,put=20.")
-    String operation = "put";
-
-    @Option(names = "--mix", paramLabel = "WEIGHTS", description = "Weights of the mixed workload.")
-    String mix = "get=50,put=50";
-
-    @Option(names = "--item-size", paramLabel = "BYTES", description = "Size of an item.")
-    int itemBytes = 200;
-
-    @Option(names = "--keys", paramLabel = "N", description = "Number of different items.")
-    long keyCount = 100_000;
-
-    @Option(names = "--distribution", paramLabel = "D", description = "uniform or zipfian (0.99).")
-    KeyDistribution distribution = KeyDistribution.UNIFORM;
-
-    @Option(names = "--query-items", paramLabel = "N", description = "Items in a query's response.")
-    int itemsPerQuery = 20;
-
-    @Option(
-        names = "--transaction-items",
-        paramLabel = "N",
-        description = "Items written by each transaction.")
-    int itemsPerTransaction = 2;
-
-    @Option(names = "--consistent-read", description = "Strongly consistent GetItem and Query.")
-    boolean consistentRead;
-
-    @Option(names = "--seed", paramLabel = "N", description = "Same seed, same requests.")
-    long seed = 1;
-
-    BenchmarkSettings.Workload read() {
-      return read(operation);
-    }
-
-    BenchmarkSettings.Workload read(String operation) {
-      OperationMix operations =
-          OperationMix.parse(
-              operation.equalsIgnoreCase("mixed")
-                  ? mix
-                  : operation.indexOf('=') < 0 ? operation + "=1" : operation);
-      return new BenchmarkSettings.Workload(
-          operations,
-          itemBytes,
-          keyCount,
-          distribution,
-          itemsPerQuery,
-          itemsPerTransaction,
-          consistentRead,
-          seed);
-    }
-  }
-
-  /** Options about the pace. */
-  static final class PaceOptions {
-    @Option(
-        names = "--rate",
-        paramLabel = "N|max",
-        description =
-            "Requests per second at regular intervals (open loop; latency is measured from the"
-                + " due time), or max: every connection is always busy (closed loop).")
-    String rate = "max";
-
-    @Option(names = "--connections", paramLabel = "N", description = "TCP connections.")
-    int connections = 64;
-
-    @Option(names = "--threads", paramLabel = "N", description = "Event loops of the generator.")
-    int threads = 1;
-
-    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Not measured.")
-    double warmUpSeconds = 5;
-
-    @Option(names = "--duration", paramLabel = "SECONDS", description = "Measured.")
-    double durationSeconds = 20;
-
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "Timeout of one request.")
-    double timeoutSeconds = 10;
-
-    BenchmarkSettings.Pace read() {
-      return new BenchmarkSettings.Pace(
-          rate.equalsIgnoreCase("max") ? Optional.empty() : Optional.of(number(rate)),
-          connections,
-          threads,
-          seconds(warmUpSeconds),
-          seconds(durationSeconds),
-          seconds(timeoutSeconds));
-    }
-
-    private static double number(String rate) {
-      try {
-        return Double.parseDouble(rate);
-      } catch (NumberFormatException e) {
-        throw new IllegalArgumentException("--rate must be a number or max, not '" + rate + "'", e);
-      }
-    }
-
-    private static Duration seconds(double seconds) {
-      return Duration.ofMillis(Math.round(seconds * 1000));
-    }
-  }
-
   @Spec private @Nullable CommandSpec spec;
 
   @Mixin private ServerOptions server;
@@ -198,11 +76,11 @@ final class BenchCommand implements Callable<Integer> {
               + " table. Default: as for --endpoint.")
   private @Nullable String setupEndpoint;
 
-  @Mixin private TableOptions table = new TableOptions();
+  @Mixin private LoadOptions.Table table = new LoadOptions.Table();
 
-  @Mixin private WorkloadOptions workload = new WorkloadOptions();
+  @Mixin private LoadOptions.Workload workload = new LoadOptions.Workload();
 
-  @Mixin private PaceOptions pace = new PaceOptions();
+  @Mixin private LoadOptions.Pace pace = new LoadOptions.Pace();
 
   @Option(
       names = "--index-lag",
@@ -299,8 +177,27 @@ final class BenchCommand implements Callable<Integer> {
       description = "The server of --replica. Default: as for --endpoint.")
   private @Nullable URI replicaEndpoint;
 
-  BenchCommand(Map<String, String> environment) {
+  private BenchCommand(Map<String, String> environment) {
     this.server = new ServerOptions(environment);
+  }
+
+  /** The command and its subcommands; those of the laboratory only if its jar is installed. */
+  static CommandLine create(Map<String, String> environment, Surroundings surroundings) {
+    CommandLine bench = new CommandLine(new BenchCommand(environment));
+    if (hasLaboratory()) {
+      bench
+          .addSubcommand(new CompareCommand(surroundings))
+          .addSubcommand(new AccountRatesCommand(surroundings))
+          .addSubcommand(new MigrationRatesCommand(surroundings))
+          .addSubcommand(new VectorsCommand(surroundings))
+          .addSubcommand(new RestoreRatesCommand())
+          .addSubcommand(new EncryptionRatesCommand());
+    }
+    return bench.addSubcommand(new YcsbCommand(environment));
+  }
+
+  private static boolean hasLaboratory() {
+    return BenchCommand.class.getResource("/dev/partita/bench/compare/Comparison.class") != null;
   }
 
   /** The measurement that the options describe, after they were checked. */
@@ -316,7 +213,7 @@ final class BenchCommand implements Callable<Integer> {
     Measurement measurement;
     try {
       settings = read(command);
-      measurement = measurement(settings, command.commandLine().getOut());
+      measurement = measurement(settings);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
@@ -333,85 +230,22 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private Measurement accessMeasurement(BenchmarkSettings settings, PrintWriter out) {
-    ParseResult given = Objects.requireNonNull(spec).commandLine().getParseResult();
-    if (given.hasMatchedOption("--endpoint") || replicaRegion != null || measuresMore()) {
-      throw new IllegalArgumentException("--access measures its own servers, and nothing else");
-    }
-    Map<String, BenchmarkSettings.Workload> workloads = new LinkedHashMap<>();
-    for (String name :
-        given.hasMatchedOption("--operation")
-            ? List.of(workload.operation)
-            : List.of("put", "get")) {
-      workloads.put(name, workload.read(name));
-    }
-    // The JIT compilers of four processes share the machine with the load.
-    Duration warmUp =
-        given.hasMatchedOption("--warm-up") ? settings.pace().warmUp() : Duration.ofSeconds(20);
-    AccessBenchmark benchmark =
-        new AccessBenchmark(settings, workloads, warmUp, accessRounds, Clock.SYSTEM, System.err);
-    return () -> {
-      AccessReport report = benchmark.run(Path.of(""));
-      print(out, report.text(), report.json());
-      return report.withinErrorBound() ? 0 : 1;
-    };
-  }
-
-  private Measurement replicaMeasurement(
-      BenchmarkSettings settings, String region, PrintWriter out) {
-    if (measuresMore() || settings.target().dax().isPresent()) {
-      throw new IllegalArgumentException("--replica needs HTTP, and measures nothing else");
-    }
-    Endpoint own = settings.target().api();
-    URI address = replicaEndpoint == null ? own.address() : replicaEndpoint;
-    ReplicaBenchmark benchmark =
-        new ReplicaBenchmark(
-            settings,
-            new Endpoint(address, region, own.credentials(), own.trust()),
-            (at, path, parameters) ->
-                parameters == null
-                    ? new AdminClient(at).get(path)
-                    : new AdminClient(at).post(path, parameters),
-            Clock.SYSTEM,
-            System.err);
-    return () -> {
-      ReplicaReport report = benchmark.run();
-      print(out, report.text(), report.json());
-      return 0;
-    };
-  }
-
   private boolean measuresMore() {
     return ceiling || indexLag || readStream || backupBucket != null;
   }
 
-  private Measurement measurement(BenchmarkSettings settings, PrintWriter out) {
+  private Measurement measurement(BenchmarkSettings settings) {
     if (replicaEndpoint != null && replicaRegion == null) {
       throw new IllegalArgumentException("--replica-endpoint needs --replica");
     }
     if (access) {
-      return accessMeasurement(settings, out);
+      return new Laboratory(settings).access();
     }
     if (replicaRegion != null) {
-      return replicaMeasurement(settings, replicaRegion, out);
+      return new Laboratory(settings).replica(replicaRegion);
     }
     if (backupBucket != null) {
-      if (ceiling || indexLag || readStream) {
-        throw new IllegalArgumentException("--backups measures nothing else in the same run");
-      }
-      BackupBenchmark benchmark =
-          new BackupBenchmark(
-              settings,
-              backupBucket,
-              dataMegabytes * 1_000_000L,
-              backupRounds,
-              Clock.SYSTEM,
-              System.err);
-      return () -> {
-        BackupReport report = benchmark.run();
-        print(out, report.text(), report.json());
-        return 0;
-      };
+      return new Laboratory(settings).backups(backupBucket);
     }
     if (readStream) {
       if (ceiling || indexLag) {
@@ -420,33 +254,106 @@ final class BenchCommand implements Callable<Integer> {
       StreamBenchmark benchmark = new StreamBenchmark(settings, Clock.SYSTEM, System.err);
       return () -> {
         StreamReport report = benchmark.run();
-        print(out, report.text(), report.json());
-        return report.succeeded() ? 0 : 1;
+        return print(report.text(), report.json(), report.succeeded());
       };
     }
     if (ceiling) {
-      CeilingComparison comparison =
-          new CeilingComparison(settings, ceilingRounds, ceilingData, Clock.SYSTEM, System.err);
-      return () -> {
-        CeilingReport report = comparison.run();
-        print(out, report.text(), report.json());
-        return report.withinErrorBound() ? 0 : 1;
-      };
+      return new Laboratory(settings).ceiling();
     }
     Benchmark benchmark = new Benchmark(settings, Clock.SYSTEM, System.err);
     return () -> {
       BenchmarkReport report = benchmark.run();
-      print(out, TextReport.render(report), JsonReport.render(report));
-      return report.withinErrorBound() ? 0 : 1;
+      return print(TextReport.render(report), JsonReport.render(report), report.withinErrorBound());
     };
   }
 
-  private void print(PrintWriter out, String text, String asJson) throws IOException {
+  /** Apart from the command, because picocli loads the types in all of a command's methods. */
+  private final class Laboratory {
+    private final BenchmarkSettings settings;
+
+    Laboratory(BenchmarkSettings settings) {
+      if (!hasLaboratory()) {
+        throw new IllegalArgumentException("this measurement needs the jar partita-bench in lib");
+      }
+      this.settings = settings;
+    }
+
+    Measurement access() {
+      ParseResult given = Objects.requireNonNull(spec).commandLine().getParseResult();
+      if (given.hasMatchedOption("--endpoint") || replicaRegion != null || measuresMore()) {
+        throw new IllegalArgumentException("--access measures its own servers, and nothing else");
+      }
+      Map<String, BenchmarkSettings.Workload> workloads = new LinkedHashMap<>();
+      for (String name :
+          given.hasMatchedOption("--operation")
+              ? List.of(workload.operation)
+              : List.of("put", "get")) {
+        workloads.put(name, workload.read(name));
+      }
+      // The JIT compilers of four processes share the machine with the load.
+      Duration warmUp =
+          given.hasMatchedOption("--warm-up") ? settings.pace().warmUp() : Duration.ofSeconds(20);
+      AccessBenchmark benchmark =
+          new AccessBenchmark(settings, workloads, warmUp, accessRounds, Clock.SYSTEM, System.err);
+      return () -> {
+        AccessReport report = benchmark.run(Path.of(""));
+        return print(report.text(), report.json(), report.withinErrorBound());
+      };
+    }
+
+    Measurement replica(String region) {
+      if (measuresMore() || settings.target().dax().isPresent()) {
+        throw new IllegalArgumentException("--replica needs HTTP, and measures nothing else");
+      }
+      Endpoint own = settings.target().api();
+      URI address = replicaEndpoint == null ? own.address() : replicaEndpoint;
+      ReplicaBenchmark benchmark =
+          new ReplicaBenchmark(
+              settings,
+              new Endpoint(address, region, own.credentials(), own.trust()),
+              (at, path, parameters) ->
+                  parameters == null
+                      ? new AdminClient(at).get(path)
+                      : new AdminClient(at).post(path, parameters),
+              Clock.SYSTEM,
+              System.err);
+      return () -> {
+        ReplicaReport report = benchmark.run();
+        return print(report.text(), report.json(), true);
+      };
+    }
+
+    Measurement backups(String bucket) {
+      if (ceiling || indexLag || readStream) {
+        throw new IllegalArgumentException("--backups measures nothing else in the same run");
+      }
+      BackupBenchmark benchmark =
+          new BackupBenchmark(
+              settings, bucket, dataMegabytes * 1_000_000L, backupRounds, Clock.SYSTEM, System.err);
+      return () -> {
+        BackupReport report = benchmark.run();
+        return print(report.text(), report.json(), true);
+      };
+    }
+
+    Measurement ceiling() {
+      CeilingComparison comparison =
+          new CeilingComparison(settings, ceilingRounds, ceilingData, Clock.SYSTEM, System.err);
+      return () -> {
+        CeilingReport report = comparison.run();
+        return print(report.text(), report.json(), report.withinErrorBound());
+      };
+    }
+  }
+
+  private int print(String text, String asJson, boolean succeeded) throws IOException {
+    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
     out.print(json ? asJson : text);
     out.flush();
     if (jsonFile != null) {
       Files.writeString(jsonFile, asJson);
     }
+    return succeeded ? 0 : 1;
   }
 
   /** If {@code --endpoint} is a DAX URL, returns it and puts the setup endpoint in its place. */

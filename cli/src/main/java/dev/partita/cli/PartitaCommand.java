@@ -5,13 +5,6 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 import dev.partita.base.Clock;
 import dev.partita.cli.account.AccountsCommand;
 import dev.partita.cli.backup.BackupCommand;
-import dev.partita.cli.bench.AccountRatesCommand;
-import dev.partita.cli.bench.CompareCommand;
-import dev.partita.cli.bench.EncryptionRatesCommand;
-import dev.partita.cli.bench.MigrationRatesCommand;
-import dev.partita.cli.bench.RestoreRatesCommand;
-import dev.partita.cli.bench.VectorsCommand;
-import dev.partita.cli.bench.YcsbCommand;
 import dev.partita.cli.cert.CertCommand;
 import dev.partita.cli.cluster.ClusterCommand;
 import dev.partita.cli.dax.DaxCommand;
@@ -144,17 +137,7 @@ public final class PartitaCommand {
                 .setStopAtPositional(true));
     commands.put("variables", () -> new VariablesCommand(environment));
     commands.put("dax", () -> new DaxCommand(environment, stopSignal::onStop));
-    commands.put(
-        "bench",
-        () ->
-            new CommandLine(new BenchCommand(environment))
-                .addSubcommand(new CompareCommand(surroundings))
-                .addSubcommand(new AccountRatesCommand(surroundings))
-                .addSubcommand(new MigrationRatesCommand(surroundings))
-                .addSubcommand(new VectorsCommand(surroundings))
-                .addSubcommand(new RestoreRatesCommand())
-                .addSubcommand(new EncryptionRatesCommand())
-                .addSubcommand(new YcsbCommand(environment)));
+    commands.put("bench", () -> BenchCommand.create(environment, surroundings));
     commands.put("requests", () -> new RequestsCommand(environment, surroundings));
     commands.put("advise", () -> new AdviseCommand(environment, surroundings));
     commands.put("heat", () -> new HeatCommand(environment, surroundings));

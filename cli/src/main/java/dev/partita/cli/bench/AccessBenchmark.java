@@ -4,6 +4,8 @@ import dev.partita.base.Clock;
 import dev.partita.bench.Benchmark;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
+import dev.partita.bench.harness.ChildProcesses;
+import dev.partita.bench.harness.ServerProcess;
 import dev.partita.cli.cert.LocalCertificates;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.client.AwsProfile;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -82,11 +85,11 @@ public final class AccessBenchmark {
   /** Runs all rounds, with the servers' data in a temporary directory below {@code parent}. */
   public AccessReport run(Path parent) throws IOException, InterruptedException {
     // Each variant has its own, so that all get the same warm-up.
-    try (TemporaryServers servers = new TemporaryServers(parent, progress)) {
-      Map<String, Endpoint> variants = start(servers);
+    try (ChildProcesses servers = new ChildProcesses(parent, clock, progress)) {
+      Map<String, Variant> variants = start(servers);
       List<AccessReport.Row> rows = new ArrayList<>();
       for (Map.Entry<String, BenchmarkSettings.Workload> workload : workloads.entrySet()) {
-        Map<String, List<Turn>> measured = measure(servers, variants, workload.getValue());
+        Map<String, List<Turn>> measured = measure(variants, workload.getValue());
         List<BenchmarkReport> open = reports(measured.getOrDefault(OPEN, List.of()));
         measured.forEach((variant, turns) ->
             rows.add(
@@ -96,6 +99,8 @@ public final class AccessBenchmark {
       return new AccessReport(rows);
     }
   }
+
+  private record Variant(ServerProcess server, Endpoint endpoint) {}
 
   /**
    * One measurement of a variant.
@@ -114,12 +119,12 @@ public final class AccessBenchmark {
         / Math.max(1, turns.stream().mapToDouble(Turn::requests).sum());
   }
 
-  private Map<String, Endpoint> start(TemporaryServers servers) throws IOException {
+  private Map<String, Variant> start(ChildProcesses servers) throws IOException {
     LocalCertificates files = new LocalCertificates(servers.directory().resolve("certificates"));
     files.issue("bench", List.of(), Instant.ofEpochMilli(clock.wallMillis()));
-    Endpoint signed = closed(servers, SIGNED, Optional.empty(), "--auth=required");
-    Endpoint policies = closed(servers, MANY_POLICIES, Optional.empty(), "--auth=required");
-    Endpoint tls =
+    Variant signed = closed(servers, SIGNED, Optional.empty(), "--auth=required");
+    Variant policies = closed(servers, MANY_POLICIES, Optional.empty(), "--auth=required");
+    Variant tls =
         closed(
             servers,
             TLS,
@@ -127,9 +132,11 @@ public final class AccessBenchmark {
             "--auth=required",
             "--tls-cert=" + files.certificate(),
             "--tls-key=" + files.key());
-    ServerProcess open = servers.start(OPEN, Map.of());
-    Map<String, Endpoint> variants = new LinkedHashMap<>();
-    variants.put(OPEN, new Endpoint(open.endpoint(), REGION, signed.credentials()));
+    ServerProcess open = ServerProcess.start(servers, OPEN, Map.of());
+    Map<String, Variant> variants = new LinkedHashMap<>();
+    variants.put(
+        OPEN,
+        new Variant(open, new Endpoint(open.address(), REGION, signed.endpoint.credentials())));
     variants.put(SIGNED, user(signed, "few", 1, 1));
     variants.put(MANY_POLICIES, user(policies, "many", POLICIES, STATEMENTS));
     variants.put(TLS, user(tls, "few", 1, 1));
@@ -137,44 +144,47 @@ public final class AccessBenchmark {
   }
 
   /** Starts a server, and returns its endpoint for the administrator. */
-  private Endpoint closed(
-      TemporaryServers servers, String variant, Optional<ServerTrust> trust, String... options)
+  private Variant closed(
+      ChildProcesses servers, String variant, Optional<ServerTrust> trust, String... options)
       throws IOException {
     Path data = servers.directory().resolve(variant);
-    ServerProcess server = servers.start(variant, Map.of(), options);
+    ServerProcess server = ServerProcess.start(servers, variant, Map.of(), options);
     String file = data.resolve("administrator.credentials").toString();
     Credentials keys =
         AwsProfile.find("default", Map.of("AWS_SHARED_CREDENTIALS_FILE", file))
             .orElseThrow(() -> new IOException("the server did not write " + file))
             .credentials(REGION);
-    return new Endpoint(server.endpoint(), REGION, Optional.of(keys), trust);
+    return new Variant(server, new Endpoint(server.address(), REGION, Optional.of(keys), trust));
   }
 
-  private Endpoint user(Endpoint server, String name, int policies, int statements)
+  private Variant user(Variant closed, String name, int policies, int statements)
       throws IOException {
+    Endpoint server = closed.endpoint;
     Credentials keys =
         new BenchmarkUsers(new AdminClient(server), settings.target().table().name())
             .create(name, policies, statements);
-    return new Endpoint(server.address(), REGION, Optional.of(keys), server.trust());
+    return new Variant(
+        closed.server, new Endpoint(server.address(), REGION, Optional.of(keys), server.trust()));
   }
 
   private Map<String, List<Turn>> measure(
-      TemporaryServers servers, Map<String, Endpoint> variants, BenchmarkSettings.Workload workload)
+      Map<String, Variant> variants, BenchmarkSettings.Workload workload)
       throws IOException, InterruptedException {
     PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
     Map<String, Benchmark> benchmarks = new LinkedHashMap<>();
-    for (Map.Entry<String, Endpoint> variant : variants.entrySet()) {
-      Benchmark benchmark = new Benchmark(at(variant.getValue(), workload), clock, silent);
+    for (Map.Entry<String, Variant> variant : variants.entrySet()) {
+      Benchmark benchmark = new Benchmark(at(variant.getValue().endpoint, workload), clock, silent);
       benchmark.prepare();
       benchmarks.put(variant.getKey(), benchmark);
     }
     long turns = Math.ceilDiv(warmUp.toNanos(), WARM_UP_TURN.toNanos());
     for (long turn = 1; turn <= turns; turn++) {
-      takeTurns(servers, "warm-up " + turn, benchmarks, warmUp.dividedBy(turns));
+      takeTurns(variants, "warm-up " + turn, benchmarks, warmUp.dividedBy(turns));
     }
     Map<String, List<Turn>> measured = new LinkedHashMap<>();
     for (int round = 1; round <= rounds; round++) {
-      takeTurns(servers, "round " + round, benchmarks, settings.pace().duration().dividedBy(rounds))
+      takeTurns(
+              variants, "round " + round, benchmarks, settings.pace().duration().dividedBy(rounds))
           .forEach((variant, turn) ->
               measured.computeIfAbsent(variant, _ -> new ArrayList<>()).add(turn));
     }
@@ -182,12 +192,12 @@ public final class AccessBenchmark {
   }
 
   private Map<String, Turn> takeTurns(
-      TemporaryServers servers, String label, Map<String, Benchmark> benchmarks, Duration each)
+      Map<String, Variant> variants, String label, Map<String, Benchmark> benchmarks, Duration each)
       throws IOException, InterruptedException {
     Map<String, Turn> turns = new LinkedHashMap<>();
     StringJoiner line = new StringJoiner(", ", label + ": ", "");
     for (Map.Entry<String, Benchmark> variant : benchmarks.entrySet()) {
-      ServerProcess server = servers.get(variant.getKey());
+      ServerProcess server = Objects.requireNonNull(variants.get(variant.getKey())).server;
       Duration before = server.cpuTime();
       BenchmarkReport report = variant.getValue().measure(SETTLE, each);
       double requests = report.throughput() * SETTLE.plus(each).toNanos() / 1e9;

@@ -1,6 +1,7 @@
 package dev.partita.cli.bench;
 
 import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.harness.Sample;
 import dev.partita.cli.text.Columns;
 import dev.partita.server.admin.AdminJson;
 import java.nio.charset.StandardCharsets;
@@ -9,8 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /** The throughput of each variant, and its ratio to that of the open server. */
 public record AccessReport(List<Row> rows) {
@@ -35,34 +34,22 @@ public record AccessReport(List<Row> rows) {
     }
 
     double throughput() {
-      return median(rounds.stream().mapToDouble(BenchmarkReport::throughput));
+      return Sample.of(rounds, BenchmarkReport::throughput).median();
     }
 
     /** A quantile of the ratios of the rounds. */
     double ratio(double quantile) {
-      return quantile(
-          IntStream.range(0, rounds.size())
-              .mapToDouble(i -> rounds.get(i).throughput() / open.get(i).throughput()),
-          quantile);
+      return Sample.paired(rounds, open, (a, b) -> a.throughput() / b.throughput())
+          .quantile(quantile);
     }
 
     double p99Millis() {
-      return median(rounds.stream().mapToDouble(round -> round.latency().p99() / 1e6));
+      return Sample.of(rounds, round -> round.latency().p99() / 1e6).median();
     }
 
     long failed() {
       return rounds.stream().mapToLong(BenchmarkReport::failed).sum();
     }
-  }
-
-  private static double median(DoubleStream values) {
-    return quantile(values, 0.5);
-  }
-
-  private static double quantile(DoubleStream values, double quantile) {
-    double[] sorted = values.sorted().toArray();
-    double position = quantile * (sorted.length - 1);
-    return (sorted[(int) Math.floor(position)] + sorted[(int) Math.ceil(position)]) / 2;
   }
 
   /** Whether the error ratio of every measurement is within the limit. */

@@ -4,6 +4,8 @@ import dev.partita.backup.encryption.KeyFile;
 import dev.partita.base.Clock;
 import dev.partita.bench.backup.EncryptionReport;
 import dev.partita.bench.backup.RestoreBenchmark;
+import dev.partita.bench.harness.ChildProcesses;
+import dev.partita.bench.harness.ServerProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -45,18 +47,13 @@ public final class EncryptionRatesCommand extends BenchSubcommand {
 
   private static Result measure(RestoreBenchmark benchmark, PrintStream progress)
       throws IOException, InterruptedException {
-    try (TemporaryServers servers = new TemporaryServers(Path.of(""), progress)) {
+    try (ChildProcesses servers = new ChildProcesses(Path.of(""), Clock.SYSTEM, progress)) {
       Path key = servers.directory().resolve("archive.key");
       KeyFile.create(key);
-      EncryptionReport report =
-          benchmark.compareEncryption(
-              RestoreRatesCommand.endpoint(servers.start("plain", Map.of())),
-              RestoreRatesCommand.endpoint(
-                  servers.start(
-                      "encrypted",
-                      Map.of(),
-                      "--archive-key-file=" + key,
-                      "--archive-reject-plain")));
+      String[] options = {"--archive-key-file=" + key, "--archive-reject-plain"};
+      ServerProcess plain = ServerProcess.start(servers, "plain", Map.of());
+      ServerProcess encrypted = ServerProcess.start(servers, "encrypted", Map.of(), options);
+      EncryptionReport report = benchmark.compareEncryption(plain.endpoint(), encrypted.endpoint());
       return new Result(report.text(), report.json(), true);
     }
   }

@@ -4,14 +4,14 @@ import dev.partita.base.Clock;
 import dev.partita.bench.backup.DelayedStore;
 import dev.partita.bench.backup.RestoreBenchmark;
 import dev.partita.bench.backup.RestoreReport;
-import dev.partita.client.Endpoint;
+import dev.partita.bench.harness.ChildProcesses;
+import dev.partita.bench.harness.ServerProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -59,21 +59,17 @@ public final class RestoreRatesCommand extends BenchSubcommand {
 
   private Result measure(RestoreBenchmark benchmark, PrintStream progress)
       throws IOException, InterruptedException {
-    try (TemporaryServers servers = new TemporaryServers(Path.of(""), progress);
+    try (ChildProcesses servers = new ChildProcesses(Path.of(""), Clock.SYSTEM, progress);
         DelayedStore store =
             new DelayedStore(
                 Files.createDirectory(servers.directory().resolve("store")),
                 Duration.ofMillis(latencyMillis))) {
-      RestoreReport report =
-          benchmark.run(
-              endpoint(servers.start("folder", Map.of())),
-              endpoint(
-                  servers.start("delayed", CREDENTIALS, "--object-store=" + store.endpoint())));
+      ServerProcess folder = ServerProcess.start(servers, "folder", Map.of());
+      ServerProcess delayed =
+          ServerProcess.start(
+              servers, "delayed", CREDENTIALS, "--object-store=" + store.endpoint());
+      RestoreReport report = benchmark.run(folder.endpoint(), delayed.endpoint());
       return new Result(report.text(), report.json(), true);
     }
-  }
-
-  static Endpoint endpoint(ServerProcess server) {
-    return new Endpoint(server.endpoint(), "us-east-1", Optional.empty());
   }
 }

@@ -1,7 +1,6 @@
 /**
- * {@code partita bench --access}: the cost of signatures, policies and TLS. It starts servers of
- * its own, and therefore is not part of the load generator's module. Also the subcommands {@code
- * compare} and {@code ycsb}.
+ * The subcommands of {@code partita bench}, and {@code --access}, which needs the certificates and
+ * the admin client of other commands. All but {@code ycsb} need the module {@code bench}.
  *
  * <p>Invariant: the servers and their data end with the run.
  */

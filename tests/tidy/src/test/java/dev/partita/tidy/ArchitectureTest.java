@@ -38,6 +38,12 @@ class ArchitectureTest {
           .or(within("dev.partita.server.health"))
           .or(within("dev.partita.server.recovery"));
 
+  /** The packages of module {@code bench}. */
+  private static final DescribedPredicate<JavaClass> LAB =
+      within("dev.partita.bench")
+          .and(not(resideInAPackage("dev.partita.bench")))
+          .and(not(within("dev.partita.bench.ycsb")));
+
   /** Matches a row such as {@code | 2 | `metadata`, `transaction` | ... |}. */
   private static final Pattern FLOOR =
       Pattern.compile("\\| (\\d+) \\| ((?:`[a-z.]+`(?:, )?)+) \\|.*");
@@ -93,8 +99,10 @@ class ArchitectureTest {
           .definedBy(within("dev.partita.server").and(not(CLUSTER)))
           .layer("client")
           .definedBy(within("dev.partita.client"))
+          .layer("load")
+          .definedBy(within("dev.partita.bench").and(not(LAB)))
           .layer("bench")
-          .definedBy(within("dev.partita.bench"))
+          .definedBy(LAB)
           .layer("triggers")
           .definedBy(within("dev.partita.triggers"))
           .layer("migrate")
@@ -149,8 +157,10 @@ class ArchitectureTest {
           .mayOnlyBeAccessedByLayers("server", "cli")
           .whereLayer("client")
           .mayOnlyAccessLayers("json", "base")
-          .whereLayer("bench")
+          .whereLayer("load")
           .mayOnlyAccessLayers("client", "dax", "base")
+          .whereLayer("bench")
+          .mayOnlyAccessLayers("load", "client", "base")
           .whereLayer("triggers")
           .mayOnlyAccessLayers("client", "base")
           .whereLayer("migrate")
@@ -159,6 +169,16 @@ class ArchitectureTest {
           .mayNotAccessAnyLayer()
           .whereLayer("server")
           .mayOnlyBeAccessedByLayers("cli");
+
+  /** The other commands must work without the laboratory's jar. */
+  @ArchTest
+  static final ArchRule ONLY_BENCH_USES_THE_LABORATORY =
+      noClasses()
+          .that(not(LAB.or(within("dev.partita.cli.bench"))))
+          .and()
+          .doNotHaveFullyQualifiedName("dev.partita.cli.BenchCommand$Laboratory")
+          .should()
+          .dependOnClassesThat(LAB);
 
   @ArchTest
   static final ArchRule ROCKSDB_STAYS_IN_ITS_PACKAGE =

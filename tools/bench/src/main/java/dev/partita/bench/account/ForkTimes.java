@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.partita.base.Clock;
 import dev.partita.bench.harness.ReportTables;
+import dev.partita.bench.harness.Sample;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,25 +72,21 @@ public record ForkTimes(String launcher, Path directory, Clock clock) {
   }
 
   private static Map<String, Object> row(String against, List<Round> rounds) {
-    double[] ratios = sorted(rounds, round -> round.otherMillis / round.forkMillis);
+    Sample ratios = Sample.of(rounds, round -> round.otherMillis / round.forkMillis);
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("against", against);
-    row.put("millis", median(sorted(rounds, Round::otherMillis)));
-    row.put("forkMillis", median(sorted(rounds, Round::forkMillis)));
-    row.put("resetMillis", median(sorted(rounds, Round::resetMillis)));
-    row.put("dropMillis", median(sorted(rounds, Round::dropMillis)));
+    row.put("millis", median(Sample.of(rounds, Round::otherMillis)));
+    row.put("forkMillis", median(Sample.of(rounds, Round::forkMillis)));
+    row.put("resetMillis", median(Sample.of(rounds, Round::resetMillis)));
+    row.put("dropMillis", median(Sample.of(rounds, Round::dropMillis)));
     row.put("ratio", median(ratios));
-    row.put("lowest", ReportTables.number(ratios[0], 1));
-    row.put("highest", ReportTables.number(ratios[ratios.length - 1], 1));
+    row.put("lowest", ReportTables.number(ratios.quantile(0), 1));
+    row.put("highest", ReportTables.number(ratios.quantile(1), 1));
     return row;
   }
 
-  private static Object median(double[] sorted) {
-    return ReportTables.number(ReportTables.median(sorted), 1);
-  }
-
-  private static double[] sorted(List<Round> rounds, ToDoubleFunction<Round> figure) {
-    return rounds.stream().mapToDouble(figure).sorted().toArray();
+  private static Object median(Sample sample) {
+    return ReportTables.number(sample.median(), 1);
   }
 
   /** It exits when its input ends, so it cannot outlive the benchmark. */

@@ -5,6 +5,7 @@ import dev.partita.bench.Benchmark;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
 import dev.partita.bench.Operation;
+import dev.partita.bench.harness.Sample;
 import dev.partita.client.ApiClient;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -107,8 +108,7 @@ public final class BackupBenchmark {
     }
     List<String> names = List.of("PutItem", "PutItem, recovery on", "PutItem, other table");
     for (int row = 0; row < rates.length; row++) {
-      Arrays.sort(rates[row]);
-      double median = (rates[row][(rounds - 1) / 2] + rates[row][rounds / 2]) / 2;
+      double median = new Sample(Arrays.stream(rates[row])).median();
       rows.add(
           new BackupReport.Row(
               names.get(row), settings.pace().duration().toMillis() / 1e3, median));

@@ -1,6 +1,7 @@
 package dev.partita.bench.backup;
 
 import dev.partita.base.Clock;
+import dev.partita.bench.backup.EncryptionReport.Rates;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /**
  * Restores the same incompressible table on two servers in turns, so that the noise of the machine
@@ -39,50 +41,37 @@ public final class RestoreBenchmark {
     this.progress = progress;
   }
 
-  private record Server(BackupCalls calls, String backup) {}
+  private record Server(String name, BackupCalls calls, String backup) {}
 
   /** Round 0 warms both servers up, and is not reported. */
   public RestoreReport run(Endpoint withFolder, Endpoint withDelayedStore)
       throws IOException, InterruptedException {
-    Server folder = prepare(withFolder);
-    Server delayed = prepare(withDelayedStore);
-    List<RestoreReport.Round> measured = new ArrayList<>();
-    for (int round = 0; round <= rounds; round++) {
-      boolean folderFirst = round % 2 == 0;
-      double first = restore(folderFirst ? folder : delayed, round);
-      double second = restore(folderFirst ? delayed : folder, round);
-      RestoreReport.Round rates =
-          new RestoreReport.Round(folderFirst ? first : second, folderFirst ? second : first);
-      progress.printf(
-          Locale.ROOT,
-          "round %d: folder %.1f MB/s, delayed %.1f MB/s%n",
-          round,
-          rates.folder(),
-          rates.delayed());
-      measured.add(rates);
-    }
-    return new RestoreReport(items, itemBytes, List.copyOf(measured.subList(1, rounds + 1)));
+    List<Server> servers =
+        List.of(prepare("folder", withFolder), prepare("delayed", withDelayedStore));
+    return new RestoreReport(
+        items, itemBytes, alternate("round", servers, this::restore, RestoreReport.Round::new));
   }
 
   /** Compares backups and restores without and with a key. Round 0 is not reported. */
   public EncryptionReport compareEncryption(Endpoint withoutKey, Endpoint withKey)
       throws IOException, InterruptedException {
-    List<Server> servers = List.of(prepare(withoutKey), prepare(withKey));
+    List<Server> servers = List.of(prepare("plain", withoutKey), prepare("encrypted", withKey));
     // The backups come first, because restores leave compactions behind.
     return new EncryptionReport(
         items,
         itemBytes,
-        alternate("backup", servers, (server, _) -> backUp(server)),
-        alternate("restore", servers, this::restore));
+        alternate("backup", servers, (server, _) -> backUp(server), Rates::new),
+        alternate("restore", servers, this::restore, Rates::new));
   }
 
   private interface Job {
     double megabytesPerSecond(Server server, int round) throws IOException, InterruptedException;
   }
 
-  private List<EncryptionReport.Rates> alternate(String name, List<Server> servers, Job job)
+  private <R> List<R> alternate(
+      String name, List<Server> servers, Job job, BiFunction<Double, Double, R> result)
       throws IOException, InterruptedException {
-    List<EncryptionReport.Rates> measured = new ArrayList<>();
+    List<R> measured = new ArrayList<>();
     for (int round = 0; round <= rounds; round++) {
       double[] rates = new double[2];
       for (int turn = round; turn < round + 2; turn++) {
@@ -90,12 +79,14 @@ public final class RestoreBenchmark {
       }
       progress.printf(
           Locale.ROOT,
-          "%s %d: plain %.1f MB/s, encrypted %.1f MB/s%n",
+          "%s %d: %s %.1f MB/s, %s %.1f MB/s%n",
           name,
           round,
+          servers.get(0).name,
           rates[0],
+          servers.get(1).name,
           rates[1]);
-      measured.add(new EncryptionReport.Rates(rates[0], rates[1]));
+      measured.add(result.apply(rates[0], rates[1]));
     }
     return List.copyOf(measured.subList(1, rounds + 1));
   }
@@ -108,12 +99,12 @@ public final class RestoreBenchmark {
     return items * itemBytes * 1e3 / nanos;
   }
 
-  private Server prepare(Endpoint endpoint) throws IOException, InterruptedException {
+  private Server prepare(String name, Endpoint endpoint) throws IOException, InterruptedException {
     BackupCalls calls = new BackupCalls(new ApiClient(endpoint), clock);
     progress.println("writing " + items + " items");
     calls.create(SOURCE);
     new SampleData(itemBytes, 1, /* compressible= */ false).write(calls, SOURCE, items);
-    return new Server(calls, calls.backUp(SOURCE));
+    return new Server(name, calls, calls.backUp(SOURCE));
   }
 
   /** Returns megabytes per second. */

@@ -1,5 +1,6 @@
 package dev.partita.bench.backup;
 
+import dev.partita.bench.harness.Sample;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -23,11 +24,14 @@ public record RestoreReport(long items, int itemBytes, List<Round> rounds) {
   }
 
   static <R> String row(List<R> rounds, String name, ToDoubleFunction<R> figure) {
-    double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
-    int last = sorted.length - 1;
-    double median = (sorted[last / 2] + sorted[sorted.length / 2]) / 2;
+    Sample all = Sample.of(rounds, figure);
     return String.format(
-        Locale.ROOT, "%-16s%9.2f%9.2f%9.2f%n", name, median, sorted[0], sorted[last]);
+        Locale.ROOT,
+        "%-16s%9.2f%9.2f%9.2f%n",
+        name,
+        all.median(),
+        all.quantile(0),
+        all.quantile(1));
   }
 
   public String json() {

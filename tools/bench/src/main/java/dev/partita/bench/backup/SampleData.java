@@ -1,18 +1,13 @@
 package dev.partita.bench.backup;
 
+import dev.partita.bench.harness.Workers;
 import dev.partita.client.ApiAnswer;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
@@ -33,8 +28,8 @@ record SampleData(int itemBytes, long seed, boolean compressible) {
   void write(BackupCalls calls, String table, long items) throws IOException, InterruptedException {
     int batch = Math.min(25, BATCH_BYTES_MAX / itemBytes);
     AtomicLong next = new AtomicLong();
-    Callable<Boolean> writer =
-        () -> {
+    Workers.Work<Boolean> writer =
+        _ -> {
           for (long first = next.getAndAdd(batch); first < items; first = next.getAndAdd(batch)) {
             List<?> puts =
                 LongStream.range(first, Math.min(items, first + batch))
@@ -44,12 +39,10 @@ record SampleData(int itemBytes, long seed, boolean compressible) {
           }
           return true;
         };
-    try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
-      for (Future<Boolean> result : threads.invokeAll(Collections.nCopies(THREADS, writer))) {
-        result.get();
-      }
-    } catch (ExecutionException failed) {
-      throw new IOException("failed to fill the table: " + failed.getCause(), failed);
+    try {
+      Workers.run(THREADS, writer);
+    } catch (IOException failed) {
+      throw new IOException("failed to fill the table: " + failed.getMessage(), failed);
     }
   }
 

@@ -4,7 +4,7 @@ import static dev.partita.bench.harness.ReportTables.number;
 import static dev.partita.bench.harness.ReportTables.table;
 
 import dev.partita.bench.BenchmarkReport;
-import dev.partita.bench.harness.ReportTables;
+import dev.partita.bench.harness.Sample;
 import dev.partita.client.JsonTree;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 
 /** The ratios of a comparison, and the figures behind them. All are medians of the rounds. */
 public final class ComparisonReport {
@@ -65,17 +64,13 @@ public final class ComparisonReport {
     for (Ratio ratio : ratios) {
       List<BenchmarkReport> own = rounds(ratio.subject(), ratio.load());
       List<BenchmarkReport> other = rounds(ratio.reference(), ratio.load());
-      double[] sorted =
-          IntStream.range(0, own.size())
-              .mapToDouble(i -> ratio.of(own.get(i), other.get(i)))
-              .sorted()
-              .toArray();
+      Sample sample = Sample.paired(own, other, ratio::of);
       Map<String, Object> row = row(ratio.load(), ratio.subject());
       row.put("against", ratio.referenceLabel());
       row.put("metric", ratio.metric().name().toLowerCase(Locale.ROOT));
-      row.put("ratio", number(ReportTables.median(sorted), 2));
-      row.put("lowest", number(sorted[0], 2));
-      row.put("highest", number(sorted[sorted.length - 1], 2));
+      row.put("ratio", number(sample.median(), 2));
+      row.put("lowest", number(sample.quantile(0), 2));
+      row.put("highest", number(sample.quantile(1), 2));
       rows.add(row);
     }
     return rows;
@@ -132,6 +127,6 @@ public final class ComparisonReport {
   }
 
   private static double median(Series series, ToDoubleFunction<BenchmarkReport> figure) {
-    return ReportTables.median(series.rounds().stream().mapToDouble(figure).sorted().toArray());
+    return Sample.of(series.rounds(), figure).median();
   }
 }

@@ -231,7 +231,7 @@ final class LocalServers implements Servers {
   }
 
   private Running bare() throws IOException {
-    CeilingProcess started = children.bare(home(Subject.BARE, 0));
+    CeilingProcess started = children.own(() -> new CeilingProcess(home(Subject.BARE, 0)));
     return new Running(List.of(started.endpoint()), List.of(started.handle()));
   }
 

@@ -3,11 +3,9 @@ package dev.partita.bench.harness;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.partita.base.Clock;
-import dev.partita.bench.ceiling.CeilingProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Servers with their data in a temporary directory. Closing ends them and deletes it. */
 public final class ChildProcesses implements AutoCloseable {
@@ -29,8 +26,8 @@ public final class ChildProcesses implements AutoCloseable {
   private final PrintStream progress;
   private final Path directory;
   private final Thread onSignal = new Thread(this::endAll);
-  private final List<Child> children = new ArrayList<>();
-  private @Nullable CeilingProcess bare;
+  private final List<Process> children = new ArrayList<>();
+  private final List<AutoCloseable> owned = new ArrayList<>();
   private boolean isEnded;
 
   /** A process and the file with its output. */
@@ -89,11 +86,11 @@ public final class ChildProcesses implements AutoCloseable {
     throw new IOException("it is not ready");
   }
 
-  /** Starts the bare server. Called at most once. */
-  public synchronized CeilingProcess bare(Path home) throws IOException {
+  /** Starts a server that has its own way to stop. It is closed with the other processes. */
+  public synchronized <T extends AutoCloseable> T own(Check<T> start) throws IOException {
     requireRunning();
-    CeilingProcess started = new CeilingProcess(home);
-    bare = started;
+    T started = start.run();
+    owned.add(started);
     return started;
   }
 
@@ -103,9 +100,7 @@ public final class ChildProcesses implements AutoCloseable {
   }
 
   /** The same with one more option for the JVM of Partita, unless that is empty. */
-  public synchronized Child launch(Path home, List<String> command, String javaOption)
-      throws IOException {
-    requireRunning();
+  public Child launch(Path home, List<String> command, String javaOption) throws IOException {
     Path log = Path.of(home + ".log");
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
@@ -113,7 +108,12 @@ public final class ChildProcesses implements AutoCloseable {
     if (!javaOption.isEmpty()) {
       builder.environment().merge("PARTITA_JAVA_OPTIONS", javaOption, (a, b) -> a + " " + b);
     }
-    children.add(new Child(builder.start(), log));
+    return new Child(start(builder), log);
+  }
+
+  synchronized Process start(ProcessBuilder builder) throws IOException {
+    requireRunning();
+    children.add(builder.start());
     return children.getLast();
   }
 
@@ -190,14 +190,14 @@ public final class ChildProcesses implements AutoCloseable {
       return;
     }
     isEnded = true;
-    children.forEach(child -> child.process.destroyForcibly());
-    children.forEach(child -> child.process.onExit().join());
+    children.forEach(Process::destroyForcibly);
+    children.forEach(child -> child.onExit().join());
     try {
-      if (bare != null) {
-        bare.close();
+      for (AutoCloseable server : owned) {
+        server.close();
       }
       delete(directory);
-    } catch (IOException | UncheckedIOException failed) {
+    } catch (Exception failed) {
       progress.println("failed to delete " + directory + ": " + failed);
     }
   }

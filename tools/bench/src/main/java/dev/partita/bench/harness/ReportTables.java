@@ -12,11 +12,6 @@ import java.util.stream.IntStream;
 public final class ReportTables {
   private ReportTables() {}
 
-  /** The median of at least one value. */
-  public static double median(double[] sorted) {
-    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
-  }
-
   /** A dash if a round had no successful request to divide by. */
   public static Object number(double value, int decimals) {
     return Double.isFinite(value)
@@ -26,18 +21,14 @@ public final class ReportTables {
 
   /** A row with the medians of two figures over some rounds, and their ratios. */
   public static Map<String, Object> comparison(String name, List<double[]> rounds, int decimals) {
-    double[] ratios = rounds.stream().mapToDouble(pair -> pair[0] / pair[1]).sorted().toArray();
+    Sample ratios = Sample.of(rounds, pair -> pair[0] / pair[1]);
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("comparison", name);
-    row.put(
-        "first",
-        number(median(rounds.stream().mapToDouble(pair -> pair[0]).sorted().toArray()), decimals));
-    row.put(
-        "second",
-        number(median(rounds.stream().mapToDouble(pair -> pair[1]).sorted().toArray()), decimals));
-    row.put("ratio", number(median(ratios), 2));
-    row.put("ratioMin", number(ratios[0], 2));
-    row.put("ratioMax", number(ratios[ratios.length - 1], 2));
+    row.put("first", number(Sample.of(rounds, pair -> pair[0]).median(), decimals));
+    row.put("second", number(Sample.of(rounds, pair -> pair[1]).median(), decimals));
+    row.put("ratio", number(ratios.median(), 2));
+    row.put("ratioMin", number(ratios.quantile(0), 2));
+    row.put("ratioMax", number(ratios.quantile(1), 2));
     return row;
   }
 

@@ -1,6 +1,6 @@
 /**
- * What the rows of {@code partita bench compare} share: child processes, their metrics, and the
- * tables of reports. Called by {@code compare} and {@code latency}.
+ * What the benchmarks of the laboratory share: child processes, their metrics, the statistics of
+ * rounds, and the tables of reports.
  *
  * <p>Invariant: the processes and their data end with the run, also after a signal.
  */

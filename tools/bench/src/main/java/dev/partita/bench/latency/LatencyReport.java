@@ -3,13 +3,13 @@ package dev.partita.bench.latency;
 import static dev.partita.bench.harness.ReportTables.number;
 
 import dev.partita.bench.harness.ReportTables;
+import dev.partita.bench.harness.Sample;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The medians of the rounds, for each build and of one build against the other. */
 public final class LatencyReport {
@@ -86,36 +86,29 @@ public final class LatencyReport {
     line.put("figure", figure.name());
     boolean isValid = sheet.problems.isEmpty();
     boolean isShown = isValid || !figure.isRatio();
-    line.put("median", quantile(rounds, 0.5, figure.decimals(), isShown));
-    line.put("lowest", quantile(rounds, 0, figure.decimals(), isShown));
-    line.put("highest", quantile(rounds, 1, figure.decimals(), isShown));
+    Sample own = Sample.of(rounds, Double::doubleValue);
+    line.put("median", quantile(own, 0.5, figure.decimals(), isShown));
+    line.put("lowest", quantile(own, 0, figure.decimals(), isShown));
+    line.put("highest", quantile(own, 1, figure.decimals(), isShown));
     find(sheet.row, Build.BASELINE)
         .ifPresent(baseline -> {
           List<Double> other = baseline.values.getOrDefault(figure, List.of());
+          Sample theirs = Sample.of(other, Double::doubleValue);
           boolean isOtherValid = baseline.problems.isEmpty();
           line.put(
               "baseline",
-              quantile(other, 0.5, figure.decimals(), isOtherValid || !figure.isRatio()));
-          List<Double> ratios =
-              IntStream.range(0, Math.min(rounds.size(), other.size()))
-                  .mapToObj(round -> rounds.get(round) / other.get(round))
-                  .toList();
+              quantile(theirs, 0.5, figure.decimals(), isOtherValid || !figure.isRatio()));
+          Sample ratios = Sample.paired(rounds, other, (a, b) -> a / b);
           line.put("againstBaseline", quantile(ratios, 0.5, 2, isValid && isOtherValid));
         });
     return line;
   }
 
   /** The lowest value (0), the median (0.5) or the highest (1); a dash if a value is unknown. */
-  private static Object quantile(List<Double> rounds, double rank, int decimals, boolean isShown) {
+  private static Object quantile(Sample rounds, double rank, int decimals, boolean isShown) {
     if (!isShown) {
       return WITHHELD;
     }
-    if (rounds.isEmpty() || !rounds.stream().allMatch(Double::isFinite)) {
-      return number(Double.NaN, decimals);
-    }
-    List<Double> sorted = rounds.stream().sorted().toList();
-    double position = rank * (sorted.size() - 1);
-    return number(
-        (sorted.get((int) position) + sorted.get((int) Math.ceil(position))) / 2, decimals);
+    return number(rounds.isKnown() ? rounds.quantile(rank) : Double.NaN, decimals);
   }
 }

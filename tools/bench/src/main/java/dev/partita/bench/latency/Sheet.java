@@ -1,7 +1,7 @@
 package dev.partita.bench.latency;
 
 import dev.partita.bench.BenchmarkReport;
-import dev.partita.bench.harness.ReportTables;
+import dev.partita.bench.harness.Sample;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,16 +55,14 @@ final class Sheet {
 
   /** NaN if a round's value is unknown. */
   double median(String name) {
-    double[] sorted =
+    List<Double> rounds =
         values.entrySet().stream()
             .filter(figure -> figure.getKey().name.equals(name))
             .flatMap(figure -> figure.getValue().stream())
-            .mapToDouble(Double::doubleValue)
-            .sorted()
-            .toArray();
-    return sorted.length == 0 || Double.isNaN(sorted[sorted.length - 1])
+            .toList();
+    return rounds.contains(Double.NaN) || rounds.isEmpty()
         ? Double.NaN
-        : ReportTables.median(sorted);
+        : Sample.of(rounds, Double::doubleValue).median();
   }
 
   void problem(String text) {

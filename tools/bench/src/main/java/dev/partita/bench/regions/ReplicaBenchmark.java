@@ -7,6 +7,7 @@ import dev.partita.bench.Benchmark;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
 import dev.partita.bench.Operation;
+import dev.partita.bench.harness.Sample;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
@@ -142,7 +143,7 @@ public final class ReplicaBenchmark {
   }
 
   private static double median(double[] values) {
-    return Arrays.stream(values).sorted().toArray()[values.length / 2];
+    return new Sample(Arrays.stream(values)).median();
   }
 
   private Benchmark load(String table, Optional<Double> rate) {

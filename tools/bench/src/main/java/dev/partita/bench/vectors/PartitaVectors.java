@@ -3,6 +3,7 @@ package dev.partita.bench.vectors;
 import dev.partita.base.RandomSource;
 import dev.partita.bench.harness.ChildProcesses;
 import dev.partita.bench.harness.ServerPages;
+import dev.partita.bench.harness.Workers;
 import dev.partita.bench.vectors.Images.Filter;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;

@@ -1,7 +1,8 @@
 package dev.partita.bench.vectors;
 
 import dev.partita.base.Clock;
-import dev.partita.bench.harness.ReportTables;
+import dev.partita.bench.harness.Sample;
+import dev.partita.bench.harness.Workers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +42,7 @@ interface Searches {
   default Rate rate(int queries, int connections, Duration duration, Clock clock)
       throws IOException, InterruptedException {
     long start = clock.monotonicNanos();
-    double[] millis =
+    List<Double> millis =
         Workers.run(
                 connections,
                 worker -> {
@@ -61,11 +62,9 @@ interface Searches {
                 })
             .stream()
             .flatMap(List::stream)
-            .mapToDouble(Double::doubleValue)
-            .sorted()
-            .toArray();
+            .toList();
     return new Rate(
-        millis.length * 1e9 / (double) (clock.monotonicNanos() - start),
-        ReportTables.median(millis));
+        millis.size() * 1e9 / (double) (clock.monotonicNanos() - start),
+        Sample.of(millis, Double::doubleValue).median());
   }
 }

@@ -1,4 +1,4 @@
-package dev.partita.bench.vectors;
+package dev.partita.bench.harness;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,16 +11,16 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /** Runs work on several threads. */
-final class Workers {
+public final class Workers {
   private Workers() {}
 
   /** The work of one thread. */
-  interface Work<T> {
+  public interface Work<T> {
     T run(int worker) throws IOException, InterruptedException;
   }
 
   /** The results of all workers; throws the failure of the first that has one. */
-  static <T> List<T> run(int count, Work<T> work) throws IOException, InterruptedException {
+  public static <T> List<T> run(int count, Work<T> work) throws IOException, InterruptedException {
     try (ExecutorService threads = Executors.newFixedThreadPool(count)) {
       List<T> results = new ArrayList<>();
       for (Future<T> result :
