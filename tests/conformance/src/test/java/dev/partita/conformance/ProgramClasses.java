@@ -36,6 +36,8 @@ public final class ProgramClasses {
       List.of(
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
+          // A lightly loaded server otherwise spends a quarter of its time in the interpreter.
+          "-XX:CompileThresholdScaling=0.4",
           // With the defaults, a starting server runs several full collections.
           "-XX:MetaspaceSize=128m",
           "-XX:ReservedCodeCacheSize=240m",
