@@ -46,6 +46,10 @@ public final class ServerHost {
               + "|Signal Dispatcher|process reaper.*|ForkJoinPool.*|.*Poller|VirtualThread-.*"
               + "|HttpClient-.*|Keep-Alive-.*|globalEventExecutor-.*|grpc-.*|timer\\d+");
 
+  /** Threads that a stop does not interrupt, and that end when their poll of a queue times out. */
+  private static final Pattern EXPIRING_THREAD =
+      Pattern.compile("advisor-\\d+|vector-insert-\\d+|.*-LeaderStateImpl");
+
   private static final PrintWriter OUT = new PrintWriter(System.out, true, UTF_8);
   private static final PrintWriter ERR = new PrintWriter(System.err, true, UTF_8);
 
@@ -123,9 +127,15 @@ public final class ServerHost {
 
   private static List<String> ownThreads() {
     return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !isExpiring(thread))
         .map(Thread::getName)
         .filter(SHARED_THREAD.asMatchPredicate().negate())
         .toList();
+  }
+
+  private static boolean isExpiring(Thread thread) {
+    return thread.getState() == Thread.State.TIMED_WAITING
+        && EXPIRING_THREAD.matcher(thread.getName()).matches();
   }
 
   private static void fail(Throwable failure) {
