@@ -37,10 +37,11 @@ record PatternRules(AccessPattern pattern, Findings findings) {
               subject(),
               text(
                   "%,d writes changed at most a quarter of an item, but paid"
-                      + " for all of it: %,.1f write units each.",
+                      + " for all of it: %,.1f write units each, excluding indexes.",
                   small, pattern.units(Count.SMALL_CHANGE_HALF_UNITS) / small),
               "Keep the attributes that change often in a small item of"
-                  + " their own, with the same partition key.")
+                  + " their own: under another sort key if the table has one, otherwise"
+                  + " under another partition key or in another table.")
           .concerns(
               Prices.onDemand(
                   0,
@@ -96,7 +97,8 @@ record PatternRules(AccessPattern pattern, Findings findings) {
           text(
               "%,d of %,d requests came in runs of GetItems.", gets, pattern.count(Count.EXECUTED)),
           "If one caller sends a run and knows its keys beforehand, read up to 100 different keys"
-              + " with one BatchGetItem. That saves round trips, not units. It returns the"
+              + " with one BatchGetItem. That saves round trips, and the units of repeated keys,"
+              + " which you must remove from the batch. It returns the"
               + " items in any order, and UnprocessedKeys must be sent again.");
     }
   }

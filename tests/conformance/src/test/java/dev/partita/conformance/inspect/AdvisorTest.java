@@ -232,6 +232,8 @@ class AdvisorTest {
       good.call("PutItem", "'Item':{" + key("a", 0) + text("seen", n) + pad(20_000 + n) + "}");
     }
     assertOnlyTheFirstGets("large-item", "10 writes changed");
+    assertOnlyTheFirstGets("large-item", "excluding indexes");
+    assertOnlyTheFirstGets("large-item", "otherwise under another partition key");
   }
 
   @Test

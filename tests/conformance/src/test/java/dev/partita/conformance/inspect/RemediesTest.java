@@ -404,7 +404,10 @@ class RemediesTest {
     assertEquals(
         "pk = '149' AND sk = '0'",
         json(client.getFromAdmin("requests?Limit=1")).at("/Requests/0/Key").asText());
-    expect("get-batch", "suggestion", "BatchGetItem");
+    expect(
+        "get-batch",
+        "suggestion",
+        "BatchGetItem. That saves round trips, and the units of repeated keys");
     for (String condition : List.of(",'ConditionExpression':'attribute_exists(pk)'", "")) {
       assertEquals(List.of(), table.rules());
       for (int n = 0; n < 10; n++) {
