@@ -15,35 +15,34 @@ import java.util.stream.Stream;
 
 /**
  * Keeps a single server from replacing a lost store with an empty one. A first start durably
- * creates the catalog's store, then those of the data groups, and only then any table. So no crash
- * leaves a later one of these without an earlier one. A group that is added later is ready only
- * once its store exists, and is deleted only once it is retired.
+ * creates the catalog's store, then those of the data groups in any order, and only then any table.
+ * So no crash leaves a later one of these without an earlier one. A group that is added later is
+ * ready only once its store exists, and is deleted only once it is retired.
  */
 final class MissingStores {
   private MissingStores() {}
 
   /** Throws {@link DamagedFileException} if a data group exists without the catalog. */
   static void checkDirectory(DataDirectory directory) {
-    int last = last(directory);
+    int last = directory.replicationGroupIds().stream().reduce(0, Math::max);
     if (last > 0) {
       require(directory, 0, "group " + last + " exists");
     }
   }
 
   /**
-   * Throws {@link DamagedFileException} if a data group is missing that was created before.
+   * Throws {@link DamagedFileException} if a data group is missing that may hold data.
    *
    * @return the groups to open
    */
   static List<Integer> checkCatalog(DataDirectory directory, TableCatalog catalog) {
     Membership membership = catalog.membership();
     List<Integer> groups = founded(catalog);
-    int last = last(directory);
     for (int group : groups) {
-      if (group < last) {
-        require(directory, group, "group " + last + " exists");
-      } else if (!catalog.allTables().isEmpty()) {
+      if (!catalog.allTables().isEmpty()) {
         require(directory, group, "the catalog has tables");
+      } else if (!catalog.deletedTables().all().isEmpty()) {
+        require(directory, group, "the catalog has streams of deleted tables");
       } else if (!membership.statuses().isEmpty()) {
         require(directory, group, "the catalog lists it");
       }
@@ -57,10 +56,6 @@ final class MissingStores {
     return membership.groups(catalog.groupCount()).stream()
         .filter(group -> membership.state(group) != GroupStatus.State.FOUNDING)
         .toList();
-  }
-
-  private static int last(DataDirectory directory) {
-    return directory.replicationGroupIds().stream().reduce(0, Math::max);
   }
 
   private static void require(DataDirectory directory, int group, String evidence) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Formats;
 import dev.partita.conformance.CommandRun;
+import dev.partita.conformance.Patience;
+import dev.partita.conformance.RawClient;
 import dev.partita.conformance.RawClient.Answer;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerProcess;
@@ -332,6 +334,29 @@ class DamageTest {
       Files.write(current, content);
     }
     start().close();
+  }
+
+  @Test
+  void aMissingStoreWithOnlyTheStreamOfADeletedTableStopsTheStart() throws IOException {
+    Directories.empty(data());
+    try (ServerProcess server = start();
+        RawClient client = new RawClient(server.address())) {
+      String table =
+          """
+          {'TableName':'gone','BillingMode':'PAY_PER_REQUEST',
+           'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],
+           'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
+           'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}}
+          """;
+      String name = "{'TableName':'gone'}";
+      assertEquals(200, client.post("CreateTable", table).status());
+      Patience.await("it can be deleted", () -> client.post("DeleteTable", name).status() == 200);
+      Patience.await("it is deleted", () -> client.post("DescribeTable", name).status() == 400);
+      assertEquals(0, server.stop());
+    }
+    Directories.delete(data().resolve("groups/1"));
+    String line = refusal();
+    assertTrue(line.contains("groups/1: the store is missing"), line);
   }
 
   @Test
