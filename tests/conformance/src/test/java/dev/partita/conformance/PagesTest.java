@@ -3,8 +3,8 @@ package dev.partita.conformance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.partita.conformance.console.Chromium;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -165,14 +163,7 @@ class PagesTest {
   @Test
   @Tag("slow")
   void aBrowserDrawsItAndItsScriptRuns(@TempDir Path profile) throws Exception {
-    Optional<Path> browser =
-        Stream.of(System.getenv("PATH").split(":", -1))
-            .flatMap(
-                folder -> Stream.of("chromium", "google-chrome").map(name -> Path.of(folder, name)))
-            .filter(Files::isExecutable)
-            .findFirst();
-    assumeTrue(browser.isPresent(), "no browser is installed");
-    List<String> command = new ArrayList<>(List.of(browser.orElseThrow().toString()));
+    List<String> command = new ArrayList<>(List.of(Chromium.executable()));
     command.addAll(
         List.of(
             "--headless",

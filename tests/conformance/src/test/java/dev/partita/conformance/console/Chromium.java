@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A headless browser with one tab, driven over the DevTools protocol. It reaches only loopback. */
-final class Chromium implements AutoCloseable {
+public final class Chromium implements AutoCloseable {
   static final ObjectMapper JSON = new ObjectMapper();
 
   /** Resolves to loopback, but is not a secure context for the browser. */
@@ -43,11 +43,15 @@ final class Chromium implements AutoCloseable {
   private int lastId;
   private volatile boolean agrees = true;
 
+  /** Finds the browser, or skips the test if there is none. */
+  public static String executable() {
+    // The headless shell has the same engine, but does not draw a browser window around the page.
+    return program("chromium-headless-shell", "chromium", "google-chrome");
+  }
+
   /** Starts the browser, or skips the test if there is none. */
   Chromium(Path profile) throws Exception {
-    // The headless shell has the same engine, but does not draw a browser window around the page.
-    String program = program("chromium-headless-shell", "chromium", "google-chrome");
-    List<String> command = new ArrayList<>(List.of(program));
+    List<String> command = new ArrayList<>(List.of(executable()));
     command.addAll(
         List.of(
             "--headless",
