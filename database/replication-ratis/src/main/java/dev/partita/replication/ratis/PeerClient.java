@@ -1,7 +1,9 @@
 package dev.partita.replication.ratis;
 
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -23,21 +25,40 @@ final class PeerClient implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerClient.class);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
+  private final NodeParts node;
   private final Member peer;
   private final RaftGroupId group;
-  private final RaftClient client;
+  private List<X509Certificate> authorities;
+  private RaftClient client;
+  private boolean isClosed;
 
   PeerClient(NodeParts node, int groupId, Member peer) {
+    this.node = node;
     this.peer = peer;
     this.group = node.raftId(groupId);
-    this.client =
-        RaftClient.newBuilder()
-            .setRaftGroup(RaftGroup.valueOf(group, peer.toPeer()))
-            .setLeaderId(peer.raftId())
-            .setProperties(node.properties())
-            .setParameters(node.parameters())
-            .setRetryPolicy(RetryPolicies.noRetry())
-            .build();
+    this.authorities = TrustWatch.authorities(node.settings().security());
+    this.client = newClient();
+  }
+
+  private RaftClient newClient() {
+    return RaftClient.newBuilder()
+        .setRaftGroup(RaftGroup.valueOf(group, peer.toPeer()))
+        .setLeaderId(peer.raftId())
+        .setProperties(node.properties())
+        .setParameters(node.parameters())
+        .setRetryPolicy(RetryPolicies.noRetry())
+        .build();
+  }
+
+  /** Reconnects when the CAs have changed, so that a long download verifies its source again. */
+  private synchronized RaftClient client() {
+    List<X509Certificate> current = TrustWatch.authorities(node.settings().security());
+    if (!isClosed && !current.equals(authorities)) {
+      disconnect(client);
+      authorities = current;
+      client = newClient();
+    }
+    return client;
   }
 
   Member peer() {
@@ -57,7 +78,8 @@ final class PeerClient implements AutoCloseable {
   ByteString ask(ByteString request, Duration timeout) throws IOException {
     try {
       return call(
-              () -> client.io().sendStaleRead(Message.valueOf(request), 0, peer.raftId()), timeout)
+              () -> client().io().sendStaleRead(Message.valueOf(request), 0, peer.raftId()),
+              timeout)
           .getMessage()
           .getContent();
     } catch (IOException failed) {
@@ -69,7 +91,7 @@ final class PeerClient implements AutoCloseable {
 
   /** The latest configuration that the peer knows. */
   RaftConfigurationProto configuration() throws IOException {
-    return call(() -> client.getGroupManagementApi(peer.raftId()).info(group), PROBE_TIMEOUT)
+    return call(() -> client().getGroupManagementApi(peer.raftId()).info(group), PROBE_TIMEOUT)
         .getConf()
         .filter(members -> members.getPeersCount() > 0)
         .orElseThrow(() -> new IOException("it is not a member yet"));
@@ -97,12 +119,17 @@ final class PeerClient implements AutoCloseable {
     }
   }
 
-  /** Does not wait: closing a connection to a silent peer takes seconds. */
   @Override
-  public void close() {
+  public synchronized void close() {
+    isClosed = true;
+    disconnect(client);
+  }
+
+  /** Does not wait: closing a connection to a silent peer takes seconds. */
+  private void disconnect(RaftClient old) {
     Thread.startVirtualThread(() -> {
       try {
-        client.close();
+        old.close();
       } catch (IOException failed) {
         LOGGER.debug("Failed to close the connection to {}", peer, failed);
       }

@@ -132,10 +132,10 @@ public final class RatisNode implements AutoCloseable {
         new LostLeaders(
             this::members, settings.electionMillis(), peers, parts.fullDisks()::isFullHere);
     this.trust = new TrustWatch(settings.security());
-    RequestGuard guard = new RequestGuard(settings.self(), peers, this::receiver, trust::trusts);
+    RequestGuard guard = new RequestGuard(settings.self(), peers, this::receiver);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parts.parameters(),
-        (builder, types) -> builder.intercept(guard).addTransportFilter(lostLeaders));
+        (builder, types) -> trust.watch(builder).intercept(guard).addTransportFilter(lostLeaders));
     Directories.createDurably(settings.logDirectory());
     // A directory that is not there: groups begin when they are opened, each for itself.
     ServerProperties.setDirectory(properties, settings.logDirectory().resolve("none"));

@@ -2,7 +2,6 @@ package dev.partita.replication.ratis;
 
 import java.io.IOException;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * wrongly accept. Callers retry.
  *
  * <ul>
- *   <li>Any request of a caller whose certificate is no longer trusted.
  *   <li>Requests to an earlier incarnation of this node, which had the same address and other logs.
  *   <li>Requests from a node that was removed, which may follow an abandoned history.
  *   <li>Requests to a replica that is fenced or still starting. Ratis would record a snapshot
@@ -37,7 +35,6 @@ final class RequestGuard implements ServerInterceptor {
   private final ByteString self;
   private final Peers peers;
   private final Function<RaftGroupId, @Nullable Group> groups;
-  private final Predicate<ServerCall<?, ?>> isTrusted;
 
   /** The receiver of requests. An exception fails the call. */
   interface Group {
@@ -51,12 +48,7 @@ final class RequestGuard implements ServerInterceptor {
     default void beforeReply(Object request, Object reply) throws IOException {}
   }
 
-  RequestGuard(
-      Member self,
-      Peers peers,
-      Function<RaftGroupId, @Nullable Group> groups,
-      Predicate<ServerCall<?, ?>> isTrusted) {
-    this.isTrusted = isTrusted;
+  RequestGuard(Member self, Peers peers, Function<RaftGroupId, @Nullable Group> groups) {
     this.self = self.raftId().toByteString();
     this.peers = peers;
     this.groups = groups;
@@ -115,10 +107,6 @@ final class RequestGuard implements ServerInterceptor {
     }
 
     boolean admits(Object request) {
-      if (!isTrusted.test(this)) {
-        reject("the caller's certificate is no longer trusted");
-        return false;
-      }
       RaftRpcRequestProto route = routeOf(request);
       if (route != null && !isClosed) {
         try {

@@ -131,9 +131,12 @@ final class ServerProperties {
   static Parameters parameters(PeerSecurity security) {
     Parameters parameters = new Parameters();
     if (security instanceof PeerSecurity.MutualTls tls) {
-      GrpcConfigKeys.TLS.setConf(
-          parameters, new GrpcTlsConfig(tls.keys(), tls.trust(), /* mTlsEnabled= */ true));
+      GrpcConfigKeys.TLS.setConf(parameters, tls(tls));
     }
     return parameters;
+  }
+
+  static GrpcTlsConfig tls(PeerSecurity.MutualTls tls) {
+    return new GrpcTlsConfig(tls.keys(), tls.trust(), /* mTlsEnabled= */ true);
   }
 }

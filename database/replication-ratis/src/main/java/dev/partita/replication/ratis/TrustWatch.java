@@ -1,16 +1,8 @@
 package dev.partita.replication.ratis;
 
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
-import org.apache.ratis.thirdparty.io.grpc.Grpc;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +14,7 @@ final class TrustWatch {
   private static final String[] KEY_TYPES = {"EC", "RSA", "EdDSA"};
 
   private final PeerSecurity security;
-
-  /** The callers verified since the CAs last changed; null if they never have. */
-  private volatile @Nullable Set<X509Certificate> verified;
+  private final @Nullable InboundTls inbound;
 
   // Confined to the ticks.
   private List<X509Certificate> authorities;
@@ -32,8 +22,9 @@ final class TrustWatch {
 
   TrustWatch(PeerSecurity security) {
     this.security = security;
-    this.authorities = authorities();
+    this.authorities = authorities(security);
     this.ownChain = ownChain();
+    this.inbound = security instanceof PeerSecurity.MutualTls tls ? new InboundTls(tls) : null;
   }
 
   /**
@@ -45,7 +36,7 @@ final class TrustWatch {
         "org.apache.ratis.thirdparty.io.netty.handler.ssl.openssl.sessionCacheClient", "false");
   }
 
-  private List<X509Certificate> authorities() {
+  static List<X509Certificate> authorities(PeerSecurity security) {
     return security instanceof PeerSecurity.MutualTls tls
         ? List.of(tls.trust().getAcceptedIssuers())
         : List.of();
@@ -61,38 +52,20 @@ final class TrustWatch {
 
   /** Returns whether the certificates have changed since the last call. */
   boolean poll() {
-    List<X509Certificate> nextAuthorities = authorities();
+    List<X509Certificate> nextAuthorities = authorities(security);
     List<X509Certificate> nextChain = ownChain();
     boolean hasNewAuthorities = !nextAuthorities.equals(authorities);
     boolean hasChanged = hasNewAuthorities || !nextChain.equals(ownChain);
-    if (hasNewAuthorities) {
-      verified = ConcurrentHashMap.newKeySet();
+    if (hasNewAuthorities && inbound != null) {
+      inbound.applyNewAuthorities();
     }
     authorities = nextAuthorities;
     ownChain = nextChain;
     return hasChanged;
   }
 
-  /** Whether the caller's certificate is still trusted. Any thread. */
-  boolean trusts(ServerCall<?, ?> call) {
-    Set<X509Certificate> known = verified;
-    if (known == null || !(security instanceof PeerSecurity.MutualTls tls)) {
-      return true;
-    }
-    SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-    try {
-      Certificate[] shown = session == null ? new Certificate[0] : session.getPeerCertificates();
-      X509Certificate[] chain = Arrays.copyOf(shown, shown.length, X509Certificate[].class);
-      if (chain.length == 0) {
-        return false;
-      }
-      if (!known.contains(chain[0])) {
-        tls.trust().checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
-        known.add(chain[0]);
-      }
-      return true;
-    } catch (SSLPeerUnverifiedException | CertificateException _) {
-      return false;
-    }
+  /** Makes the server's connections subject to {@link #poll}. */
+  NettyServerBuilder watch(NettyServerBuilder server) {
+    return inbound == null ? server : server.protocolNegotiator(inbound);
   }
 }

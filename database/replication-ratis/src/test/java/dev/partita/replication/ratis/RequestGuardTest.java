@@ -59,7 +59,7 @@ class RequestGuardTest {
   private static List<String> heard(Member addressee, boolean hasBegun, Call call) {
     List<String> heard = new ArrayList<>();
     ServerCall.Listener<InstallSnapshotRequestProto> listener =
-        new RequestGuard(SELF, Peers.NONE, group -> _ -> hasBegun && group.equals(GROUP), _ -> true)
+        new RequestGuard(SELF, Peers.NONE, group -> _ -> hasBegun && group.equals(GROUP))
             .interceptCall(
                 call,
                 new Metadata(),
