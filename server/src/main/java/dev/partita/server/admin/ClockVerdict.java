@@ -38,7 +38,7 @@ final class ClockVerdict {
             ("group %d: its time is %d s ahead of the clock, so restores to a time in this"
                     + " period are refused")
                 .formatted(group, millis / MILLIS_PER_SECOND)));
-    return verdict.verdict().equals("healthy") && !problems.isEmpty()
+    return verdict.verdict().equals("healthy") && problems.size() > verdict.problems().size()
         ? new ClusterVerdict(
             "degraded",
             problems,

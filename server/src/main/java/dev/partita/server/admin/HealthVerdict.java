@@ -80,15 +80,17 @@ final class HealthVerdict {
                 down.isEmpty() ? "" : ", start " + String.join(", ", down)));
   }
 
-  /** A refused connection shows that the network works; a timeout does not. */
+  /** A refused connection shows that the network to that node works; a timeout does not. */
   private boolean isCutOff() {
-    List<NodeHealth.Link> toSilent =
-        nodes.values().stream()
-            .flatMap(health -> health.brokenLinks().stream())
-            .filter(link -> silent.contains(link.to()))
-            .toList();
-    return !toSilent.isEmpty()
-        && toSilent.stream().noneMatch(link -> link.reason().equals(CONNECTION_REFUSED));
+    Map<String, Boolean> hasRefused = new TreeMap<>();
+    for (NodeHealth health : nodes.values()) {
+      for (NodeHealth.Link link : health.brokenLinks()) {
+        if (silent.contains(link.to())) {
+          hasRefused.merge(link.to(), link.reason().equals(CONNECTION_REFUSED), Boolean::logicalOr);
+        }
+      }
+    }
+    return hasRefused.containsValue(false);
   }
 
   /** Adds duplicates and certificates, whose remedies come first, and unexplained unreadiness. */

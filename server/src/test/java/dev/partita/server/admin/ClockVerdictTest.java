@@ -36,6 +36,12 @@ class ClockVerdictTest {
   }
 
   @Test
+  void aNoticeOnAHealthyClusterIsNotAClockProblem() throws Exception {
+    ClusterVerdict notice = new ClusterVerdict("healthy", List.of("expires in 29 days"), "renew");
+    assertEquals(notice, ClockVerdict.add(notice, nodes("b")));
+  }
+
+  @Test
   void aWorseVerdictKeepsItsNextStep() throws Exception {
     ClusterVerdict verdict =
         ClockVerdict.add(new ClusterVerdict("unavailable", List.of("down"), "start b"), nodes("a"));

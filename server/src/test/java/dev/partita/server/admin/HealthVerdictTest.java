@@ -61,6 +61,14 @@ class HealthVerdictTest {
   }
 
   @Test
+  void aStoppedNeighbourDoesNotShowThatTheOtherNodesAreDown() {
+    Link refused = new Link("b", "peer", "connection refused");
+    Link silent = new Link("c", "peer", "no answer");
+    String step = judge(LOST, health(300, List.of(), refused, silent), "b", "c").nextStep();
+    assertTrue(step.startsWith("this node may be cut off"), step);
+  }
+
+  @Test
   void aFullDiskAndABrokenLinkAreBothInTheNextStep() {
     NodeHealth ofA = health(300, List.of("b"), new Link("b", "peer", "no answer"));
     HealthVerdict verdict = new HealthVerdict(Map.of("a", ofA), List.of("a", "b"), Set.of("b"));
