@@ -46,8 +46,8 @@ final class MemberLoop {
   /** Counts the attempts to leave a broken link, so that each tries another voter. */
   private int linkHandOvers;
 
-  /** Whether a change or a handover is under way. */
-  private volatile boolean isBusy;
+  private volatile boolean isChanging;
+  private volatile boolean isHandingOver;
 
   MemberLoop(
       int group,
@@ -72,7 +72,7 @@ final class MemberLoop {
     if (!leads) {
       worseConnectedSince = 0;
     }
-    if (isBusy || placement == null || self == null || !leads) {
+    if (isHandingOver || placement == null || self == null || !leads) {
       couldLeadSince = 0;
       return;
     }
@@ -86,7 +86,8 @@ final class MemberLoop {
       }
       return;
     }
-    if (avoidBrokenLinks(self, wanted.stream().filter(present::contains))) {
+    // A change can copy a replica for hours. A handover aborts it, and the next leader retries.
+    if (avoidBrokenLinks(self, present, wanted) || isChanging) {
       couldLeadSince = 0;
       return;
     }
@@ -98,6 +99,7 @@ final class MemberLoop {
           firstThere(
               next.stream()
                   .filter(present::contains)
+                  .filter(voter -> !members.isBetterConnected(self, voter))
                   .sorted(Comparator.comparing(members::hasFullDisk)));
       if (leader != null) {
         handOver(leader);
@@ -117,12 +119,14 @@ final class MemberLoop {
    * Hands over to a voter that has fewer broken links. That number only decreases from one leader
    * to the next, so the leadership settles. Returns whether a handover has begun.
    */
-  private boolean avoidBrokenLinks(ClusterNode self, Stream<ClusterNode> voters) {
+  private boolean avoidBrokenLinks(
+      ClusterNode self, List<ClusterNode> voters, List<ClusterNode> wanted) {
     List<ClusterNode> better =
-        voters
+        voters.stream()
             .filter(voter -> members.isBetterConnected(voter, self))
-            .filter(voter -> !members.hasFullDisk(voter) && !members.isSlow(voter))
+            .filter(voter -> !members.hasFullDisk(voter))
             .toList();
+    better = prefer(prefer(better, wanted::contains), voter -> !members.isSlow(voter));
     long now = clock.monotonicNanos();
     if (better.isEmpty()) {
       worseConnectedSince = 0;
@@ -136,6 +140,14 @@ final class MemberLoop {
       return true;
     }
     return false;
+  }
+
+  /** Returns the preferred nodes, or all if there are none. */
+  private static List<ClusterNode> prefer(
+      List<ClusterNode> nodes, Predicate<ClusterNode> isPreferred) {
+    return nodes.stream().anyMatch(isPreferred)
+        ? nodes.stream().filter(isPreferred).toList()
+        : nodes;
   }
 
   private @Nullable ClusterNode firstThere(Stream<ClusterNode> nodes) {
@@ -180,7 +192,7 @@ final class MemberLoop {
   }
 
   private void change(List<ClusterNode> voters, List<ClusterNode> learners) {
-    isBusy = true;
+    isChanging = true;
     var _ =
         members
             .change(voters, learners)
@@ -190,7 +202,7 @@ final class MemberLoop {
               } else {
                 LOGGER.debug("Failed to change the members of group {}", group, failure);
               }
-              isBusy = false;
+              isChanging = false;
             });
   }
 
@@ -229,7 +241,7 @@ final class MemberLoop {
   }
 
   private void handOver(ClusterNode to) {
-    isBusy = true;
+    isHandingOver = true;
     var _ =
         members
             .handOver(to)
@@ -237,7 +249,7 @@ final class MemberLoop {
               if (failure != null || !done) {
                 LOGGER.debug("group {} was not handed over to {}", group, to.id(), failure);
               }
-              isBusy = false;
+              isHandingOver = false;
             });
   }
 }

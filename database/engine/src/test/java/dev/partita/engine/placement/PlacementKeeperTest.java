@@ -45,6 +45,8 @@ class PlacementKeeperTest {
   private final Set<NodeId> fullDisks = new HashSet<>();
   private final Set<NodeId> withBrokenLinks = new HashSet<>();
   private final Set<NodeId> pinning = new HashSet<>();
+  private final Set<NodeId> slow = new HashSet<>();
+  private boolean isCopyingForever;
 
   /** What all replicas of a group agree on. */
   private static final class FakeGroup {
@@ -95,6 +97,9 @@ class PlacementKeeperTest {
           return CompletableFuture.failedFuture(new IllegalStateException("is not open"));
         }
       }
+      if (isCopyingForever) {
+        return new CompletableFuture<>();
+      }
       group.voters = next;
       group.learners = learners.stream().map(Replica::of).collect(Collectors.toSet());
       return CompletableFuture.completedFuture(null);
@@ -113,6 +118,11 @@ class PlacementKeeperTest {
     @Override
     public boolean isBetterConnected(ClusterNode node, ClusterNode other) {
       return !withBrokenLinks.contains(node.id()) && withBrokenLinks.contains(other.id());
+    }
+
+    @Override
+    public boolean isSlow(ClusterNode node) {
+      return slow.contains(node.id());
     }
 
     @Override
@@ -264,6 +274,36 @@ class PlacementKeeperTest {
     withBrokenLinks.clear();
     pass(Duration.ofMinutes(2));
     assertEquals("abc", leaders());
+  }
+
+  @Test
+  void aSlowVoterLeadsOnlyIfAllOthersHaveBrokenLinks() {
+    slow.add(new NodeId("b"));
+    withBrokenLinks.add(new NodeId("a"));
+    pass(Duration.ofSeconds(5));
+    assertEquals("ccc", leaders());
+    withBrokenLinks.add(new NodeId("c"));
+    pass(Duration.ofSeconds(5));
+    assertEquals("bbb", leaders());
+  }
+
+  @Test
+  void leadershipsLeaveABrokenLinkWhileAReplicaIsCopied() {
+    isCopyingForever = true;
+    start("d", "b", Set.of());
+    in(State.DRAINING, "b");
+    pass(Duration.ofSeconds(30));
+    assertEquals("aaa", leaders());
+    withBrokenLinks.add(new NodeId("a"));
+    pass(Duration.ofSeconds(5));
+    assertEquals("ccc", leaders());
+
+    // Only the voter that is being drained reaches all nodes now.
+    withBrokenLinks.add(new NodeId("c"));
+    pass(Duration.ofSeconds(5));
+    groups.values().forEach(group -> group.formerLeaders.clear());
+    pass(Duration.ofMinutes(5));
+    assertFalse(withBrokenLinks.stream().anyMatch(this::hasLed));
   }
 
   @Test
