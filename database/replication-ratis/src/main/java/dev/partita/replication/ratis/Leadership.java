@@ -69,7 +69,7 @@ final class Leadership {
   private final AtomicBoolean isHandingOver = new AtomicBoolean();
 
   /** Up to this term nothing more is taken. */
-  private volatile long overTerm;
+  private final AtomicLong overTerm = new AtomicLong();
 
   /** The term that the listener knows of; 0 while others lead. Changed with the replica locked. */
   private volatile long reportedTerm;
@@ -170,7 +170,8 @@ final class Leadership {
   /** Ends a leadership, such as one in which nobody knows what became of an entry. */
   void end(long term, String reason) {
     endReason = reason;
-    overTerm = term;
+    // A delayed caller must not revive a later term that has ended.
+    overTerm.accumulateAndGet(term, Math::max);
     changed();
   }
 
@@ -193,7 +194,7 @@ final class Leadership {
     RaftMember present = member;
     return !closed
         && !isFenced.getAsBoolean()
-        && term > overTerm
+        && term > overTerm.get()
         && present != null
         && present.leads(term);
   }
@@ -239,7 +240,7 @@ final class Leadership {
     if (isFenced.getAsBoolean()) {
       return "its replica is fenced";
     }
-    if (overTerm >= reportedTerm) {
+    if (overTerm.get() >= reportedTerm) {
       return endReason;
     }
     if (present == null || present.isClosed()) {
@@ -435,7 +436,8 @@ final class Leadership {
       renewIfDue(term, nowNanos);
     }
     RaftMember present = member;
-    if (present != null && overTerm != 0 && !isHandingOver.get() && present.leads(overTerm)) {
+    long over = overTerm.get();
+    if (present != null && over != 0 && !isHandingOver.get() && present.leads(over)) {
       present.stepDown();
     }
   }

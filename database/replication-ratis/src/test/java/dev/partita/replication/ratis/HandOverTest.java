@@ -165,6 +165,23 @@ class HandOverTest {
   }
 
   @Test
+  void theLateEndOfAnEarlierTermDoesNotReviveALeadership() {
+    Leadership leadership;
+    long term;
+    do {
+      leadership = cluster.leader().log.leadership();
+      term = leadership.term();
+    } while (term == 0);
+
+    leadership.end(term, "it was handed over");
+    leadership.end(term - 1, "an entry timed out");
+
+    assertNotEquals(term, leadership.term());
+    cluster.put("key", "1");
+    assertNotEquals(term, cluster.leader().log.leadership().term());
+  }
+
+  @Test
   void aNodeThatStopsHandsOverAllItLeads() {
     cluster.put("key", "1");
     int leader = cluster.leaderIndex();
