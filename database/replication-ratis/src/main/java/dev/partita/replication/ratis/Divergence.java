@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class Divergence {
   /** With this many preserved sets, a group's replica halts instead of being rebuilt again. */
   static final int PRESERVED_MAX = 3;
+
+  /** A request that only a disputed replica echoes. */
+  static final ByteString DISPUTED = ByteString.copyFromUtf8("d");
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Divergence.class);
   private static final String DIRECTORY = "diverged";
@@ -46,7 +50,8 @@ public final class Divergence {
   /**
    * The content of the file.
    *
-   * @param sources the nodes from which the replica may be rebuilt; empty for any
+   * @param sources the nodes from which the replica may be rebuilt; empty for any. For a disputed
+   *     replica, the disputed node whose snapshot it has installed, if any
    */
   record State(Kind kind, List<String> sources, String reason) {
     String encode() {
@@ -88,6 +93,11 @@ public final class Divergence {
   private final Object storing = new Object();
 
   private @Nullable State stored;
+
+  /** Guards the quarantine's staging directory. */
+  private final Object preserving = new Object();
+
+  private volatile boolean isDisputePreserved;
 
   /** Loads the stored state. {@code fence} takes the replica out of service, without blocking. */
   Divergence(NodeParts node, int groupId, Consumer<Fault> fence) {
@@ -175,7 +185,7 @@ public final class Divergence {
 
   /** Has the replica rebuilt from one of the nodes of the {@code majority} that it differs from. */
   void setAside(String reason, List<String> majority) throws IOException {
-    boolean isFull = Quarantine.preservedCount(node.path("quarantine", groupId)) >= PRESERVED_MAX;
+    boolean isFull = isQuarantineFull();
     synchronized (this) {
       if (isFull) {
         halt(reason + ", and its quarantine is full");
@@ -198,10 +208,69 @@ public final class Divergence {
   void dispute(String reason) throws IOException {
     synchronized (this) {
       if (isServing()) {
-        change(Kind.DISPUTED, List.of(), reason);
+        State current = state.get();
+        change(Kind.DISPUTED, current == null ? List.of() : current.sources, reason);
       }
     }
     store();
+  }
+
+  /**
+   * Preserves the store of a disputed replica that is not a copy, once for each dispute and start.
+   * The log is left out, because it is still being written.
+   */
+  void preserveDisputed(Quarantine.StoreSource store) throws IOException {
+    synchronized (preserving) {
+      State current = state.get();
+      if (current != null && current.kind == Kind.DISPUTED && !isCopy() && !isDisputePreserved) {
+        if (isQuarantineFull()) {
+          throw new IOException("its store was not preserved, because its quarantine is full");
+        }
+        preserve(store, null, current.reason);
+        isDisputePreserved = true;
+      }
+    }
+  }
+
+  void preserve(Quarantine.StoreSource store, @Nullable Path log, String reason)
+      throws IOException {
+    synchronized (preserving) {
+      Path kept = Quarantine.preserve(node.path("quarantine", groupId), store, log, reason);
+      LOGGER.warn("group {}: the replica's files are preserved in {}", groupId, kept);
+    }
+  }
+
+  boolean isQuarantineFull() throws IOException {
+    return Quarantine.preservedCount(node.path("quarantine", groupId)) >= PRESERVED_MAX;
+  }
+
+  /** Whether the store was copied from a disputed replica that the operator has not chosen. */
+  boolean isCopy() {
+    State current = state.get();
+    return current != null && current.kind == Kind.DISPUTED && !current.sources.isEmpty();
+  }
+
+  /**
+   * Records that the snapshot of a disputed replica is about to be installed.
+   *
+   * @return the state after the installation; null if the operator or a majority chose the source
+   */
+  @Nullable State inheritDispute(Member source) throws IOException {
+    State copy =
+        new State(
+            Kind.DISPUTED,
+            List.of(source.id()),
+            "it is a copy of the disputed replica on " + source.id());
+    synchronized (this) {
+      State current = state.get();
+      if (current == null || current.kind == Kind.DISPUTED) {
+        change(copy.kind, copy.sources, copy.reason);
+      } else if (current.sources.contains(source.id())) {
+        return null;
+      }
+    }
+    store();
+    return copy;
   }
 
   /** The replica's whole store equals those of a majority. */
@@ -209,19 +278,24 @@ public final class Divergence {
     State current = state.get();
     if (current != null && current.kind == Kind.DISPUTED) {
       LOGGER.info("group {}: this replica now agrees with a majority", groupId);
-      clear(current);
+      replace(current, null);
     }
   }
 
-  /** Ends {@code resolved}, unless another state has followed it. */
-  void clear(State resolved) throws IOException {
-    state.compareAndSet(resolved, null);
+  /** Replaces {@code resolved}, unless another state has followed it. */
+  void replace(State resolved, @Nullable State next) throws IOException {
+    if (state.compareAndSet(resolved, next) && next == null) {
+      isDisputePreserved = false;
+    }
     store();
   }
 
   boolean allowsSource(Member source) {
     State current = state.get();
-    return current == null || current.sources.isEmpty() || current.sources.contains(source.id());
+    return current == null
+        || current.kind == Kind.DISPUTED
+        || current.sources.isEmpty()
+        || current.sources.contains(source.id());
   }
 
   private void change(Kind kind, List<String> sources, String reason) {

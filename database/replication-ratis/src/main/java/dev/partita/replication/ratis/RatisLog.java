@@ -222,6 +222,9 @@ public final class RatisLog implements ReplicationLog {
     if (request.equals(TermHistory.REQUEST)) {
       return ByteString.copyFrom(replica.history().encode());
     }
+    if (request.equals(Divergence.DISPUTED)) {
+      return divergence().isDisputed() ? request : ByteString.EMPTY;
+    }
     if (ReplicaComparison.is(request)) {
       return comparison.answer(request);
     }

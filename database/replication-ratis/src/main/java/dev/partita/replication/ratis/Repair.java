@@ -131,6 +131,10 @@ final class Repair {
     return replacement.storeDirectory();
   }
 
+  void copyStore(Path target) throws IOException {
+    replacement.copyStore(target);
+  }
+
   /** Stops the replica from serving at once, and rebuilds it in the background. Does not block. */
   synchronized void fence(Fault found) {
     Fault known = fault;
@@ -450,13 +454,19 @@ final class Repair {
     }
     divergence.haltIfConflicting(
         replica.history(), snapshot.history(), "the snapshot of node " + snapshot.source().id());
+    // Repeated catch-ups during one dispute must not fill the disk.
+    boolean isExpendable = divergence.isCopy() && divergence.isQuarantineFull();
+    Divergence.State inherited =
+        snapshot.isDisputed() && !isCancelled(found)
+            ? divergence.inheritDispute(snapshot.source())
+            : null;
     Divergence.State diverged = divergence.state();
     if (isCancelled(found) || divergence.isHalted()) {
       return;
     }
-    replacement.install(snapshot, replica.applied(), found, diverged);
+    replacement.install(snapshot, replica.applied(), found, isExpendable ? null : diverged);
     if (diverged != null) {
-      divergence.clear(diverged);
+      divergence.replace(diverged, inherited);
     }
     attempted = null;
     barrierIndex = NONE;

@@ -107,11 +107,8 @@ final class Replacement {
   /** Retries of a failed installation would otherwise fill the quarantine. */
   private void preserveOnce(Divergence.State diverged) throws IOException {
     if (!diverged.equals(preservedFor)) {
-      Path kept =
-          Quarantine.preserve(
-              node.path("quarantine", groupId), this::copyStore, logDirectory, diverged.reason());
+      log.divergence().preserve(this::copyStore, logDirectory, diverged.reason());
       preservedFor = diverged;
-      LOGGER.warn("group {}: the replica's previous files are preserved in {}", groupId, kept);
     }
   }
 
@@ -146,7 +143,7 @@ final class Replacement {
   }
 
   /** Prefers a checkpoint: links to the files of an open store can miss a compaction's output. */
-  private void copyStore(Path target) throws IOException {
+  void copyStore(Path target) throws IOException {
     Path group = node.path("groups", groupId);
     if (storeDirectory.startsWith(group)) {
       try {

@@ -254,6 +254,16 @@ final class ReplicaComparison implements ComparisonService.Subject {
   }
 
   @Override
+  public void preserve() throws IOException {
+    log.divergence().preserveDisputed(log.repair()::copyStore);
+  }
+
+  @Override
+  public boolean isCopy() {
+    return log.divergence().isCopy();
+  }
+
+  @Override
   public void completed() {
     schedule.completed(node.clock().monotonicNanos());
   }

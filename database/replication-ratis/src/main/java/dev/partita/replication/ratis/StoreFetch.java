@@ -59,7 +59,8 @@ final class StoreFetch implements AutoCloseable {
       TermIndex last,
       TermHistory history,
       RaftConfigurationProto members,
-      Member source) {}
+      Member source,
+      boolean isDisputed) {}
 
   /** Has {@code source} create a snapshot. */
   StoreFetch(
@@ -153,7 +154,15 @@ final class StoreFetch implements AutoCloseable {
       files.link(file.getValue(), target.resolve(file.getKey()));
     }
     Directories.force(target);
-    return open(members);
+    return open(members, isSourceDisputed());
+  }
+
+  private boolean isSourceDisputed() throws IOException {
+    try {
+      return source.ask(Divergence.DISPUTED, READ_TIMEOUT).equals(Divergence.DISPUTED);
+    } catch (PeerClient.OlderPeerException _) {
+      return false;
+    }
   }
 
   private Path download(int number, int speedup) throws IOException {
@@ -196,7 +205,7 @@ final class StoreFetch implements AutoCloseable {
   }
 
   /** Opens the store, which checks its MANIFEST. */
-  private Snapshot open(RaftConfigurationProto members) {
+  private Snapshot open(RaftConfigurationProto members, boolean isDisputed) {
     try (WritableStore store = node.storeOpener().apply(target)) {
       store.verify(ColumnFamily.META, _ -> {});
       if (store.statistics().damagedFiles() > 0) {
@@ -209,7 +218,8 @@ final class StoreFetch implements AutoCloseable {
         throw new DamagedFileException(
             target.toString(), 0, "ends before entry " + copy.lastIndex(), null);
       }
-      return new Snapshot(target, last, TermHistory.of(store).with(last), members, source.peer());
+      return new Snapshot(
+          target, last, TermHistory.of(store).with(last), members, source.peer(), isDisputed);
     }
   }
 

@@ -10,6 +10,8 @@ import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.ratis.comparison.ComparisonResult;
 import dev.partita.replication.ratis.comparison.ComparisonResult.Outcome;
+import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
@@ -132,13 +134,50 @@ class ComparisonTest {
     for (int node = 0; node < 3; node++) {
       assertTrue(log(node).divergence().isDisputed());
       assertFalse(log(node).isFenced());
-      assertFalse(Files.exists(Tampering.quarantine(cluster, node)));
+      assertEquals(0, cluster.replica(node).replacements());
     }
 
     // With a second copy of the right data, the remaining replica is a minority.
     Tampering.changeItem(cluster, 1, "item", "right");
     compare();
     assertHealed(2, "worse");
+    assertTrue(IntStream.range(0, 3).noneMatch(node -> log(node).divergence().isDisputed()));
+  }
+
+  @Test
+  void disputedDataOutlastsLaterWrites() throws Exception {
+    Tampering.changeItem(cluster, 1, "item", "wrong");
+    Tampering.changeItem(cluster, 2, "item", "worse");
+    assertEquals(Outcome.NO_MAJORITY, compare().outcome());
+
+    cluster.put("item", "overwritten");
+
+    assertEquals(Outcome.EQUAL, compare().outcome());
+    for (int node = 0; node < 3; node++) {
+      assertEquals(1, Quarantine.preservedCount(Tampering.quarantine(cluster, node)));
+      assertEquals(
+          List.of("right", "wrong", "worse").get(node),
+          Tampering.preservedItem(cluster, node, "item"));
+    }
+  }
+
+  @Test
+  void aCopyOfADisputedReplicaDoesNotDecideTheDispute() throws Exception {
+    Tampering.changeItem(cluster, 1, "item", "wrong");
+    Tampering.changeItem(cluster, 2, "item", "worse");
+    assertEquals(Outcome.NO_MAJORITY, compare().outcome());
+
+    log(2).repair().fence(Fault.ofStore("a data file is damaged"));
+    TestCluster.await(() -> log(2).health().repairs() > 0);
+    assertEquals(Outcome.NO_MAJORITY, compare().outcome());
+    cluster.stop(2);
+    cluster.start(2);
+    assertEquals(Outcome.NO_MAJORITY, compare().outcome());
+
+    log(1).divergence().rebuild(cluster.members.getFirst().id());
+    TestCluster.await(() -> log(1).health().repairs() > 0);
+    compare();
+    assertHealed(1, "wrong");
     assertTrue(IntStream.range(0, 3).noneMatch(node -> log(node).divergence().isDisputed()));
   }
 

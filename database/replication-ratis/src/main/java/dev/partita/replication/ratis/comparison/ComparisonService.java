@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A replica's side of comparisons. Thread-safe. */
 public final class ComparisonService implements AutoCloseable {
@@ -36,8 +37,14 @@ public final class ComparisonService implements AutoCloseable {
     /** The replica differs from those on the nodes of the {@code majority}. */
     void setAside(String reason, List<String> majority) throws IOException;
 
-    /** The replicas differ, and there is no majority. */
+    /** The replica differs from another one, and is not part of a majority. */
     void dispute(String reason) throws IOException;
+
+    /** There is no majority, so the disputed store must outlast later writes and moves. */
+    void preserve() throws IOException;
+
+    /** Whether the store was copied from a disputed replica, and so is no independent evidence. */
+    boolean isCopy();
 
     /** A comparison has covered all replicas. */
     void completed();
@@ -48,6 +55,10 @@ public final class ComparisonService implements AutoCloseable {
   private final Clock clock;
   private final RandomSource random;
   private final SequencedMap<Long, RangeScan> announced = new LinkedHashMap<>();
+
+  /** Its monitor orders disputes and confirmations. */
+  private final AtomicLong disputes = new AtomicLong();
+
   private long session;
   private boolean isClosed;
 
@@ -91,21 +102,43 @@ public final class ComparisonService implements AutoCloseable {
     long marker = request.integer(Protocol.MARKER, 0);
     switch (kind) {
       case Protocol.STATUS -> {
-        response.integer(Protocol.SESSION, current);
+        response
+            .integer(Protocol.SESSION, current)
+            .integer(Protocol.DISPUTES, disputes.get())
+            .integer(Protocol.IS_COPY, subject.isCopy() ? 1 : 0);
         subject.members().forEach(one -> response.nested(Protocol.MEMBER, Protocol.encode(one)));
       }
       case Protocol.MARK -> response.integer(Protocol.IS_REACHED, subject.mark(marker) ? 1 : 0);
       case Protocol.ANNOUNCE -> announce(marker, request);
       case Protocol.COLLECT -> collect(marker, response);
       case Protocol.ENTRIES -> entries(request, response);
-      case Protocol.CONFIRM -> subject.confirm();
+      case Protocol.CONFIRM -> confirm(request);
       case Protocol.SET_ASIDE ->
           subject.setAside(request.text(Protocol.REASON), request.texts(Protocol.MAJORITY));
-      case Protocol.DISPUTE -> subject.dispute(request.text(Protocol.REASON));
+      case Protocol.DISPUTE -> dispute(request);
       case Protocol.COMPLETE -> subject.completed();
       default -> throw new IOException("it does not know request " + kind);
     }
     return response.toRecord();
+  }
+
+  private void confirm(FieldReader request) throws IOException {
+    synchronized (disputes) {
+      if (request.integer(Protocol.DISPUTES, disputes.get()) != disputes.get()) {
+        throw new IOException("it was disputed during the comparison");
+      }
+      subject.confirm();
+    }
+  }
+
+  private void dispute(FieldReader request) throws IOException {
+    synchronized (disputes) {
+      disputes.incrementAndGet();
+      subject.dispute(request.text(Protocol.REASON));
+    }
+    if (request.integer(Protocol.HAS_NO_MAJORITY, 0) != 0) {
+      subject.preserve();
+    }
   }
 
   private synchronized long session() {

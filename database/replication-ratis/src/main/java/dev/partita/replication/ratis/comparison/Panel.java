@@ -122,11 +122,12 @@ final class Panel implements AutoCloseable {
    */
   void suspect(String subject) throws InterruptedException {
     String reason = "the replicas %s differ in %s".formatted(classes, subject);
+    boolean hasNoMajority = classes.stream().noneMatch(this::isMajority);
     for (List<String> nodes : classes) {
       if (!isMajority(nodes)) {
         List<String> untold =
             nodes.stream().filter(present::containsKey).filter(suspects::add).toList();
-        tell(untold, replica -> replica.dispute(reason));
+        tell(untold, replica -> replica.dispute(reason, hasNoMajority));
       }
     }
   }
@@ -150,10 +151,10 @@ final class Panel implements AutoCloseable {
     List<String> compared = List.copyOf(present.keySet());
     List<String> majority = found.stream().filter(this::isMajority).findAny().orElse(List.of());
     List<String> minority = compared.stream().filter(node -> !majority.contains(node)).toList();
-    boolean isComplete = isComplete();
     if (isWholeStore && compared.size() > 1) {
       tell(majority, RemoteReplica::confirm);
     }
+    boolean isComplete = isComplete();
     // After a rebuild, the comparison stays due and checks the result.
     if (isWholeStore && isComplete && (majority.isEmpty() || minority.isEmpty())) {
       tell(compared, RemoteReplica::complete);
@@ -166,8 +167,13 @@ final class Panel implements AutoCloseable {
     if (majority.isEmpty()) {
       String reason =
           "the replicas %s differ in %s, and no majority agrees".formatted(found, difference);
+      List<String> copies = compared.stream().filter(this::isCopy).toList();
+      if (!copies.isEmpty()) {
+        problems.add(
+            "the replicas %s do not count: they are copies of a disputed one".formatted(copies));
+      }
       problems.add(reason);
-      tell(compared, replica -> replica.dispute(reason));
+      tell(compared, replica -> replica.dispute(reason, /* hasNoMajority= */ true));
       return result(Outcome.NO_MAJORITY, List.of(), compared, bytes);
     }
     String reason = "differs from the majority %s in %s".formatted(majority, difference);
@@ -206,10 +212,17 @@ final class Panel implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
+  /** Copies of a disputed replica count only if all voters agree. */
   private boolean isMajority(List<String> nodes) {
     List<String> voters =
         members.stream().filter(Participant::votes).map(Participant::node).toList();
-    return 2 * voters.stream().filter(nodes::contains).count() > voters.size();
+    long votes = voters.stream().filter(node -> nodes.contains(node) && !isCopy(node)).count();
+    return nodes.containsAll(voters) || 2 * votes > voters.size();
+  }
+
+  private boolean isCopy(String node) {
+    RemoteReplica replica = present.get(node);
+    return replica != null && replica.isCopy();
   }
 
   private void tell(List<String> nodes, Request verdict) throws InterruptedException {

@@ -8,7 +8,10 @@ import dev.partita.storage.format.FieldWriter;
  * change. A replica rejects a kind that it does not know, and is then reported as not compared.
  */
 final class Protocol {
-  /** Returns {@link #SESSION}, and on the leader the {@link #MEMBER}s. */
+  /**
+   * Returns {@link #SESSION}, {@link #DISPUTES}, {@link #IS_COPY}, and on the leader the {@link
+   * #MEMBER}s.
+   */
   static final int STATUS = 1;
 
   /** Has the leader commit the {@link #MARKER}; returns {@link #IS_REACHED}. */
@@ -29,7 +32,7 @@ final class Protocol {
   /** The replica differs from the {@link #MAJORITY}. */
   static final int SET_ASIDE = 7;
 
-  /** The replicas differ, and there is no majority. */
+  /** The replica differs from another one, and is not part of a majority. */
   static final int DISPUTE = 8;
 
   /** All replicas were compared, so none needs to do that again soon. */
@@ -54,6 +57,15 @@ final class Protocol {
   static final int CHECKSUM = 13;
   static final int REASON = 14;
   static final int MAJORITY = 15;
+
+  /** How often the replica was disputed. A confirmation with an older count is rejected. */
+  static final int DISPUTES = 16;
+
+  /** Whether the store was copied from a disputed replica. */
+  static final int IS_COPY = 17;
+
+  /** In a dispute: no other replicas form a majority either. */
+  static final int HAS_NO_MAJORITY = 18;
 
   // The fields of a member.
   private static final int NODE = 1;

@@ -15,6 +15,9 @@ final class RemoteReplica implements AutoCloseable {
   /** Of the store that the first {@link #status} found. Later requests are for that store only. */
   private @Nullable Long session;
 
+  private long disputesAtStart;
+  private boolean isCopy;
+
   /**
    * The state of a scan.
    *
@@ -34,8 +37,17 @@ final class RemoteReplica implements AutoCloseable {
   /** Returns the members if the replica leads; otherwise none. */
   List<Participant> status() throws IOException {
     FieldReader response = ask(Protocol.STATUS, new FieldWriter());
+    if (session == null) {
+      disputesAtStart = response.integer(Protocol.DISPUTES, 0);
+    }
+    isCopy = response.integer(Protocol.IS_COPY, 0) != 0;
     session = response.integer(Protocol.SESSION, 0);
     return response.nested(Protocol.MEMBER).stream().map(Protocol::decode).toList();
+  }
+
+  /** As of the last {@link #status}. */
+  boolean isCopy() {
+    return isCopy;
   }
 
   boolean mark(long marker) throws IOException {
@@ -76,7 +88,7 @@ final class RemoteReplica implements AutoCloseable {
   }
 
   void confirm() throws IOException {
-    ask(Protocol.CONFIRM, new FieldWriter());
+    ask(Protocol.CONFIRM, new FieldWriter().integer(Protocol.DISPUTES, disputesAtStart));
   }
 
   void setAside(String reason, Collection<String> majority) throws IOException {
@@ -85,8 +97,12 @@ final class RemoteReplica implements AutoCloseable {
     ask(Protocol.SET_ASIDE, request);
   }
 
-  void dispute(String reason) throws IOException {
-    ask(Protocol.DISPUTE, new FieldWriter().text(Protocol.REASON, reason));
+  void dispute(String reason, boolean hasNoMajority) throws IOException {
+    ask(
+        Protocol.DISPUTE,
+        new FieldWriter()
+            .text(Protocol.REASON, reason)
+            .integer(Protocol.HAS_NO_MAJORITY, hasNoMajority ? 1 : 0));
   }
 
   void complete() throws IOException {

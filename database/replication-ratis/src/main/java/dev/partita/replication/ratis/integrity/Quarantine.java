@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the files of a faulty replica when a snapshot replaces them. */
 public final class Quarantine {
@@ -29,14 +30,16 @@ public final class Quarantine {
    * Like {@link #keep}, for files that may be the only copy of some data. The new directory is
    * durable, and only the operator deletes it.
    */
-  public static Path preserve(Path directory, StoreSource store, Path log, String reason)
+  public static Path preserve(Path directory, StoreSource store, @Nullable Path log, String reason)
       throws IOException {
     Path staged = directory.resolve("unfinished");
     Directories.deleteTree(staged);
     Directories.createDurably(staged);
     Files.writeString(staged.resolve("REASON"), reason + "\n");
     store.copyTo(staged.resolve("store"));
-    link(log, staged.resolve("log"));
+    if (log != null) {
+      link(log, staged.resolve("log"));
+    }
     force(staged);
     int number = 1;
     while (Files.exists(directory.resolve(PRESERVED + number))) {

@@ -29,6 +29,7 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
 
   final List<Participant> members = new ArrayList<>();
   final Set<String> down = new TreeSet<>();
+  final Set<String> copies = new TreeSet<>();
 
   /** What the replicas were told, such as {@code b set aside for [a, c]}. */
   final List<String> verdicts = new ArrayList<>();
@@ -148,6 +149,16 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
     @Override
     public void dispute(String reason) {
       verdicts.add(node + " disputed");
+    }
+
+    @Override
+    public void preserve() {
+      verdicts.add(node + " preserved");
+    }
+
+    @Override
+    public boolean isCopy() {
+      return copies.contains(node);
     }
 
     @Override

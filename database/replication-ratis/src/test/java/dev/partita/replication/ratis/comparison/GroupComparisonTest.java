@@ -1,12 +1,14 @@
 package dev.partita.replication.ratis.comparison;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.replication.ratis.comparison.ComparisonResult.Outcome;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WriteSet;
+import dev.partita.storage.format.FieldWriter;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,43 @@ class GroupComparisonTest {
 
       assertEquals(Outcome.NO_MAJORITY, group.compare(false).outcome());
       assertEquals(List.of(), verdicts(group, "aside"));
+    }
+  }
+
+  @Test
+  void copiesOfADisputedReplicaCountOnlyIfAllAgree() throws InterruptedException {
+    try (FakeGroup group = new FakeGroup("abc")) {
+      change(group, "a", 5);
+      group.copies.add("c");
+      assertEquals(Outcome.NO_MAJORITY, group.compare(false).outcome());
+      assertEquals(3, Set.copyOf(verdicts(group, "preserved")).size());
+
+      change(group, "b", 5);
+      change(group, "c", 5);
+      group.copies.add("b");
+      assertEquals(Outcome.EQUAL, group.compare(false).outcome());
+      assertEquals(3, verdicts(group, "confirmed").size());
+    }
+  }
+
+  @Test
+  void aComparisonDoesNotEndADisputeThatBeganDuringIt() throws InterruptedException {
+    try (FakeGroup group = new FakeGroup("abc")) {
+      byte[] dispute =
+          new FieldWriter()
+              .integer(Protocol.KIND, Protocol.DISPUTE)
+              .text(Protocol.REASON, "an entry differs")
+              .toRecord();
+      group.beforeMarker =
+          marker -> {
+            if (marker == 9) {
+              assertDoesNotThrow(() -> group.replica("b").service.answer(dispute));
+            }
+          };
+
+      assertEquals(Outcome.INCOMPLETE, group.compare(false).outcome());
+      assertEquals(List.of("b disputed", "a confirmed", "c confirmed"), group.verdicts);
+      assertEquals(Outcome.EQUAL, group.compare(false).outcome());
     }
   }
 
