@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What the nodes of a cluster say of themselves, put together. */
 final class ClusterStatus {
+  private static final String AWAY = "away";
+
   private final List<NodeRow> nodes = new ArrayList<>();
   private final ClusterReport report;
 
@@ -86,7 +88,7 @@ final class ClusterStatus {
     boolean isDraining = node.state().equals("DRAINING");
     NodeStatus status = node.status();
     if (status == null) {
-      String state = isDraining ? "away, draining" : "away";
+      String state = isDraining ? AWAY + ", draining" : AWAY;
       return new NodeRow(
           node.node(), node.zone(), state, "", 0, node.replicasMax(), null, Map.of());
     }
@@ -200,13 +202,14 @@ final class ClusterStatus {
             "address for clients",
             "data replicas at most"));
     for (NodeRow node : nodes) {
+      boolean isAway = node.state.startsWith(AWAY);
       table.add(
           List.of(
               node.name,
               node.zone,
               node.state,
-              String.valueOf(node.replicas.size()),
-              String.valueOf(leads(node)),
+              isAway ? "?" : String.valueOf(node.replicas.size()),
+              isAway ? "?" : String.valueOf(leads(node)),
               node.endpoint,
               node.replicasMax == 0 ? "" : String.valueOf(node.replicasMax)));
     }
