@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.http.tls.ServerTls;
 import dev.partita.monitoring.requests.RequestCounter;
 import dev.partita.monitoring.scaling.RecentScaling;
 import dev.partita.peer.PeerNetwork;
@@ -111,6 +112,7 @@ record AdminMaker(
     NodeLinks links = shared.links();
     Supplier<OptionalLong> regionCertificateDays =
         links == null ? OptionalLong::empty : links::certificateDaysLeft;
+    ServerTls daxTls = dax == null ? null : dax.tls();
     AdminCommands commands =
         new AdminCommands(
             parts,
@@ -125,6 +127,7 @@ record AdminMaker(
                     link.links(),
                     link.network(),
                     shared.tls(),
+                    daxTls,
                     regionCertificateDays));
     if (link != null) {
       commands.add(Objects.requireNonNull(link.transfer()));
@@ -145,7 +148,7 @@ record AdminMaker(
             regionCertificateDays),
         region.basics().account() == null ? null : region.basics().identity().accountId());
     commands.addOverloadMetrics(parts.groups(), region.reads()::refusals, shared.refusedRequests());
-    commands.add(new SecurityMetrics(shared.tls(), shared.audit()));
+    commands.add(new SecurityMetrics(shared.tls(), shared.audit(), daxTls));
     commands.add(vectors);
     if (inspector != null) {
       commands.add(inspector.inspection());

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The sources of a cluster node's {@link NodeHealth} and of the related metrics.
  *
  * @param tls null if clients use plain HTTP
+ * @param daxTls null without a DAX certificate
  * @param regionCertificateDays empty without links to other regions
  */
 @Internal
@@ -29,6 +30,7 @@ public record NodeCondition(
     Links links,
     PeerNetwork network,
     @Nullable ServerTls tls,
+    @Nullable ServerTls daxTls,
     Supplier<OptionalLong> regionCertificateDays) {
 
   NodeHealth health(boolean isDiskFull) {
@@ -47,18 +49,25 @@ public record NodeCondition(
         Map.of());
   }
 
-  private List<NodeHealth.Certificate> certificates() {
+  List<NodeHealth.Certificate> certificates() {
     List<NodeHealth.Certificate> all = new ArrayList<>();
     network
         .certificateDaysLeft()
         .ifPresent(days -> all.add(new NodeHealth.Certificate("nodes", days)));
     if (tls != null) {
-      all.add(new NodeHealth.Certificate("clients", (long) Math.floor(tls.daysLeft())));
+      all.add(certificate("clients", tls));
+    }
+    if (daxTls != null) {
+      all.add(certificate("dax", daxTls));
     }
     regionCertificateDays
         .get()
         .ifPresent(days -> all.add(new NodeHealth.Certificate("regions", days)));
     return all;
+  }
+
+  private static NodeHealth.Certificate certificate(String use, ServerTls port) {
+    return new NodeHealth.Certificate(use, (long) Math.floor(port.daysLeft()), port.problem());
   }
 
   void writeMetrics(MetricsText text) {

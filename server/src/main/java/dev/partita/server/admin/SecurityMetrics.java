@@ -1,24 +1,46 @@
 package dev.partita.server.admin;
 
 import dev.partita.access.audit.FileAuditLog;
+import dev.partita.base.Internal;
 import dev.partita.http.tls.ServerTls;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The Prometheus metrics of TLS for clients and of the audit log; each is null if it is off. */
-public record SecurityMetrics(@Nullable ServerTls tls, @Nullable FileAuditLog audit) {
+/**
+ * The Prometheus metrics of TLS for clients and DAX, and of the audit log; each is null if it is
+ * off.
+ */
+public record SecurityMetrics(
+    @Nullable ServerTls tls, @Nullable FileAuditLog audit, @Internal @Nullable ServerTls daxTls) {
+
+  /** With the certificate of DAX. */
+  @Internal
+  public SecurityMetrics {}
+
+  /** Without a DAX certificate. */
+  public SecurityMetrics(@Nullable ServerTls tls, @Nullable FileAuditLog audit) {
+    this(tls, audit, null);
+  }
 
   /** Always declares the metrics, since alert rules use them; samples them only if they are on. */
   void write(MetricsText text) {
+    // The released series have no labels, so each reports the worse of the two ports.
+    List<ServerTls> ports =
+        Stream.concat(Stream.ofNullable(tls), Stream.ofNullable(daxTls)).toList();
     add(
         text,
         "partita_tls_certificate_days_left",
-        "Days until the certificate for clients expires.",
-        tls == null ? null : Double.valueOf(tls.daysLeft()));
+        "Days until the first of the certificates for clients and DAX expires.",
+        ports.stream().map(ServerTls::daysLeft).min(Double::compare).orElse(null));
     add(
         text,
         "partita_tls_reload_failing",
         "1 while the changed certificate files cannot be used.",
-        tls == null ? null : Long.valueOf(tls.problem() == null ? 0 : 1));
+        ports.stream()
+            .map(port -> port.problem() == null ? 0L : 1L)
+            .max(Long::compare)
+            .orElse(null));
     add(
         text,
         "partita_tls_handshakes_failed_total",

@@ -1,6 +1,7 @@
 package dev.partita.server.dax;
 
 import dev.partita.access.authorization.TableAccess;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.dax.DaxServer;
@@ -13,6 +14,7 @@ import dev.partita.dax.port.TableIdentities;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.http.Route;
+import dev.partita.http.tls.ServerTls;
 import dev.partita.model.permission.Permission;
 import dev.partita.monitoring.requests.TableRequestPoints;
 import dev.partita.monitoring.wire.ServiceException;
@@ -140,6 +142,12 @@ public final class DaxNode implements AutoCloseable {
   /** The {@code dax://} or {@code daxs://} URL for clients. */
   public String url() {
     return server.url();
+  }
+
+  /** The TLS of the DAX port; null without a certificate. */
+  @Internal
+  public @Nullable ServerTls tls() {
+    return server.tls();
   }
 
   /** The counters since the start, and the gauges. */

@@ -1,6 +1,7 @@
 package dev.partita.dax;
 
 import dev.partita.base.Bytes;
+import dev.partita.base.Internal;
 import dev.partita.dax.cache.AttributeLists;
 import dev.partita.dax.cache.ReplyCache;
 import dev.partita.dax.metrics.DaxCounters;
@@ -8,6 +9,7 @@ import dev.partita.dax.metrics.DaxMetric;
 import dev.partita.dax.net.Listener;
 import dev.partita.dax.operation.Operations;
 import dev.partita.dax.port.DaxPorts;
+import dev.partita.http.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -130,6 +132,12 @@ public final class DaxServer implements AutoCloseable {
   /** Drops all items, because invalidations may have been lost. */
   public void invalidateAll() {
     cache.invalidateAll();
+  }
+
+  /** The TLS of the DAX port; null without a certificate. */
+  @Internal
+  public @Nullable ServerTls tls() {
+    return listener.tls();
   }
 
   /** The current value of each metric. */

@@ -55,14 +55,21 @@ public record NodeHealth(
   /**
    * A certificate in use.
    *
-   * @param use to whom it is shown: {@code nodes}, {@code clients} or {@code regions}
+   * @param use to whom it is shown: {@code nodes}, {@code clients}, {@code dax} or {@code regions}
    * @param daysLeft whole days; negative once it has expired
+   * @param reloadProblem why the present files for clients or DAX are unusable; otherwise null
    */
-  public record Certificate(String use, long daysLeft) {
+  public record Certificate(String use, long daysLeft, @Nullable String reloadProblem) {
     static final RecordCodec<Certificate> CODEC =
         new RecordCodec<>(json ->
             new Certificate(
                 json.member("Use", TEXT, Certificate::use),
-                json.member("DaysLeft", NUMBER, Certificate::daysLeft)));
+                json.member("DaysLeft", NUMBER, Certificate::daysLeft),
+                json.optional("ReloadProblem", TEXT, Certificate::reloadProblem)));
+
+    /** One without a known problem. */
+    public Certificate(String use, long daysLeft) {
+      this(use, daysLeft, null);
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.partita.dax.net;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.dax.operation.Operations;
 import dev.partita.dax.port.DaxCluster;
 import dev.partita.http.socket.SocketTransport;
@@ -171,6 +172,12 @@ public final class Listener implements AutoCloseable {
       }
       connection.closeIfCertificateIsReplaced();
     }
+  }
+
+  /** The TLS of the DAX port; null without a certificate. */
+  @Internal
+  public @Nullable ServerTls tls() {
+    return tls;
   }
 
   long certificateVersion() {
