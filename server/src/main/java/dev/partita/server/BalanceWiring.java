@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects the balancer to a region. */
 final class BalanceWiring {
-  private static final Pattern EVENT_LOOP = Pattern.compile("partita-(http|peer)-\\d+-\\d+");
+  static final Pattern EVENT_LOOP = Pattern.compile("(partita-http|partita-peer|dax)-\\d+-\\d+");
 
   private BalanceWiring() {}
 

@@ -2,7 +2,9 @@ package dev.partita.server;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.server.dax.DaxSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +18,22 @@ class BalanceWiringTest {
 
       // The first two are the process and the write cap.
       assertTrue(busyNanos.stream().skip(2).anyMatch(nanos -> nanos > 0), busyNanos::toString);
+    }
+  }
+
+  @Test
+  void anEventLoopOfDaxCountsToo(@TempDir Path directory) throws Exception {
+    Duration ttl = Duration.ofHours(1);
+    DaxSettings dax = new DaxSettings(0, null, ttl, ttl, null, null);
+    try (Node _ =
+        Node.start(NodeConfiguration.builder().port(0).dataDirectory(directory).dax(dax).build())) {
+      List<String> loops =
+          Thread.getAllStackTraces().keySet().stream()
+              .map(Thread::getName)
+              .filter(BalanceWiring.EVENT_LOOP.asMatchPredicate())
+              .toList();
+
+      assertTrue(loops.stream().anyMatch(name -> name.contains("dax")), loops::toString);
     }
   }
 }
