@@ -43,6 +43,7 @@ public final class AccessControl implements AutoCloseable {
   private volatile @Nullable AccessService service;
   private volatile @Nullable BackupHost backups;
   private volatile boolean known;
+  private volatile boolean seenUnused;
   private volatile boolean closed;
 
   private AccessControl(AccessHost host) {
@@ -94,10 +95,18 @@ public final class AccessControl implements AutoCloseable {
   private void watch() {
     if (!closed) {
       host.scheduler().schedule(this::watch, WATCH_MILLIS);
+      if (isCurrent() && records.current().isEmpty()) {
+        seenUnused = true;
+      }
       if (isKnown() && isInUse()) {
         service().upkeep.runIfDue();
       }
     }
+  }
+
+  /** Whether this process was in the cluster before access control was set up. */
+  boolean wasSeenUnused() {
+    return seenUnused;
   }
 
   private boolean isInUse() {

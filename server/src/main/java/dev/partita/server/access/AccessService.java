@@ -74,7 +74,7 @@ final class AccessService implements AccessState {
     byName.put("explain", new ExplainCommand(host, tables).command());
     this.commands =
         new IdentityCommands(host, records, this, ring, byName, RetryPolicy.VIRTUAL_THREADS);
-    this.upkeep = new AccessUpkeep(host, this, ring, commands);
+    this.upkeep = new AccessUpkeep(host, this, ring, commands, control::wasSeenUnused);
     this.endpoint = new IdentityEndpoint(host, commands, upkeep, enforcer);
   }
 

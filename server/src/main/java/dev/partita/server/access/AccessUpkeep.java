@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ final class AccessUpkeep {
   private final AccessState state;
   private final KeyRing ring;
   private final IdentityCommands commands;
+  private final BooleanSupplier wasSeenUnused;
   private final boolean isInCluster;
   private final ReentrantLock running = new ReentrantLock();
 
@@ -50,17 +52,23 @@ final class AccessUpkeep {
   private volatile Marker marker;
   private String reported = "";
 
-  /** The key that was issued before this node's disk was replaced; null until that is known. */
+  /** The key that was issued before this node joined; null until that is known. */
   private @Nullable String earlierKeyId;
 
   private boolean closed;
 
-  AccessUpkeep(AccessHost host, AccessState state, KeyRing ring, IdentityCommands commands)
+  AccessUpkeep(
+      AccessHost host,
+      AccessState state,
+      KeyRing ring,
+      IdentityCommands commands,
+      BooleanSupplier wasSeenUnused)
       throws IOException {
     this.host = host;
     this.state = state;
     this.ring = ring;
     this.commands = commands;
+    this.wasSeenUnused = wasSeenUnused;
     this.isInCluster = host.transport() != null;
     this.marker = Marker.read(host.directory());
     this.resetKey = AccessFiles.readReset(host.directory());
@@ -194,7 +202,10 @@ final class AccessUpkeep {
   private void settle() throws IOException {
     if (earlierKeyId == null) {
       Setup setup = state.identities().setup();
-      earlierKeyId = setup != null && hasReplacedDisk() ? setup.administratorKeyId() : "";
+      earlierKeyId =
+          setup != null && hasJoined() && !wasSeenUnused.getAsBoolean()
+              ? setup.administratorKeyId()
+              : "";
     }
     fetchKeys();
     AuthMode wanted = mode();
@@ -220,10 +231,11 @@ final class AccessUpkeep {
     }
   }
 
-  private boolean hasReplacedDisk() {
+  /** With a new name or a new disk. Only founders are recorded without a directory number. */
+  private boolean hasJoined() {
     NodeId self = host.self();
     ClusterNode node = self == null ? null : host.catalog().membership().find(self);
-    return node != null && node.incarnation() > 1;
+    return node != null && (node.incarnation() > 1 || node.directory() != 0);
   }
 
   private void fetchKeys() throws IOException {
