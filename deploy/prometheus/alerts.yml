@@ -20,6 +20,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No node of cluster {{ $labels.cluster }} is being scraped"
+          runbook: docs/operate/disaster-recovery.md
       - alert: PartitaNoLeader
         expr: sum by (job, group) (partita_group_leader) == 0
         for: 30s

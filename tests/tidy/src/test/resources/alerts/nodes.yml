@@ -48,6 +48,7 @@ tests:
           - exp_labels: {severity: critical, cluster: shop}
             exp_annotations:
               summary: "No node of cluster shop is being scraped"
+              runbook: docs/operate/disaster-recovery.md
 
   - name: no node was ever scraped
     interval: 1m
@@ -62,6 +63,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "No node of cluster  is being scraped"
+              runbook: docs/operate/disaster-recovery.md
 
   - name: errors rise from 0.5 % to 5 % of the requests
     interval: 1m
