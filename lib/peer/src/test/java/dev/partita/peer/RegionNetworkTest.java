@@ -11,6 +11,7 @@ import dev.partita.base.Clock;
 import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
+import dev.partita.base.Scheduler;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.base.Transport.Reply;
 import dev.partita.base.Transport.Request;
@@ -22,7 +23,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,6 +54,7 @@ class RegionNetworkTest {
   @TempDir private Path directory;
   private TestCertificates authority;
   private String account = "000000000000";
+  private Scheduler timers = scheduler;
   private Formats versions = RegionNetwork.VERSIONS;
 
   @BeforeEach
@@ -88,7 +92,7 @@ class RegionNetworkTest {
                 versions),
             account,
             Clock.SYSTEM,
-            scheduler,
+            timers,
             RandomSource.SYSTEM,
             line -> log.add(node + " " + line));
     started.add(network);
@@ -173,6 +177,56 @@ class RegionNetworkTest {
     assertRefused(0, "its certificate is not signed by the authority of the regions", us, EU);
     assertRefused(1, "its certificate is not signed by the authority of the regions", eu, US);
     assertEquals(0, lines(0, "Link from") + lines(1, "Link from"), log::toString);
+  }
+
+  /** Shortens the 35 s from a change of the files to the end of untrusted connections. */
+  private final class FastTimers implements Scheduler {
+    @Override
+    public void execute(Runnable step) {
+      scheduler.execute(step);
+    }
+
+    @Override
+    public void schedule(Runnable step, long delayMillis) {
+      scheduler.schedule(step, delayMillis / 20);
+    }
+  }
+
+  @Test
+  void aCertificateThatIsNoLongerTrustedLosesItsLinkUntilItIsRenewed() throws IOException {
+    timers = new FastTimers();
+    TestCertificates next = new TestCertificates(directory, CertificateName.REGIONS);
+    CertificateFiles ofUs = next.issue(US.text());
+    CertificateFiles ofEu = authority.issue(EU.text());
+    Path onlyNext = Files.copy(ofUs.authority(), directory.resolve("next.pem"));
+    String both = Files.readString(ofEu.authority()) + Files.readString(onlyNext);
+    Files.writeString(ofUs.authority(), both);
+    Files.writeString(ofEu.authority(), both);
+    RegionNetwork us = start(0, US, 1, ofUs, EU, 1);
+    RegionNetwork eu = start(1, EU, 2, ofEu, US, 0);
+    awaitAnswer(us, EU);
+    awaitAnswer(eu, US);
+
+    // The excluded region reloads nothing, so it has no reason to close a connection itself.
+    Files.move(onlyNext, ofUs.authority(), StandardCopyOption.ATOMIC_MOVE);
+    await("the end of both links", () -> !us.state(EU).connected() && !eu.state(US).connected());
+    await("a refused server", () -> us.state(EU).detail().contains("not signed by the authority"));
+    // The TLS alert may be lost when the connection closes.
+    await(
+        "a refused caller",
+        () -> eu.state(US).detail().matches(".*(during the handshake|does not accept).*"));
+    received.clear();
+    for (int bytes : new int[] {1, 4 << 20}) {
+      assertInstanceOf(Reply.NotReached.class, send(us, EU, bytes));
+      assertInstanceOf(Reply.NotReached.class, send(eu, US, bytes));
+    }
+    assertEquals(List.of(), received);
+
+    CertificateFiles renewed = next.issue(EU.text());
+    Files.move(renewed.key(), ofEu.key(), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(renewed.certificate(), ofEu.certificate(), StandardCopyOption.ATOMIC_MOVE);
+    awaitAnswer(us, EU);
+    awaitAnswer(eu, US);
   }
 
   @Test
