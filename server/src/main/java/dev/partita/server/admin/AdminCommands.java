@@ -5,6 +5,7 @@ import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.scrub.IndexScrubber;
+import dev.partita.http.tls.ServerTls;
 import dev.partita.inspect.Inspection;
 import dev.partita.peer.PeerNetwork;
 import dev.partita.server.admin.response.Activity;
@@ -202,7 +203,13 @@ public final class AdminCommands implements AutoCloseable {
 
   /** Adds the metrics of TLS and the audit log. */
   public void add(SecurityMetrics security) {
-    metrics.add(security::write);
+    add(security, null);
+  }
+
+  /** The same with the DAX certificate, if there is one. */
+  @Internal
+  public void add(SecurityMetrics security, @Nullable ServerTls daxTls) {
+    metrics.add(text -> security.write(text, daxTls));
   }
 
   /** Adds the state of the graphs of vector indexes to the metrics. */

@@ -1,30 +1,16 @@
 package dev.partita.server.admin;
 
 import dev.partita.access.audit.FileAuditLog;
-import dev.partita.base.Internal;
 import dev.partita.http.tls.ServerTls;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Prometheus metrics of TLS for clients and DAX, and of the audit log; each is null if it is
- * off.
- */
-public record SecurityMetrics(
-    @Nullable ServerTls tls, @Nullable FileAuditLog audit, @Internal @Nullable ServerTls daxTls) {
-
-  /** With the certificate of DAX. */
-  @Internal
-  public SecurityMetrics {}
-
-  /** Without a DAX certificate. */
-  public SecurityMetrics(@Nullable ServerTls tls, @Nullable FileAuditLog audit) {
-    this(tls, audit, null);
-  }
+/** The Prometheus metrics of TLS for clients and of the audit log; each is null if it is off. */
+public record SecurityMetrics(@Nullable ServerTls tls, @Nullable FileAuditLog audit) {
 
   /** Always declares the metrics, since alert rules use them; samples them only if they are on. */
-  void write(MetricsText text) {
+  void write(MetricsText text, @Nullable ServerTls daxTls) {
     // The released series have no labels, so each reports the worse of the two ports.
     List<ServerTls> ports =
         Stream.concat(Stream.ofNullable(tls), Stream.ofNullable(daxTls)).toList();

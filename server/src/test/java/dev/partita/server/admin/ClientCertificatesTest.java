@@ -77,7 +77,7 @@ class ClientCertificatesTest {
   void theMetricsReportTheWorseOneOnEitherPort() {
     for (List<ServerTls> ports : List.of(List.of(clients, dax), List.of(dax, clients))) {
       MetricsText text = new MetricsText();
-      new SecurityMetrics(ports.getFirst(), /* audit= */ null, ports.getLast()).write(text);
+      new SecurityMetrics(ports.getFirst(), /* audit= */ null).write(text, ports.getLast());
       String metrics = text.toString();
       assertTrue(metrics.contains("\npartita_tls_certificate_days_left 5."), metrics);
       assertTrue(metrics.contains("\npartita_tls_reload_failing 1\n"), metrics);
