@@ -42,13 +42,7 @@ final class HealthText {
         node,
         health.notReady() == null ? "yes" : Printable.line("no: " + health.notReady()),
         list(health.brokenLinks().stream().map(link -> link.to() + " (" + link.port() + ")")),
-        list(health.certificates().stream().map(HealthText::certificate)));
-  }
-
-  private static String certificate(NodeHealth.Certificate certificate) {
-    String text = certificate.use() + " " + certificate.daysLeft();
-    String problem = certificate.reloadProblem();
-    return problem == null ? text : text + " (reload failed: " + problem + ")";
+        list(health.certificates().stream().map(each -> each.use() + " " + each.daysLeft())));
   }
 
   private static String list(Stream<String> entries) {

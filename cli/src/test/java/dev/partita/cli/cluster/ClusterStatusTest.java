@@ -91,15 +91,4 @@ class ClusterStatusTest {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
-
-  @Test
-  void showsAFailedReloadOfACertificate() throws IOException {
-    ClusterStatus status =
-        new ClusterStatus(
-            """
-            {"Nodes": [{"Node": "a", "Status": {"Health": {"Certificates": [
-              {"Use": "dax", "DaysLeft": 90, "ReloadProblem": "dax.pem: no such file"}]}}}]}
-            """);
-    assertTrue(status.text().contains("dax 90 (reload failed: dax.pem: no such"), status.text());
-  }
 }

@@ -48,6 +48,7 @@ final class Peer {
   private volatile @Nullable Pong lastPong;
   private volatile boolean connected;
   private volatile String lastFailure = "connecting";
+  private volatile @Nullable String renewalFailure;
 
   /** When the first ping since the node's last response was sent; 0 if there is none. */
   private volatile long pingedAtNanos;
@@ -212,6 +213,7 @@ final class Peer {
   void connected() {
     if (shortExchanges.isOpen() && longExchanges.isOpen()) {
       connected = true;
+      renewalFailure = null;
       absentSinceNanos = 0;
       here.notices().settled(subject());
       LOGGER.info("Connected to {}", subject());
@@ -225,12 +227,19 @@ final class Peer {
   void disconnected(String why) {
     connected = false;
     lastFailure = why;
+    renewalFailure = null;
     if (!here.connections().isClosing() && isNews(why)) {
       here.notices().say(subject(), ": failed to connect: " + why);
     }
   }
 
+  /** Why the connections from before the last reload are still in use; else null. Any thread. */
+  @Nullable String renewalFailure() {
+    return renewalFailure;
+  }
+
   void renewalFailed(String why) {
+    renewalFailure = "failed to connect to " + subject() + " with them: " + why;
     here.notices().say(subject(), ": failed to connect with the new certificates: " + why);
   }
 

@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -57,6 +58,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
   private final Map<Integer, Receiver> receivers;
   private @Nullable Channel listener;
+  private volatile @Nullable String reloadFailure;
   private volatile boolean closed;
 
   /** Confined to the ticks. */
@@ -234,8 +236,10 @@ public final class PeerNetwork implements Transport, AutoCloseable {
       if (tls.version() != before) {
         useNewCertificates(tls);
       }
+      reloadFailure = null;
       here.notices().settled("New certificates");
     } catch (IOException wrong) {
+      reloadFailure = wrong.getMessage();
       here.notices().say("New certificates", " cannot be used: " + wrong.getMessage());
     }
     long days = tls.daysLeft();
@@ -371,6 +375,19 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   public OptionalLong certificateDaysLeft() {
     MutualTls tls = sockets.tls();
     return tls == null ? OptionalLong.empty() : OptionalLong.of(tls.daysLeft());
+  }
+
+  /** Why the present certificate files are unusable, here or with another node; else null. */
+  @Internal
+  public @Nullable String certificateProblem() {
+    String failure = reloadFailure;
+    return failure != null
+        ? failure
+        : peers.values().stream()
+            .map(Peer::renewalFailure)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
   }
 
   /** Bytes that are held for requests and answers now. */

@@ -18,7 +18,9 @@ import dev.partita.base.time.Uptime;
 import dev.partita.peer.certificate.CertificateFiles;
 import dev.partita.peer.certificate.CertificateName;
 import dev.partita.peer.certificate.MutualTls;
+import dev.partita.peer.certificate.Pem;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -224,6 +226,40 @@ class CertificatesTest {
       int index = each;
       TestNodes.await("a reload", () -> networks.get(index).tls().version() > before.get(index));
     }
+  }
+
+  @Test
+  void aTruncatedSecondCertificateIsAnError() throws IOException {
+    String whole = Files.readString(certificates.issue("alice").authority());
+    for (int length = whole.indexOf('\n'); length <= whole.indexOf("-----END"); length++) {
+      byte[] text = (whole + whole.substring(0, length)).getBytes(StandardCharsets.US_ASCII);
+      assertEquals(
+          "has a truncated or malformed certificate",
+          assertThrows(IOException.class, () -> Pem.certificates(text)).getMessage());
+    }
+  }
+
+  @Test
+  void filesThatAreUnusableOrThatAPeerRejectsAreReported() throws IOException {
+    CertificateFiles issued = certificates.issue("alice");
+    Path trusted = Files.copy(issued.authority(), directory.resolve("trusted.pem"));
+    CertificateFiles hers = new CertificateFiles(trusted, issued.certificate(), issued.key());
+    CertificateFiles his = certificates.issue("bob");
+    PeerNetwork alice = nodes.start(reloading("alice", hers));
+    PeerNetwork bob = nodes.start(reloading("bob", his));
+    nodes.connect(alice, "bob", bob);
+    CertificateFiles next = new TestCertificates(directory, TestNodes.CLUSTER).issue("alice");
+    String both = Files.readString(trusted) + Files.readString(next.authority());
+
+    change(List.of(), hers.key(), Files.readString(next.key()));
+    TestNodes.await(
+        "a mismatch", () -> String.valueOf(alice.certificateProblem()).contains("does not match"));
+    change(List.of(), trusted, both);
+    change(List.of(alice), hers.certificate(), Files.readString(next.certificate()));
+    TestNodes.await(
+        "a rejection", () -> String.valueOf(alice.certificateProblem()).contains("connect to bob"));
+    change(List.of(bob), his.authority(), both);
+    TestNodes.await("a new connection", () -> alice.certificateProblem() == null);
   }
 
   @Test

@@ -73,7 +73,9 @@ final class HealthVerdict {
                 fullDisks.isEmpty()
                     ? ""
                     : "free disk space on " + String.join(", ", new TreeSet<>(fullDisks)) + ", ",
-                linkProblems.stream().anyMatch(problem -> problem.contains("certificate"))
+                linkProblems.stream()
+                        .anyMatch(problem ->
+                            problem.contains("certificate") || problem.contains("handshake"))
                     ? "check the certificates"
                     : "check the network, firewalls and processes",
                 String.join(", ", linkEnds),
@@ -95,7 +97,7 @@ final class HealthVerdict {
 
   /** Adds duplicates and certificates, whose remedies come first, and unexplained unreadiness. */
   ClusterVerdict addNodes(ClusterVerdict verdict) {
-    return addCertificates(addDuplicates(addReadiness(verdict)));
+    return addCertificates(addReloads(addDuplicates(addReadiness(verdict))));
   }
 
   private ClusterVerdict addReadiness(ClusterVerdict verdict) {
@@ -120,6 +122,29 @@ final class HealthVerdict {
             List.copyOf(problems),
             "stop the process that is a copy of a node; if both have taken part in the cluster,"
                 + " run 'partita cluster verify'");
+  }
+
+  /** A node with unusable files serves with the previous ones, but would not after a restart. */
+  private ClusterVerdict addReloads(ClusterVerdict verdict) {
+    List<String> problems = new ArrayList<>();
+    nodes.forEach((node, health) -> {
+      for (NodeHealth.Certificate certificate : health.certificates()) {
+        if (certificate.reloadProblem() != null) {
+          problems.add(
+              "node %s cannot use its new certificate files for %s: %s"
+                  .formatted(node, certificate.use(), certificate.reloadProblem()));
+        }
+      }
+    });
+    String step = "check the certificates, and restart no node until they are correct";
+    return problems.isEmpty()
+        ? verdict
+        : degraded(
+            verdict,
+            problems,
+            verdict.verdict().equals("healthy")
+                ? step
+                : step + ". Besides that: " + verdict.nextStep());
   }
 
   /** An expiry that is still ahead is only announced: rolling restarts wait for healthy. */

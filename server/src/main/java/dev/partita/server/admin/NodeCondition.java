@@ -53,7 +53,8 @@ public record NodeCondition(
     List<NodeHealth.Certificate> all = new ArrayList<>();
     network
         .certificateDaysLeft()
-        .ifPresent(days -> all.add(new NodeHealth.Certificate("nodes", days)));
+        .ifPresent(days ->
+            all.add(new NodeHealth.Certificate("nodes", days, network.certificateProblem())));
     if (tls != null) {
       all.add(certificate("clients", tls));
     }

@@ -97,6 +97,23 @@ class HealthVerdictTest {
   }
 
   @Test
+  void unusableOrRejectedCertificatesAreNamed() {
+    var unusable = List.of(new NodeHealth.Certificate("nodes", 300, "no such file: a.key"));
+    assertEquals(
+        new ClusterVerdict(
+            "degraded",
+            List.of("node a cannot use its new certificate files for nodes: no such file: a.key"),
+            "check the certificates, and restart no node until they are correct"),
+        judge(
+            HEALTHY,
+            new NodeHealth(null, false, List.of(), List.of(), unusable, List.of(), Map.of())));
+
+    Link rejected = new Link("b", "peer", "it closed the connection during the handshake");
+    String step = judge(LOST, health(300, List.of("b"), rejected), "b").nextStep();
+    assertTrue(step.startsWith("check the certificates"), step);
+  }
+
+  @Test
   void aDuplicateOrAnUnreadyNodeIsNeverHealthy() {
     List<String> twice = List.of("two nodes are called b");
     NodeHealth duplicate =

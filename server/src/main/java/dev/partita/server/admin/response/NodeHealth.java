@@ -57,7 +57,7 @@ public record NodeHealth(
    *
    * @param use to whom it is shown: {@code nodes}, {@code clients}, {@code dax} or {@code regions}
    * @param daysLeft whole days; negative once it has expired
-   * @param reloadProblem why the present files for clients or DAX are unusable; otherwise null
+   * @param reloadProblem why the present files are unusable; null if they are not, and for regions
    */
   public record Certificate(String use, long daysLeft, @Nullable String reloadProblem) {
     static final RecordCodec<Certificate> CODEC =
