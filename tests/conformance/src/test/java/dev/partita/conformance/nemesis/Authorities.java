@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Renews certificates and replaces the CA of a running cluster, as the manual describes. */
 final class Authorities {
@@ -27,8 +29,10 @@ final class Authorities {
     cert(directory, "node", Control.name(node), "--renew");
   }
 
-  /** Only the {@code kept} nodes get a certificate from the new CA. */
-  void replace(List<Integer> kept, List<Integer> all) throws IOException {
+  /** Only the nodes that are kept get a certificate from the new CA. */
+  void replace(Predicate<Integer> isKept) throws IOException {
+    List<Integer> all = IntStream.range(0, cluster.nodes().size()).boxed().toList();
+    List<Integer> kept = all.stream().filter(isKept).toList();
     Path next = Files.createTempDirectory(directory.getParent(), "authority");
     cert(next, "authority", "test");
     String authority = Files.readString(next.resolve(AUTHORITY));

@@ -28,7 +28,7 @@ class AuthorityReplacementTest {
       Liveness liveness = new Liveness(cluster);
       liveness.awaitHealthy();
 
-      new Authorities(cluster).replace(List.of(0, 1), List.of(0, 1, STOLEN));
+      new Authorities(cluster).replace(node -> node != STOLEN);
 
       // Its outgoing connections have closed, and no leader replicates to it.
       Liveness.await(() -> {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,11 +37,14 @@ final class Faults {
           "old directory",
           "kill during snapshot",
           "zone loss",
-          "broken link",
           "certificate renewal",
           "CA replacement",
+          "untrusted certificate",
           "all clocks ahead",
           "all clocks behind");
+
+  /** Begins the name of each of the {@link LinkFaults}. */
+  private static final String BROKEN = "broken ";
 
   private static final int REPLICAS = 3;
 
@@ -73,7 +77,7 @@ final class Faults {
       faults.addNetwork(surroundings.network());
       faults.addLinks(surroundings.network(), liveness);
     }
-    faults.addCertificates();
+    faults.addCertificates(liveness);
     faults.addZones(liveness);
     faults.addObjectStore(surroundings.objectStore());
     if (!surroundings.disks().isEmpty()) {
@@ -101,9 +105,13 @@ final class Faults {
         && !isRemovable
         && !Outages.includes(first)
         && !Outages.includes(second)
-        && !EXCLUSIVE.contains(first)
-        && !EXCLUSIVE.contains(second)
+        && !isExclusive(first)
+        && !isExclusive(second)
         && !(WITH_LOSS.contains(first) && WITH_LOSS.contains(second));
+  }
+
+  private static boolean isExclusive(String fault) {
+    return EXCLUSIVE.contains(fault) || fault.startsWith(BROKEN);
   }
 
   static Fault.Cure once(Runnable cure) {
@@ -270,21 +278,24 @@ final class Faults {
 
   /** The cluster must serve before the link is repaired. */
   private void addLinks(PacketFilter network, Liveness liveness) {
-    byName.put(
-        "broken link",
-        (node, random) -> {
-          int size = cluster.nodes().size();
-          List<LinkFaults> faults = List.of(LinkFaults.values());
-          LinkFaults fault = faults.get(random.nextInt(faults.size()));
-          int other = (node + 1 + random.nextInt(size - 1)) % size;
-          System.out.println(fault + " of node" + node + ", with node" + other);
-          Fault.Cure cure = apply(network, fault.rules(cluster, node, other));
-          liveness.awaitServing();
-          return cure;
-        });
+    for (LinkFaults fault : LinkFaults.values()) {
+      byName.put(
+          BROKEN + fault.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+          (node, random) -> {
+            int size = cluster.nodes().size();
+            int other = (node + 1 + random.nextInt(size - 1)) % size;
+            Fault.Cure cure = apply(network, fault.rules(cluster, node, other));
+            long start = System.nanoTime();
+            List<Integer> ready = liveness.awaitServing();
+            System.out.printf(
+                "%s of node%d, with node%d: nodes %s serve after %.1f s%n",
+                fault, node, other, ready, (System.nanoTime() - start) / 1e9);
+            return cure;
+          });
+    }
   }
 
-  private void addCertificates() {
+  private void addCertificates(Liveness liveness) {
     Authorities authorities = new Authorities(cluster);
     byName.put(
         "certificate renewal",
@@ -295,8 +306,17 @@ final class Faults {
     byName.put(
         "CA replacement",
         (_, _) -> {
-          List<Integer> all = IntStream.range(0, cluster.nodes().size()).boxed().toList();
-          authorities.replace(all, all);
+          authorities.replace(_ -> true);
+          return () -> true;
+        });
+    byName.put(
+        "untrusted certificate",
+        (node, _) -> {
+          authorities.replace(kept -> kept != node);
+          Liveness.await(
+              () -> control.notReadyReason(node) == null ? "the untrusted node is ready" : null);
+          liveness.awaitServing();
+          authorities.renew(node);
           return () -> true;
         });
   }
