@@ -143,6 +143,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     verdict = health.addNodes(verdict);
     ClusterVerdict withClocks = ClockVerdict.add(verdict, statuses.values());
     verdict = ignoresClocks ? verdict : withClocks;
+    String uncertainty = health.uncertainty();
     return new ClusterReport(
         parts.catalog().format(),
         nodes,
@@ -151,7 +152,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
         verdict.verdict(),
         withClocks.problems(),
         verdict.nextStep(),
-        health.hasBrokenLinks() ? unknownTolerance(members) : tolerance(replicas));
+        uncertainty == null ? tolerance(replicas) : unknownTolerance(members, uncertainty));
   }
 
   private ClusterReport.Tolerance tolerance(
@@ -162,9 +163,9 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   }
 
   /** Any node may be the one that connects the others. */
-  private static ClusterReport.Tolerance unknownTolerance(List<ClusterNode> members) {
+  private static ClusterReport.Tolerance unknownTolerance(List<ClusterNode> members, String cause) {
     return new ClusterReport.Tolerance(
-        "unknown while links are broken",
+        "unknown while " + cause,
         members.stream().map(node -> node.id().text()).toList(),
         members.stream().map(ClusterNode::zone).distinct().sorted().toList());
   }

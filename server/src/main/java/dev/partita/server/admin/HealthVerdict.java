@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the nodes' {@link NodeHealth} to a verdict: links, duplicates, certificates, readiness. */
 final class HealthVerdict {
@@ -44,7 +45,22 @@ final class HealthVerdict {
     });
   }
 
-  boolean hasBrokenLinks() {
+  /** Why it is unknown which failures the cluster survives; null if the replicas decide that. */
+  @Nullable String uncertainty() {
+    if (hasBrokenLinks()) {
+      return "links are broken";
+    }
+    // An election needs new connections.
+    return nodes.values().stream()
+            .flatMap(health -> health.certificates().stream())
+            .filter(certificate -> certificate.use().equals("nodes"))
+            .anyMatch(
+                certificate -> certificate.daysLeft() < 0 || certificate.reloadProblem() != null)
+        ? "node certificates are expired or unusable"
+        : null;
+  }
+
+  private boolean hasBrokenLinks() {
     return !linkProblems.isEmpty();
   }
 

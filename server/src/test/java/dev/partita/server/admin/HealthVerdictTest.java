@@ -2,6 +2,7 @@ package dev.partita.server.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.server.admin.response.NodeHealth;
@@ -111,6 +112,16 @@ class HealthVerdictTest {
     Link rejected = new Link("b", "peer", "it closed the connection during the handshake");
     String step = judge(LOST, health(300, List.of("b"), rejected), "b").nextStep();
     assertTrue(step.startsWith("check the certificates"), step);
+  }
+
+  @Test
+  void withAnExpiredCertificateItIsUnknownWhatTheClusterSurvives() {
+    assertNull(
+        new HealthVerdict(Map.of("a", health(0, List.of())), List.of("a"), Set.of()).uncertainty());
+    assertEquals(
+        "node certificates are expired or unusable",
+        new HealthVerdict(Map.of("a", health(-1, List.of())), List.of("a"), Set.of())
+            .uncertainty());
   }
 
   @Test
