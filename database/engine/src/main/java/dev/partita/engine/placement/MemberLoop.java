@@ -69,6 +69,8 @@ final class MemberLoop {
     Placement placement = membership.placements().get(group);
     ClusterNode self = membership.find(here);
     boolean leads = members.isLeading();
+    // Read before the voters, so that the next change starts from the result of this one.
+    boolean wasChanging = isChanging;
     if (!leads) {
       worseConnectedSince = 0;
     }
@@ -87,7 +89,7 @@ final class MemberLoop {
       return;
     }
     // A change can copy a replica for hours. A handover aborts it, and the next leader retries.
-    if (avoidBrokenLinks(self, present, wanted) || isChanging) {
+    if (avoidBrokenLinks(self, present, wanted) || wasChanging) {
       couldLeadSince = 0;
       return;
     }
