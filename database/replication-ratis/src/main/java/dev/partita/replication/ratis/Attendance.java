@@ -185,7 +185,7 @@ final class Attendance {
       MembershipQuestion.Answer answer = question.ask();
       if (answer != null
           && answer.isRemoved()
-          && log.repair().compareBeforeRemoval(answer.leader())) {
+          && log.divergence().compareBeforeRemoval(log.repair().history(), answer.leader())) {
         LOGGER.info("group {}: this replica was removed from the group", groupId);
         isOver = true;
       }

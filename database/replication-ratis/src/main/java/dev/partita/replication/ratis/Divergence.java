@@ -10,6 +10,7 @@ import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class Divergence {
   private static final String DIRECTORY = "diverged";
   private static final String ANY_SOURCE = "*";
   private static final int REASON_LENGTH_MAX = 1_000;
+  private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(4);
 
   enum Kind {
     /** The replica differs from another one, and there is no majority. It keeps serving. */
@@ -180,6 +182,25 @@ public final class Divergence {
     String conflict = own.conflictWith(other);
     if (conflict != null) {
       halt(source + " " + conflict);
+    }
+  }
+
+  /**
+   * Halts the stopped replica if it conflicts with the {@code leader} that has removed it, so that
+   * its files are preserved.
+   *
+   * @return false if the removal must wait for another attempt
+   */
+  boolean compareBeforeRemoval(TermHistory own, Member leader) {
+    try (PeerClient client = new PeerClient(node, groupId, leader)) {
+      byte[] history = client.ask(TermHistory.REQUEST, HISTORY_TIMEOUT).toByteArray();
+      haltIfConflicting(own, TermHistory.decode(history), "the log of leader " + leader.id());
+      store();
+      return true;
+    } catch (IOException failed) {
+      LOGGER.debug("group {}: failed to compare with node {}", groupId, leader.id(), failed);
+      // An older release has no history to wait for.
+      return failed instanceof PeerClient.OlderPeerException;
     }
   }
 

@@ -40,7 +40,6 @@ final class Repair {
   private static final long RETRY_MILLIS_MAX = 8_000;
   private static final long REPORT_NANOS = 60_000_000_000L;
   private static final Duration CLOSE_MAX = Duration.ofSeconds(60);
-  private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(4);
   private static final long CAUGHT_UP_MILLIS = 5_000;
   private static final long FETCHED_IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
   private static final long NONE = Long.MIN_VALUE;
@@ -185,24 +184,9 @@ final class Repair {
         });
   }
 
-  /**
-   * Halts the stopped replica if it conflicts with the {@code leader} that has removed it, so that
-   * its files are preserved.
-   *
-   * @return false if the removal must wait for another attempt
-   */
-  boolean compareBeforeRemoval(Member leader) {
-    try (PeerClient client = new PeerClient(node, groupId, leader)) {
-      byte[] history = client.ask(TermHistory.REQUEST, HISTORY_TIMEOUT).toByteArray();
-      divergence.haltIfConflicting(
-          replica.history(), TermHistory.decode(history), "the log of leader " + leader.id());
-      divergence.store();
-      return true;
-    } catch (IOException failed) {
-      LOGGER.debug("group {}: failed to compare with node {}", groupId, leader.id(), failed);
-      // An older release has no history to wait for.
-      return failed instanceof PeerClient.OlderPeerException;
-    }
+  /** The history of the replica's present store. */
+  TermHistory history() {
+    return replica.history();
   }
 
   /** Installs a snapshot, unless the replica applies {@code index} by itself first. */
