@@ -234,7 +234,7 @@ class CertificatesTest {
     for (int length = whole.indexOf('\n'); length <= whole.indexOf("-----END"); length++) {
       byte[] text = (whole + whole.substring(0, length)).getBytes(StandardCharsets.US_ASCII);
       assertEquals(
-          "has a truncated or malformed certificate",
+          "has a malformed certificate",
           assertThrows(IOException.class, () -> Pem.certificates(text)).getMessage());
     }
   }

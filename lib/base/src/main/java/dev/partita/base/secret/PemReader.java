@@ -26,8 +26,6 @@ import java.util.regex.Pattern;
 public final class PemReader {
   private static final int SEQUENCE = 0x30;
   private static final int OCTET_STRING = 0x04;
-  private static final Pattern BEGIN_CERTIFICATE =
-      Pattern.compile("^-----BEGIN CERTIFICATE-----", Pattern.MULTILINE);
 
   private PemReader() {}
 
@@ -49,8 +47,9 @@ public final class PemReader {
     if (found.isEmpty()) {
       throw new IOException("has no certificate in PEM");
     }
-    if (BEGIN_CERTIFICATE.matcher(text).results().count() > found.size()) {
-      throw new IOException("has a truncated or malformed certificate");
+    // A truncated or damaged block was skipped.
+    if (found.size() != text.split("-----BEGIN CERTIFICATE-----", -1).length - 1) {
+      throw new IOException("has a malformed certificate");
     }
     return found;
   }

@@ -34,12 +34,7 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
   }
 
   private static List<X509Certificate> chain(String text) throws IOException {
-    List<X509Certificate> chain = PemReader.certificates(complete(text));
-    // The reader skips a damaged block, and clients would miss that link of the chain.
-    if (chain.size() != text.split("-----BEGIN CERTIFICATE-----", -1).length - 1) {
-      throw new IOException("has a malformed certificate");
-    }
-    return chain;
+    return PemReader.certificates(complete(text));
   }
 
   /** Refuses a file that is still being written. */
