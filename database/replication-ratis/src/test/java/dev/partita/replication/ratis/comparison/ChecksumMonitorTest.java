@@ -64,6 +64,6 @@ class ChecksumMonitorTest {
     group.down.add("c");
 
     assertEquals(ComparisonResult.Outcome.NO_MAJORITY, monitor.check(group.members).outcome());
-    assertEquals(List.of("a disputed", "b disputed"), group.verdicts);
+    assertEquals(List.of("a disputed", "a preserved", "b disputed", "b preserved"), group.verdicts);
   }
 }
