@@ -272,26 +272,27 @@ public final class Divergence {
   }
 
   /**
-   * Records that the snapshot of a disputed replica is about to be installed.
-   *
-   * @return the state after the installation; null if the operator or a majority chose the source
+   * The state after the snapshot of a disputed replica is installed; null if the operator or a
+   * majority chose that source.
    */
-  @Nullable State inheritDispute(Member source) throws IOException {
-    State copy =
-        new State(
+  @Nullable State inheritedFrom(Member source) {
+    State current = state.get();
+    return current != null && current.kind != Kind.DISPUTED && current.sources.contains(source.id())
+        ? null
+        : new State(
             Kind.DISPUTED,
             List.of(source.id()),
             "it is a copy of the disputed replica on " + source.id());
+  }
+
+  /** Records a result of {@link #inheritedFrom} before the installation, which a crash may end. */
+  void inherit(State copy) throws IOException {
     synchronized (this) {
-      State current = state.get();
-      if (current == null || current.kind == Kind.DISPUTED) {
+      if (isServing()) {
         change(copy.kind, copy.sources, copy.reason);
-      } else if (current.sources.contains(source.id())) {
-        return null;
       }
     }
     store();
-    return copy;
   }
 
   /** The replica's whole store equals those of a majority. */

@@ -440,15 +440,19 @@ final class Repair {
         replica.history(), snapshot.history(), "the snapshot of node " + snapshot.source().id());
     // Repeated catch-ups during one dispute must not fill the disk.
     boolean isExpendable = divergence.isCopy() && divergence.isQuarantineFull();
-    Divergence.State inherited =
-        snapshot.isDisputed() && !isCancelled(found)
-            ? divergence.inheritDispute(snapshot.source())
-            : null;
     Divergence.State diverged = divergence.state();
+    Divergence.State inherited =
+        snapshot.isDisputed() ? divergence.inheritedFrom(snapshot.source()) : null;
     if (isCancelled(found) || divergence.isHalted()) {
       return;
     }
-    replacement.install(snapshot, replica.applied(), found, isExpendable ? null : diverged);
+    Divergence.State suspicion = diverged == null ? inherited : diverged;
+    replacement.keepFiles(snapshot, replica.applied(), found, isExpendable ? null : suspicion);
+    // Only now, because a retry may replace a copy without preserving it.
+    if (inherited != null) {
+      divergence.inherit(inherited);
+    }
+    replacement.install(snapshot, found);
     if (diverged != null) {
       divergence.replace(diverged, inherited);
     }

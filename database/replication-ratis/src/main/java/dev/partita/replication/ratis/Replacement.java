@@ -53,20 +53,18 @@ final class Replacement {
   }
 
   /**
-   * Replaces the store, and also the log if {@code fault} says that it is lost.
+   * Puts the files that {@link #install} will replace in the quarantine, if they may be needed.
    *
    * @param applied the last entry in the replica's store
    * @param fault null if the replica is intact and only behind
    * @param diverged null unless the replica may hold the only copy of some data
    */
-  void install(
+  void keepFiles(
       StoreFetch.Snapshot snapshot,
       TermIndex applied,
       @Nullable Fault fault,
       Divergence.@Nullable State diverged)
       throws IOException {
-    ReplicaRecord record = seat.record();
-    TermIndex last = snapshot.last();
     if (diverged != null) {
       preserveOnce(diverged);
     } else if (fault != null) {
@@ -80,6 +78,12 @@ final class Replacement {
     } else if (!snapshot.history().contains(applied)) {
       keepUnproven(applied);
     }
+  }
+
+  /** Replaces the store, and also the log if {@code fault} says that it is lost. */
+  void install(StoreFetch.Snapshot snapshot, @Nullable Fault fault) throws IOException {
+    ReplicaRecord record = seat.record();
+    TermIndex last = snapshot.last();
     boolean isLogLost = fault != null && fault.isLogLost();
     if (fault != null && isLogLost) {
       record.invalidate(fault.reason());

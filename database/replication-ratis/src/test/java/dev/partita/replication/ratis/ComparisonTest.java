@@ -182,6 +182,28 @@ class ComparisonTest {
   }
 
   @Test
+  void aDisputedReplicaBecomesACopyOnlyAfterItsStoreIsPreserved() throws Exception {
+    Tampering.changeItem(cluster, 2, "item", "unique");
+    for (int node = 0; node < 3; node++) {
+      log(node).divergence().dispute("it differs");
+    }
+    Path quarantine = Tampering.quarantine(cluster, 2);
+    Files.createDirectories(quarantine.resolve("preserved-1"));
+    Files.createDirectories(quarantine.resolve("preserved-2"));
+    // A dangling link fills the quarantine, and makes the last step of preserving fail.
+    Path obstacle = Files.createSymbolicLink(quarantine.resolve("preserved-3"), Path.of("missing"));
+
+    log(2).repair().fence(Fault.ofStore("a data file is damaged"));
+    TestCluster.await(() -> Files.exists(quarantine.resolve("unfinished")));
+    assertFalse(log(2).divergence().isCopy());
+    Files.delete(obstacle);
+
+    TestCluster.await(() -> log(2).health().repairs() > 0);
+    assertTrue(log(2).divergence().isCopy());
+    assertEquals("unique", Tampering.quarantinedItem(cluster, 2, "preserved-3", "item"));
+  }
+
+  @Test
   void aReplicaThatKeepsDivergingHaltsInsteadOfFillingTheDisk() throws Exception {
     for (int set = 1; set <= Divergence.PRESERVED_MAX; set++) {
       Files.createDirectories(Tampering.quarantine(cluster, 1).resolve("preserved-" + set));
