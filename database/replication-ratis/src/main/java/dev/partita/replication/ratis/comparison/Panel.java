@@ -35,6 +35,7 @@ final class Panel implements AutoCloseable {
   private final Map<String, RemoteReplica> present = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
   private final Set<String> suspects = new HashSet<>();
+  private final Set<String> preserved = new HashSet<>();
   private List<List<String>> classes;
 
   /** Where the replicas were first found to differ, and their classes there. */
@@ -123,10 +124,11 @@ final class Panel implements AutoCloseable {
   void suspect(String subject) throws InterruptedException {
     String reason = "the replicas %s differ in %s".formatted(classes, subject);
     boolean hasNoMajority = classes.stream().noneMatch(this::isMajority);
+    Set<String> told = hasNoMajority ? preserved : suspects;
     for (List<String> nodes : classes) {
       if (!isMajority(nodes)) {
         List<String> untold =
-            nodes.stream().filter(present::containsKey).filter(suspects::add).toList();
+            nodes.stream().filter(present::containsKey).filter(told::add).toList();
         tell(untold, replica -> replica.dispute(reason, hasNoMajority));
       }
     }

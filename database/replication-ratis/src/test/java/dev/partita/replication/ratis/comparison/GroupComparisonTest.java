@@ -86,6 +86,24 @@ class GroupComparisonTest {
   }
 
   @Test
+  void anEarlierSuspectIsPreservedAsSoonAsTheMajorityIsLost() throws InterruptedException {
+    try (FakeGroup group = new FakeGroup("abc")) {
+      change(group, "a", 5);
+      change(group, "b", 25);
+      group.beforeMarker =
+          _ -> {
+            if (!verdicts(group, "preserved").isEmpty()) {
+              group.down.addAll(FakeGroup.names("abc"));
+            }
+          };
+
+      assertEquals(Outcome.INCOMPLETE, group.compare(false).outcome());
+      assertEquals(
+          List.of("a preserved", "b preserved", "c preserved"), verdicts(group, "preserved"));
+    }
+  }
+
+  @Test
   void learnersAndAbsentVotersDoNotMakeAMajority() throws InterruptedException {
     try (FakeGroup group = new FakeGroup("abcXY")) {
       change(group, "b", 5);
