@@ -240,6 +240,15 @@ class CertificatesTest {
   }
 
   @Test
+  void aCommentedOutCertificateIsIgnored() throws IOException {
+    String whole = Files.readString(certificates.issue("alice").authority());
+    String commented = whole.replaceAll("(?m)^", "# ");
+    for (String text : List.of(whole + commented, commented + whole)) {
+      assertEquals(1, Pem.certificates(text.getBytes(StandardCharsets.US_ASCII)).size());
+    }
+  }
+
+  @Test
   void filesThatAreUnusableOrThatAPeerRejectsAreReported() throws IOException {
     CertificateFiles issued = certificates.issue("alice");
     Path trusted = Files.copy(issued.authority(), directory.resolve("trusted.pem"));

@@ -27,6 +27,11 @@ public final class PemReader {
   private static final int SEQUENCE = 0x30;
   private static final int OCTET_STRING = 0x04;
 
+  /** A block that {@link #blocks} skips, although it is not commented out. */
+  private static final Pattern DAMAGED_CERTIFICATE =
+      Pattern.compile(
+          "(?m)^[^#\\r\\n]*-----BEGIN CERTIFICATE-----(?![A-Za-z0-9+/=\\s]*-----END CERTIFICATE)");
+
   private PemReader() {}
 
   /**
@@ -47,8 +52,7 @@ public final class PemReader {
     if (found.isEmpty()) {
       throw new IOException("has no certificate in PEM");
     }
-    // A truncated or damaged block was skipped.
-    if (found.size() != text.split("-----BEGIN CERTIFICATE-----", -1).length - 1) {
+    if (DAMAGED_CERTIFICATE.matcher(text).find()) {
       throw new IOException("has a malformed certificate");
     }
     return found;
