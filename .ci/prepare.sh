@@ -5,6 +5,9 @@
 # await_test_servers, which must precede slow tests.
 needed=" $* "
 installer=
+# Pins indirect npm dependencies: a new one can be published before the packages that it needs.
+# Advance this date when a direct dependency is updated.
+export npm_config_before=2026-12-22
 
 await_test_servers() {
   [[ -z $installer ]] || wait "$installer" || fail "installing test servers: $(<"$work/tools.log")"
