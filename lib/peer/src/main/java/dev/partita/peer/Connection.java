@@ -104,10 +104,10 @@ abstract class Connection extends ByteToMessageDecoder {
   }
 
   /** A handshake that is still running uses the present CAs, or times out before this is called. */
-  final void endIfUntrusted(MutualTls tls) {
+  final void endIfUntrusted(MutualTls.Verifier verifier) {
     try {
       if (isSecured) {
-        tls.verifyAgain(channel);
+        verifier.verify(channel);
       }
     } catch (RefusedCertificateException refused) {
       end(Failures.text(refused));

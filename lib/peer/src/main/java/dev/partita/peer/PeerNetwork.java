@@ -256,14 +256,11 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private void useNewCertificates(MutualTls tls) {
     LOGGER.info("Reloaded the certificates of {}", configuration.node());
     peers.values().forEach(Peer::renew);
-    long version = tls.version();
+    // Certificates that only a later reload distrusts get that reload's full period.
+    MutualTls.Verifier verifier = tls.verifier();
     here.scheduler()
         .schedule(
-            () -> {
-              if (tls.version() == version) { // A later reload has a period of its own.
-                here.connections().each(connection -> connection.endIfUntrusted(tls));
-              }
-            },
+            () -> here.connections().each(connection -> connection.endIfUntrusted(verifier)),
             RENEWAL_TIMEOUTS * configuration.limits().silenceMax().toMillis());
   }
 

@@ -320,6 +320,31 @@ class CertificatesTest {
   }
 
   @Test
+  @Tag("slow")
+  void filesThatKeepChangingDoNotPostponeTheExclusion() throws IOException {
+    CertificateFiles his = certificates.issue("bob");
+    PeerNetwork bob = nodes.start(reloading("bob", his));
+    CertificateFiles issued = certificates.issue("carol");
+    Path trusted = Files.copy(issued.authority(), directory.resolve("trusted.pem"));
+    PeerNetwork carol =
+        nodes.start(
+            reloading("carol", new CertificateFiles(trusted, issued.certificate(), issued.key())));
+    nodes.connect(carol, "bob", bob);
+    CertificateFiles next = new TestCertificates(directory, TestNodes.CLUSTER).issue("bob");
+    String authority = Files.readString(next.authority());
+    change(List.of(), his.key(), Files.readString(next.key()));
+    change(List.of(), his.certificate(), Files.readString(next.certificate()));
+
+    // Each change takes half a second or more.
+    for (int changes = 0; TestNodes.isConnected(carol, BOB); changes++) {
+      assertTrue(changes < 120, "carol is still connected");
+      change(List.of(bob), his.authority(), authority + "# revision " + changes);
+    }
+
+    assertTrue(bob.tls().version() > 0);
+  }
+
+  @Test
   void aCertificateThatEndedAnHourAgoHasNegativeDaysLeft() throws IOException {
     CertificateFiles files = certificates.issue("alice", Instant.now(), Duration.ofDays(1));
     ShiftableClock clock = new ShiftableClock(Clock.SYSTEM);

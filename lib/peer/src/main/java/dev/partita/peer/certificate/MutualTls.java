@@ -155,13 +155,26 @@ public final class MutualTls {
     return version.get();
   }
 
-  /** Throws unless the certificate that an open connection's peer has shown is still trusted. */
+  /** Verifies the certificate that an open connection's peer has shown. */
   @Internal
-  public void verifyAgain(Channel channel) throws RefusedCertificateException {
-    SslHandler tls = channel.pipeline().get(SslHandler.class);
-    if (tls != null) {
-      loaded.trust.check(certificateOf(tls));
-    }
+  public interface Verifier {
+    void verify(Channel channel) throws RefusedCertificateException;
+  }
+
+  /** Rejects certificates that are trusted neither now nor when the result is used. */
+  @Internal
+  public Verifier verifier() {
+    ClusterTrust earlier = loaded.trust;
+    return channel -> {
+      SslHandler tls = channel.pipeline().get(SslHandler.class);
+      if (tls != null) {
+        try {
+          earlier.check(certificateOf(tls));
+        } catch (RefusedCertificateException _) {
+          loaded.trust.check(certificateOf(tls));
+        }
+      }
+    };
   }
 
   private List<byte[]> read() throws IOException {
