@@ -20,6 +20,9 @@ final class HealthVerdict {
   private final List<String> linkProblems = new ArrayList<>();
   private final Set<String> linkEnds = new TreeSet<>();
 
+  /** The nodes that every broken link has as one end. */
+  private final Set<String> sharedEnds;
+
   /**
    * Evaluates the links.
    *
@@ -30,6 +33,7 @@ final class HealthVerdict {
   HealthVerdict(Map<String, NodeHealth> nodes, List<String> members, Set<String> silent) {
     this.nodes = new TreeMap<>(nodes);
     this.silent = new TreeSet<>(silent);
+    this.sharedEnds = new TreeSet<>(members);
     Set<String> running = new TreeSet<>();
     nodes.values().forEach(health -> running.addAll(health.unreachable()));
     this.nodes.forEach((node, health) -> {
@@ -37,6 +41,7 @@ final class HealthVerdict {
         if (members.contains(link.to())
             && (!silent.contains(link.to()) || running.contains(link.to()))) {
           linkEnds.addAll(List.of(node, link.to()));
+          sharedEnds.retainAll(List.of(node, link.to()));
           linkProblems.add(
               "node %s cannot reach the %s port of %s: %s"
                   .formatted(node, link.port(), link.to(), link.reason()));
@@ -94,7 +99,7 @@ final class HealthVerdict {
                             problem.contains("certificate") || problem.contains("handshake"))
                     ? "check the certificates"
                     : "check the network, firewalls and processes",
-                String.join(", ", linkEnds),
+                String.join(", ", sharedEnds.isEmpty() ? linkEnds : sharedEnds),
                 down.isEmpty() ? "" : ", start " + String.join(", ", down)));
   }
 

@@ -44,6 +44,16 @@ class HealthVerdictTest {
   }
 
   @Test
+  void theNextStepNamesTheNodeThatAllBrokenLinksShare() {
+    NodeHealth missesC = health(300, List.of(), new Link("c", "raft", "timed out"));
+    HealthVerdict verdict =
+        new HealthVerdict(Map.of("a", missesC, "b", missesC), List.of("a", "b", "c"), Set.of());
+    assertEquals(
+        "check the network, firewalls and processes of c, and stop no other node until then",
+        verdict.addLinks(HEALTHY, Set.of()).nextStep());
+  }
+
+  @Test
   void aConfiguredNodeThatHasNotJoinedIsNoProblem() {
     assertEquals(HEALTHY, judge(HEALTHY, health(300, List.of(), new Link("e", "peer", "refused"))));
   }
