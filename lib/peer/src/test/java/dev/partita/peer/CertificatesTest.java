@@ -243,8 +243,19 @@ class CertificatesTest {
   void aCommentedOutCertificateIsIgnored() throws IOException {
     String whole = Files.readString(certificates.issue("alice").authority());
     String commented = whole.replaceAll("(?m)^", "# ");
-    for (String text : List.of(whole + commented, commented + whole)) {
-      assertEquals(1, Pem.certificates(text.getBytes(StandardCharsets.US_ASCII)).size());
+    String oneLine = "# " + whole.replace('\n', ' ');
+    // The second byte of this letter is a line terminator in ISO 8859-1.
+    for (String text : List.of(whole + commented, "# Å" + commented + whole, whole + oneLine)) {
+      assertEquals(1, Pem.certificates(text.getBytes(StandardCharsets.UTF_8)).size(), text);
+    }
+  }
+
+  @Test
+  void aPartlyCommentedOutCertificateIsAnError() throws IOException {
+    String whole = Files.readString(certificates.issue("alice").authority());
+    for (String line : whole.lines().toList()) {
+      byte[] text = (whole.replace(line, "# " + line) + whole).getBytes(StandardCharsets.US_ASCII);
+      assertThrows(IOException.class, () -> Pem.certificates(text), line);
     }
   }
 

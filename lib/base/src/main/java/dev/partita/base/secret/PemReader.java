@@ -27,23 +27,19 @@ public final class PemReader {
   private static final int SEQUENCE = 0x30;
   private static final int OCTET_STRING = 0x04;
 
-  /** A block that {@link #blocks} skips, although it is not commented out. */
-  private static final Pattern DAMAGED_CERTIFICATE =
-      Pattern.compile(
-          "(?m)^[^#\\r\\n]*-----BEGIN CERTIFICATE-----(?![A-Za-z0-9+/=\\s]*-----END CERTIFICATE)");
-
   private PemReader() {}
 
   /**
-   * All certificates in {@code text}.
+   * All certificates in {@code text}, in which # begins a comment.
    *
    * @throws IOException if there is none, or one is malformed
    */
   public static List<X509Certificate> certificates(String text) throws IOException {
+    String content = text.replaceAll("#[^\\r\\n]*", "");
     List<X509Certificate> found = new ArrayList<>();
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
-      for (byte[] block : blocks("CERTIFICATE", text)) {
+      for (byte[] block : blocks("CERTIFICATE", content)) {
         found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block)));
       }
     } catch (GeneralSecurityException malformed) {
@@ -52,8 +48,11 @@ public final class PemReader {
     if (found.isEmpty()) {
       throw new IOException("has no certificate in PEM");
     }
-    if (DAMAGED_CERTIFICATE.matcher(text).find()) {
-      throw new IOException("has a malformed certificate");
+    // A truncated, damaged or partly commented-out block was skipped.
+    for (String boundary : List.of("-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----")) {
+      if (content.split(boundary, -1).length - 1 > found.size()) {
+        throw new IOException("has a malformed certificate");
+      }
     }
     return found;
   }
