@@ -19,9 +19,7 @@ final class HealthVerdict {
   private final Set<String> silent;
   private final List<String> linkProblems = new ArrayList<>();
   private final Set<String> linkEnds = new TreeSet<>();
-
-  /** The nodes that every broken link has as one end. */
-  private final Set<String> sharedEnds;
+  private final Set<String> linkTargets = new TreeSet<>();
 
   /**
    * Evaluates the links.
@@ -33,7 +31,6 @@ final class HealthVerdict {
   HealthVerdict(Map<String, NodeHealth> nodes, List<String> members, Set<String> silent) {
     this.nodes = new TreeMap<>(nodes);
     this.silent = new TreeSet<>(silent);
-    this.sharedEnds = new TreeSet<>(members);
     Set<String> running = new TreeSet<>();
     nodes.values().forEach(health -> running.addAll(health.unreachable()));
     this.nodes.forEach((node, health) -> {
@@ -41,7 +38,7 @@ final class HealthVerdict {
         if (members.contains(link.to())
             && (!silent.contains(link.to()) || running.contains(link.to()))) {
           linkEnds.addAll(List.of(node, link.to()));
-          sharedEnds.retainAll(List.of(node, link.to()));
+          linkTargets.add(link.to());
           linkProblems.add(
               "node %s cannot reach the %s port of %s: %s"
                   .formatted(node, link.port(), link.to(), link.reason()));
@@ -99,8 +96,13 @@ final class HealthVerdict {
                             problem.contains("certificate") || problem.contains("handshake"))
                     ? "check the certificates"
                     : "check the network, firewalls and processes",
-                String.join(", ", sharedEnds.isEmpty() ? linkEnds : sharedEnds),
+                String.join(", ", suspects()),
                 down.isEmpty() ? "" : ", start " + String.join(", ", down)));
+  }
+
+  /** The one node that several others fail to reach; otherwise both ends of each broken link. */
+  private Set<String> suspects() {
+    return linkTargets.size() == 1 && linkEnds.size() > 2 ? linkTargets : linkEnds;
   }
 
   /** A refused connection shows that the network to that node works; a timeout does not. */

@@ -44,13 +44,20 @@ class HealthVerdictTest {
   }
 
   @Test
-  void theNextStepNamesTheNodeThatAllBrokenLinksShare() {
+  void theNextStepNamesOnlyANodeThatSeveralOthersFailToReach() {
     NodeHealth missesC = health(300, List.of(), new Link("c", "raft", "timed out"));
     HealthVerdict verdict =
         new HealthVerdict(Map.of("a", missesC, "b", missesC), List.of("a", "b", "c"), Set.of());
     assertEquals(
         "check the network, firewalls and processes of c, and stop no other node until then",
         verdict.addLinks(HEALTHY, Set.of()).nextStep());
+
+    // One node's view does not show which side is at fault.
+    NodeHealth missesBoth =
+        health(300, List.of(), new Link("b", "raft", "refused"), new Link("c", "raft", "refused"));
+    assertEquals(
+        "check the network, firewalls and processes of a, b, c, and stop no other node until then",
+        judge(HEALTHY, missesBoth).nextStep());
   }
 
   @Test
