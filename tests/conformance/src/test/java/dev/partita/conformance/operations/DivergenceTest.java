@@ -80,28 +80,37 @@ class DivergenceTest {
     aHaltedReplicaWaitsForTheOperator();
 
     cluster.stop("c");
-    thePreservedFilesCanBeSalvaged();
+    String report = salvage("c", "preserved-1");
+    assertTrue(report.contains("\"Items\" : 19"), report);
+    assertFalse(report.contains("changes are missing"), report);
+
     aDisputeWaitsForTheMissingVoter();
+
+    cluster.stop("b");
+    report = salvage("b", "preserved-2");
+    assertTrue(report.contains("\"Items\" : 40"), report);
+    assertTrue(report.contains("has no log of group 1"), report);
   }
 
-  /** The steps of the runbook. */
-  private void thePreservedFilesCanBeSalvaged() throws Exception {
-    Path copy = directory.resolve("copy");
-    Directories.copy(cluster.data("c"), copy);
+  /** Salvages a preserved set by the steps of the runbook, and returns the report. */
+  private String salvage(String node, String set) throws Exception {
+    Path copy = directory.resolve("copy-" + node);
+    Directories.copy(cluster.data(node), copy);
     Path log;
     try (var logs = Files.newDirectoryStream(copy.resolve("logs"), "*-000000000001")) {
       log = logs.iterator().next();
     }
     Directories.delete(copy.resolve("groups/1"));
     Directories.delete(log);
-    Files.move(copy.resolve("quarantine/1/preserved-1/store"), copy.resolve("groups/1"));
-    Files.move(copy.resolve("quarantine/1/preserved-1/log"), log);
+    Path preserved = copy.resolve("quarantine/1").resolve(set);
+    Files.move(preserved.resolve("store"), copy.resolve("groups/1"));
+    if (Files.exists(preserved.resolve("log"))) {
+      Files.move(preserved.resolve("log"), log);
+    }
     CommandRun run =
-        CommandRun.of(
-            "admin", "salvage", "--data", "" + copy, "--to", "" + directory.resolve("saved"));
+        CommandRun.of("admin", "salvage", "--data", "" + copy, "--to", copy + "-saved");
     assertEquals(0, run.exitCode(), run.output());
-    assertTrue(run.output().contains("\"Items\" : 19"), run.output());
-    assertFalse(run.output().contains("changes are missing"), run.output());
+    return run.output();
   }
 
   private void aDisputeWaitsForTheMissingVoter() throws Exception {
