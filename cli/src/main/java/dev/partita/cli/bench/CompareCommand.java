@@ -51,7 +51,8 @@ public final class CompareCommand extends BenchSubcommand {
               + " of one node: neighbours (or one of neighbour-batch, neighbour-scan,"
               + " neighbour-backfill, neighbour-backup), vector-backfill, vector-search,"
               + " overload (overload-put,"
-              + " overload-indexed, overload-batch), queue, growth, soak, sweep.")
+              + " overload-indexed, overload-batch), queue, growth, soak, sweep. Of three nodes:"
+              + " cluster-verify.")
   private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")

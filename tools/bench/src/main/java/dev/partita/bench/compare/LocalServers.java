@@ -102,11 +102,9 @@ final class LocalServers implements Servers {
 
   private Child launch(Subject subject, int node) throws IOException {
     Path home = home(subject, node);
-    // These settings have no options.
-    Path file = Path.of(home + ".conf");
-    Files.writeString(
-        file, "cluster: bench\nnode: n" + node + "\nnodes: " + members.get(subject) + "\n");
-    List<String> options = new ArrayList<>(List.of("--config=" + file));
+    List<String> options = new ArrayList<>();
+    options.add(
+        ChildProcesses.nodeOption(home, node, Objects.requireNonNull(members.get(subject))));
     sizes.groups().ifPresent(groups -> options.add("--replication-groups=" + groups));
     String launcher = subject == Subject.BASELINE_CLUSTER ? baseline() : programs.launcher();
     String names = proxy == null ? "" : "-Djdk.net.hosts.file=" + hostsFile(home, node);

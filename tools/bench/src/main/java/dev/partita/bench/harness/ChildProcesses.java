@@ -70,6 +70,15 @@ public final class ChildProcesses implements AutoCloseable {
     return launch(home, command, javaOption);
   }
 
+  /**
+   * Writes the settings that make a server the node {@code n<node>} among {@code members}, for
+   * which there are no options. Returns the option that names the file.
+   */
+  public static String nodeOption(Path home, int node, String members) throws IOException {
+    String settings = "cluster: bench\nnode: n" + node + "\nnodes: " + members + "\n";
+    return "--config=" + Files.writeString(Path.of(home + ".conf"), settings);
+  }
+
   /** Waits until {@code node}, one of Partita's {@code nodes}, is ready; returns its address. */
   public URI awaitReady(List<Child> nodes, Child node) throws IOException, InterruptedException {
     return await(nodes, () -> readyAddress(node));

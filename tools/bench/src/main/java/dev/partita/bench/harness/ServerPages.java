@@ -38,10 +38,15 @@ public final class ServerPages {
 
   /** A GET, or a POST of {@code body}. */
   public static byte[] fetch(URI uri, @Nullable String body) throws IOException {
+    return fetch(uri, body, TIMEOUT_MILLIS);
+  }
+
+  /** The same with another limit for the wait for the response. */
+  public static byte[] fetch(URI uri, @Nullable String body, int waitMillis) throws IOException {
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
     try {
       connection.setConnectTimeout(TIMEOUT_MILLIS);
-      connection.setReadTimeout(TIMEOUT_MILLIS);
+      connection.setReadTimeout(waitMillis);
       if (body != null) {
         connection.setDoOutput(true);
         connection.setRequestProperty("Content-Type", "application/json");

@@ -12,16 +12,19 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** Runs the selected rows. Each family of rows gets new servers. */
 public final class LatencyComparison {
   private static final String DIRECT_READS = "-Dpartita.test.direct-reads=true";
+  private static final int NODES = 3;
 
   private final LatencySettings settings;
   private final Clock clock;
   private final PrintStream progress;
   private final LatencyReport report;
   private int started;
+  private int nextPort;
 
   private interface Family {
     void run(Rounds rounds, List<LatencyRow> rows) throws IOException, InterruptedException;
@@ -33,12 +36,14 @@ public final class LatencyComparison {
     this.clock = clock;
     this.progress = progress;
     this.report = new LatencyReport(progress);
+    this.nextPort = settings.programs().firstPort();
   }
 
   /** Runs all rows. Called once. */
   public LatencyReport run() throws IOException, InterruptedException {
     run(LatencyRow.NEIGHBOURS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(LatencyRow.VECTORS, (rounds, rows) -> new Neighbours(rounds).run(rows));
+    run(Set.of(LatencyRow.CLUSTER_VERIFY), (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(LatencyRow.OVERLOAD, (rounds, rows) -> new Overload(rounds).run(rows));
     run(Set.of(LatencyRow.QUEUE), (rounds, _) -> new DeletedHead(rounds).run());
     run(Set.of(LatencyRow.SWEEP), (rounds, _) -> new Sweep(rounds).run());
@@ -78,7 +83,10 @@ public final class LatencyComparison {
       List<Server> companions = new ArrayList<>();
       boolean isLarge = LatencyRow.LARGE.containsAll(rows);
       for (Map.Entry<Build, String> launcher : launchers.entrySet()) {
-        servers.add(start(children, launcher.getKey(), launcher.getValue(), isLarge));
+        servers.add(
+            rows.contains(LatencyRow.CLUSTER_VERIFY)
+                ? startCluster(children, launcher.getKey(), launcher.getValue())
+                : start(children, launcher.getKey(), launcher.getValue(), isLarge));
         if (rows.contains(LatencyRow.GROWTH)) {
           companions.add(start(children, launcher.getKey(), launcher.getValue(), isLarge));
         }
@@ -104,5 +112,31 @@ public final class LatencyComparison {
             isLarge && settings.large().directReads() ? DIRECT_READS : "");
     URI address = children.awaitReady(List.of(child), child);
     return new Server(build, address, new ProcessUse(child.process().toHandle()), clock);
+  }
+
+  /** Returns the first node of three. */
+  private Server startCluster(ChildProcesses children, Build build, String launcher)
+      throws IOException, InterruptedException {
+    StringJoiner members = new StringJoiner(",");
+    for (int node = 0; node < NODES; node++) {
+      members.add("n%1$d/zone%1$d=127.0.0.1:%2$d".formatted(node, nextPort));
+      // A node also listens on the next port.
+      nextPort += 2;
+    }
+    Path objects = Files.createDirectory(children.directory().resolve("objects" + started));
+    String store = "--object-store=" + objects;
+    List<ChildProcesses.Child> nodes = new ArrayList<>();
+    for (int node = 0; node < NODES; node++) {
+      Path home = children.directory().resolve("server" + started++);
+      List<String> options =
+          List.of(ChildProcesses.nodeOption(home, node, members.toString()), store);
+      nodes.add(children.partita(launcher, home, settings.sizes().memoryMebibytes(), options));
+    }
+    List<URI> addresses = new ArrayList<>();
+    for (ChildProcesses.Child node : nodes) {
+      addresses.add(children.awaitReady(nodes, node));
+    }
+    ProcessUse use = new ProcessUse(nodes.getFirst().process().toHandle());
+    return new Server(build, addresses.getFirst(), use, clock);
   }
 }

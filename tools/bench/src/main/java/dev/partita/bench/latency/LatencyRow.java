@@ -18,6 +18,8 @@ public enum LatencyRow {
   VECTOR_BACKFILL,
   /** The same beside SearchVectors. */
   VECTOR_SEARCH,
+  /** A quiet table on three nodes beside a comparison of replicas, against beside a backup. */
+  CLUSTER_VERIFY,
   /** PutItem at twice the capacity against half of it. */
   OVERLOAD_PUT,
   /** The same with local indexes, which make the writer the bottleneck. */

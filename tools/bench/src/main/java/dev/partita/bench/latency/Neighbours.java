@@ -51,19 +51,35 @@ final class Neighbours {
             quiet(server, QUIET_RATE, rounds.warmUp(2));
             var _ = end(work);
           });
-      rounds.repeat(row, this::measure);
+      rounds.repeat(
+          row, row == LatencyRow.CLUSTER_VERIFY ? this::measureComparison : this::measure);
     }
   }
 
   private void measure(Server server, Sheet sheet) throws IOException, InterruptedException {
     Quiet idle = quiet(server, QUIET_RATE, rounds.duration());
-    Background work = start(sheet.row, server);
-    Quiet beside = quiet(server, QUIET_RATE, rounds.duration());
+    Quiet beside = beside(start(sheet.row, server), "other work", server, sheet);
+    compare(sheet, "put", beside.puts, "idle", idle.puts);
+    compare(sheet, "get", beside.gets, "idle", idle.gets);
+  }
+
+  private void measureComparison(Server server, Sheet sheet)
+      throws IOException, InterruptedException {
+    Quiet backup = beside(start(LatencyRow.NEIGHBOUR_BACKUP, server), "backup", server, sheet);
+    rounds.rest(sheet);
+    Quiet comparison = beside(start(sheet.row, server), "comparison", server, sheet);
+    compare(sheet, "put", comparison.puts, "backup", backup.puts);
+    compare(sheet, "get", comparison.gets, "backup", backup.gets);
+  }
+
+  /** Measures the quiet table, and then ends {@code work}. */
+  private Quiet beside(Background work, String name, Server server, Sheet sheet)
+      throws IOException, InterruptedException {
+    Quiet quiet = quiet(server, QUIET_RATE, rounds.duration());
     Background.Outcome outcome = end(work);
     outcome.problem().ifPresent(sheet::problem);
-    compare(sheet, "put", beside.puts, idle.puts);
-    compare(sheet, "get", beside.gets, idle.gets);
-    sheet.add("other work, items/s", 0, outcome.itemsPerSecond());
+    sheet.add(name + ", items/s", 0, outcome.itemsPerSecond());
+    return quiet;
   }
 
   /** A server frees the space of what a job left about a second later, when it seems at rest. */
@@ -76,12 +92,16 @@ final class Neighbours {
   }
 
   private static void compare(
-      Sheet sheet, String operation, BenchmarkReport beside, BenchmarkReport idle) {
+      Sheet sheet,
+      String operation,
+      BenchmarkReport beside,
+      String condition,
+      BenchmarkReport reference) {
     long p99 = sheet.latency(beside).p99();
-    long idleP99 = sheet.latency(idle).p99();
-    sheet.ratio(operation + " p99 against idle", (double) p99, (double) idleP99);
+    long referenceP99 = sheet.latency(reference).p99();
+    sheet.ratio(operation + " p99 against " + condition, (double) p99, (double) referenceP99);
     sheet.millis(operation + " p99", p99);
-    sheet.millis(operation + " p99 idle", idleP99);
+    sheet.millis(operation + " p99 " + condition, referenceP99);
     sheet.millis(operation + " p50", beside.latency().p50());
   }
 
@@ -110,6 +130,9 @@ final class Neighbours {
     }
     if (row == LatencyRow.VECTOR_BACKFILL) {
       return new RepeatedJobs(server, vectors.items(), RepeatedJobs.Kind.VECTOR_BACKFILL);
+    }
+    if (row == LatencyRow.CLUSTER_VERIFY) {
+      return new RepeatedJobs(server, busy, RepeatedJobs.Kind.COMPARISON);
     }
     boolean isBackup = row == LatencyRow.NEIGHBOUR_BACKUP;
     return new RepeatedJobs(

@@ -21,7 +21,8 @@ final class RepeatedJobs implements Background {
   enum Kind {
     BACKFILL(20),
     VECTOR_BACKFILL(4),
-    BACKUP(20);
+    BACKUP(20),
+    COMPARISON(20);
 
     /** A table has a limited number of indexes. */
     final int jobsMax;
@@ -48,6 +49,10 @@ final class RepeatedJobs implements Background {
             case BACKFILL -> backfill(name);
             case VECTOR_BACKFILL -> backfillVectors(name);
             case BACKUP -> backUp(name);
+            case COMPARISON -> {
+              server.compareReplicas();
+              yield name;
+            }
           });
     } while (!isStopped && results.size() < kind.jobsMax);
     return (server.clock.monotonicNanos() - start) / 1e9;
@@ -62,6 +67,7 @@ final class RepeatedJobs implements Background {
       switch (kind) {
         case BACKFILL, VECTOR_BACKFILL -> deleteIndex(result);
         case BACKUP -> server.call("DeleteBackup", "{\"BackupArn\":\"" + result + "\"}");
+        case COMPARISON -> {}
       }
     }
     return outcome(items.count(), results.size(), seconds, endedEarly);

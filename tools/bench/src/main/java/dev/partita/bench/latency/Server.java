@@ -8,6 +8,7 @@ import dev.partita.bench.CheckedCalls;
 import dev.partita.bench.KeyDistribution;
 import dev.partita.bench.Operation;
 import dev.partita.bench.OperationMix;
+import dev.partita.bench.harness.ServerPages;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
@@ -141,6 +142,18 @@ final class Server {
                   .orElse("")
                   .equals(status);
         });
+  }
+
+  /** Compares the replicas of every group of a cluster, and throws unless they are equal. */
+  void compareReplicas() throws IOException {
+    int waitMillis = (int) TimeUnit.NANOSECONDS.toMillis(JOB_NANOS_MAX);
+    byte[] report =
+        ServerPages.fetch(address.resolve("/_partita/cluster/verify"), "{}", waitMillis);
+    for (JsonTree group : JsonTree.parse(report).get("Groups").elements()) {
+      if (!group.get("Outcome").is("EQUAL")) {
+        throw new IOException("the replicas were not found equal: " + group.json());
+      }
+    }
   }
 
   void await(String what, Condition condition) throws IOException, InterruptedException {
