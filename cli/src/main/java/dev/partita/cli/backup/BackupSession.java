@@ -9,6 +9,7 @@ import dev.partita.client.ApiClient;
 import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.AdminJson;
 import dev.partita.server.disaster.InventoryReport;
 import java.io.IOException;
@@ -58,7 +59,7 @@ final class BackupSession {
     JsonTree.parse(response.getBytes(UTF_8))
         .members()
         .forEach((name, member) -> members.put(name, member.value()));
-    return InventoryReport.CODEC.fromTree(members);
+    return JsonRecord.fromTree(InventoryReport.class, members);
   }
 
   JsonTree call(String operation, Map<String, ?> request) throws IOException {

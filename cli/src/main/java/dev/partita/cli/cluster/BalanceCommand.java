@@ -2,6 +2,7 @@ package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.Activity;
 import java.io.IOException;
 import java.util.List;
@@ -40,7 +41,8 @@ final class BalanceCommand extends GrowthSubcommand {
       return;
     }
     Activity state =
-        Activity.CODEC.fromTree(
+        JsonRecord.fromTree(
+            Activity.class,
             ClusterStatus.parse(
                 pauses || resumes
                     ? client.post(

@@ -2,7 +2,7 @@ package dev.partita.cli.cluster;
 
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
-import dev.partita.json.JsonType;
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
 import dev.partita.server.admin.response.Activity;
@@ -71,7 +71,7 @@ final class ClusterStatus {
    * @throws IOException if it is something else
    */
   ClusterStatus(String answer) throws IOException {
-    report = ClusterReport.CODEC.fromTree(parse(answer));
+    report = JsonRecord.fromTree(ClusterReport.class, parse(answer));
     report.groups().forEach(group -> states.put(group.group(), MoveText.word(group.state())));
     report.nodes().forEach(node -> nodes.add(row(node)));
   }
@@ -302,7 +302,7 @@ final class ClusterStatus {
               fields.put("Endpoint", node.endpoint);
               fields.put("ReplicasMax", node.replicasMax);
               if (node.health != null) {
-                fields.put("Health", NodeHealth.CODEC.toTree(node.health));
+                fields.put("Health", node.health.toTree());
               }
               return fields;
             })
@@ -329,7 +329,7 @@ final class ClusterStatus {
             })
             .toList());
     Activity activity = report.activity();
-    answer.put("Moves", JsonType.listOf(Move.CODEC).toTree(activity.movesInProgress()));
+    answer.put("Moves", activity.movesInProgress().stream().map(Move::toTree).toList());
     if (activity.balancer() != null) {
       answer.put("Balancer", MoveText.word(activity.balancer()));
     }
@@ -337,7 +337,7 @@ final class ClusterStatus {
     answer.put("Problems", report.problems());
     answer.put("NextStep", report.nextStep());
     if (report.tolerance() != null) {
-      answer.put("Tolerance", ClusterReport.Tolerance.CODEC.toTree(report.tolerance()));
+      answer.put("Tolerance", report.tolerance().toTree());
     }
     return new String(AdminJson.write(answer), StandardCharsets.UTF_8);
   }

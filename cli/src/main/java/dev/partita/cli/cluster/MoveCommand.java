@@ -5,6 +5,7 @@ import static dev.partita.cli.cluster.ClusterStatus.objects;
 
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.Move;
 import dev.partita.server.admin.response.MoveHistory;
 import java.io.IOException;
@@ -70,7 +71,7 @@ final class MoveCommand extends GrowthSubcommand {
       out().printf("partition %s is moving to group %s%n", partition, group);
       return;
     }
-    long successor = Move.CODEC.fromTree(ClusterStatus.parse(response)).newPartition();
+    long successor = JsonRecord.fromTree(Move.class, ClusterStatus.parse(response)).newPartition();
     await(client, successor);
     out().printf("partition %s is now partition %s in group %s%n", partition, successor, group);
   }
@@ -78,7 +79,7 @@ final class MoveCommand extends GrowthSubcommand {
   private void await(AdminClient client, long successor) throws IOException, InterruptedException {
     long reported = System.nanoTime();
     while (true) {
-      MoveHistory history = MoveHistory.CODEC.fromTree(poll(client, "cluster/moves"));
+      MoveHistory history = JsonRecord.fromTree(MoveHistory.class, poll(client, "cluster/moves"));
       Optional<MoveHistory.Ending> ended =
           history.ended().stream()
               .filter(each -> each.move().newPartition() == successor)

@@ -1,6 +1,7 @@
 package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.GroupState;
 import java.io.IOException;
 import java.util.Map;
@@ -55,7 +56,9 @@ final class RetireGroupCommand extends GrowthSubcommand {
   private boolean awaitRetirement(AdminClient client) throws IOException, InterruptedException {
     while (true) {
       Optional<GroupState> listed =
-          GroupState.LIST_CODEC.fromTree(poll(client, "cluster/groups")).stream()
+          JsonRecord.fromTree(GroupState.Listing.class, poll(client, "cluster/groups"))
+              .groups()
+              .stream()
               .filter(each -> each.group() == group)
               .findFirst();
       if (listed.isEmpty() || !"DRAINING".equals(listed.get().state())) {

@@ -1,6 +1,7 @@
 package dev.partita.cli.cluster;
 
 import dev.partita.cli.text.Printable;
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.VerificationReport;
 import java.io.PrintWriter;
 import java.util.List;
@@ -33,7 +34,7 @@ final class VerifyCommand implements Callable<Integer> {
         .ask(client -> {
           Map<String, Object> response =
               ClusterStatus.parse(client.post("cluster/verify", Map.of()));
-          return print(VerificationReport.CODEC.fromTree(response).groups(), out);
+          return print(JsonRecord.fromTree(VerificationReport.class, response).groups(), out);
         });
   }
 

@@ -5,9 +5,8 @@
  *
  * <p>{@link dev.partita.json.TreeReader} and {@link dev.partita.json.TreeWriter} convert between
  * trees and Jackson's tokens, so they also serve CBOR. {@link dev.partita.json.TypedMembers} reads
- * the members of an object by type, and {@link dev.partita.json.RecordCodec} converts between an
- * object and a record. Limits belong to the caller's {@code JsonFactory}, and error texts to the
- * caller.
+ * the members of an object by type, and a {@link dev.partita.json.JsonRecord} converts to and from
+ * an object. Limits belong to the caller's {@code JsonFactory}, and error texts to the caller.
  *
  * <p>The package uses only jackson-core. Initializing jackson-databind takes hundreds of
  * milliseconds, which neither the start of a server nor a short command can afford.

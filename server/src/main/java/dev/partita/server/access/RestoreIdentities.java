@@ -50,7 +50,7 @@ record RestoreIdentities(
       recovery.run();
       InventoryReport report =
           new InventoryReport(recovery.restored(), recovery.leftOut(), recovery.notes());
-      return new Result(200, Members.json(InventoryReport.CODEC.toTree(report)));
+      return new Result(200, Members.json(report.toTree()));
     } catch (CommandException refused) {
       return Result.error(refused.status(), String.valueOf(refused.getMessage()));
     } catch (ApiException refused) {

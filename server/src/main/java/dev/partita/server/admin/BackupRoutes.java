@@ -4,7 +4,6 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.kinesis.KinesisDestinations;
 import dev.partita.monitoring.definition.Definitions;
-import dev.partita.server.disaster.InventoryReport;
 import dev.partita.server.disaster.MonitoringRecovery;
 import java.io.IOException;
 import java.util.Map;
@@ -83,8 +82,9 @@ public final class BackupRoutes implements AutoCloseable {
           case "false" -> false;
           default -> throw AdminException.badRequest("DryRun must be true or false");
         };
-    return InventoryReport.CODEC.toTree(
-        new MonitoringRecovery(host.service(), present, isDryRun).run(given.text("Database")));
+    return new MonitoringRecovery(host.service(), present, isDryRun)
+        .run(given.text("Database"))
+        .toTree();
   }
 
   /** A verification starts here, and must not succeed with a key that is only cached. */

@@ -3,6 +3,7 @@ package dev.partita.server.admin;
 import dev.partita.base.NodeId;
 import dev.partita.engine.cluster.NodeCalls;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.admin.response.ClusterReport;
 import dev.partita.server.admin.response.NodeHealth;
@@ -58,7 +59,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   }
 
   private byte[] forPeer(NodeStatus own) {
-    return AdminJson.write(NodeStatus.CODEC.toTree(own.withLeaderActivity(activity.get())));
+    return AdminJson.write(own.withLeaderActivity(activity.get()).toTree());
   }
 
   @Override
@@ -74,8 +75,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     List<ClusterNode> members = List.copyOf(parts.catalog().membership().members());
     NodeCalls<NodeStatus> calls = new NodeCalls<>();
     members.forEach(node -> ask(node.id(), calls.expect(node.id())));
-    calls.whenDone((statuses, _) ->
-        reply.done(ClusterReport.CODEC.toTree(report(members, statuses, ignoresClocks))));
+    calls.whenDone((statuses, _) -> reply.done(report(members, statuses, ignoresClocks).toTree()));
   }
 
   private void ask(NodeId node, Consumer<@Nullable NodeStatus> end) {
@@ -89,7 +89,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   /** A node whose status is malformed is reported like one that does not respond. */
   private static @Nullable NodeStatus read(NodeId node, byte[] json) {
     try {
-      return NodeStatus.CODEC.fromTree(AdminJson.read(json));
+      return JsonRecord.fromTree(NodeStatus.class, AdminJson.read(json));
     } catch (AdminException | IOException malformed) {
       LOGGER.warn("failed to read the status of node {}: {}", node.text(), malformed.getMessage());
       return null;

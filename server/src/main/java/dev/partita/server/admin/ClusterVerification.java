@@ -42,7 +42,7 @@ public final class ClusterVerification {
               result.bytes(),
               result.problems()));
     }
-    return VerificationReport.CODEC.toTree(new VerificationReport(results));
+    return new VerificationReport(results).toTree();
   }
 
   /** A founding group holds no data. */

@@ -79,9 +79,7 @@ public final class GrowthRoutes {
     Map<String, AdminCommand> led = new LinkedHashMap<>();
     led.put(
         "cluster/partitions", new AdminCommand("GET", List.of(TABLE), new PartitionList(parts)));
-    led.put(
-        "cluster/moves",
-        AdminCommand.get((_, reply) -> reply.done(MoveHistory.CODEC.toTree(history()))));
+    led.put("cluster/moves", AdminCommand.get((_, reply) -> reply.done(history().toTree())));
     led.put("cluster/move", AdminCommand.post(this::move, TABLE, PARTITION, GROUP));
     led.put("cluster/cancel-move", AdminCommand.post(this::cancel, TABLE, PARTITION));
     led.put("cluster/groups", AdminCommand.get(this::listGroups));
@@ -109,7 +107,7 @@ public final class GrowthRoutes {
   }
 
   private void listGroups(AdminParameters parameters, AdminReply reply) {
-    reply.done(GroupState.LIST_CODEC.toTree(groupStates(catalog)));
+    reply.done(new GroupState.Listing(groupStates(catalog)).toTree());
   }
 
   /** The moves in progress and the balancer's state; empty unless this node leads the metadata. */
@@ -126,7 +124,7 @@ public final class GrowthRoutes {
   }
 
   private Map<String, Object> activityTree() {
-    return Activity.CODEC.toTree(activity());
+    return activity().toTree();
   }
 
   private MoveHistory history() throws AdminException {
@@ -144,7 +142,7 @@ public final class GrowthRoutes {
     answer(
         moves.start(table.name(), PartitionList.mapOf(table, partition), partition, target),
         reply,
-        started -> Move.CODEC.toTree(of(started)));
+        started -> of(started).toTree());
   }
 
   private void cancel(AdminParameters parameters, AdminReply reply) throws AdminException {

@@ -41,7 +41,7 @@ final class StatusCommand implements AdminCommand.Action {
 
   @Override
   public void run(AdminParameters parameters, AdminReply reply) {
-    reply.done(NodeStatus.CODEC.toTree(status()));
+    reply.done(status().toTree());
   }
 
   /** The state of this node. */
@@ -128,7 +128,7 @@ final class StatusCommand implements AdminCommand.Action {
     if (place == null) {
       String state = parts.catalog().membership().state(id).name();
       return new ReplicaStatus(
-          id, partitions, waiting, state, Replication.NONE, fault, ahead, damaged, Map.of());
+          id, partitions, waiting, state, Replication.NONE, fault, ahead, damaged, null, Map.of());
     }
     String leader = group.isLeading() ? place.node() : group.leaderHint();
     ReplicaHealth health = health(id);

@@ -3,6 +3,7 @@ package dev.partita.server.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.health.ClusterVerdict;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,8 @@ class ClockVerdictTest {
         """
             .formatted(leader);
     return List.of(
-        NodeStatus.CODEC.fromTree(AdminJson.read(json.getBytes(StandardCharsets.UTF_8))));
+        JsonRecord.fromTree(
+            NodeStatus.class, AdminJson.read(json.getBytes(StandardCharsets.UTF_8))));
   }
 
   @Test

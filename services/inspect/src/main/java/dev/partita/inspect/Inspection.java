@@ -4,6 +4,7 @@ import dev.partita.base.Transport;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.inspect.capture.Inspector;
 import dev.partita.inspect.traffic.Traffic;
+import dev.partita.json.JsonRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +51,7 @@ public final class Inspection {
           inspector.requests(
               question.containsKey("From") ? number(question, "From") : null,
               (int) number(question, "Limit"));
-      case "Traffic" -> Traffic.CODEC.toTree(inspector.traffic());
+      case "Traffic" -> inspector.traffic().toTree();
       case "Clear" -> {
         inspector.clear();
         yield Map.of("Cleared", true);
@@ -135,7 +136,7 @@ public final class Inspection {
           Traffic all = Traffic.NONE;
           for (Map.Entry<String, Map<String, Object>> node : answers.byNode().entrySet()) {
             try {
-              all = all.plus(Traffic.CODEC.fromTree(node.getValue()));
+              all = all.plus(JsonRecord.fromTree(Traffic.class, node.getValue()));
             } catch (IOException malformed) {
               answers.silent().add(node.getKey());
             }

@@ -1,9 +1,7 @@
 package dev.partita.server.admin.response;
 
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Unknown;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +16,8 @@ public record Activity(
     @Nullable List<Move> moves,
     @Nullable String balancer,
     @Nullable String balancerDetail,
-    Map<String, Object> unknown) {
-  public static final RecordCodec<Activity> CODEC =
-      new RecordCodec<>(json ->
-          new Activity(
-              json.optional("Moves", listOf(Move.CODEC), Activity::moves),
-              json.optional("Balancer", TEXT, Activity::balancer),
-              json.optional("BalancerDetail", TEXT, Activity::balancerDetail),
-              json.unknown(Activity::unknown)));
+    @Unknown Map<String, Object> unknown)
+    implements JsonRecord {
 
   /** What any other node reports. */
   public static final Activity NONE = new Activity(null, null, null, Map.of());

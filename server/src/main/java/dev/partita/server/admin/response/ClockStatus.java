@@ -1,10 +1,7 @@
 package dev.partita.server.admin.response;
 
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Unknown;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +18,5 @@ public record ClockStatus(
     List<String> problems,
     long machineAheadMillis,
     @Nullable Long deletionResumesInSeconds,
-    Map<String, Object> unknown) {
-
-  static final RecordCodec<ClockStatus> CODEC =
-      new RecordCodec<>(json ->
-          new ClockStatus(
-              json.member("Problems", listOf(TEXT), ClockStatus::problems),
-              json.member("MachineAheadMillis", NUMBER, ClockStatus::machineAheadMillis),
-              json.optional(
-                  "DeletionResumesInSeconds", NUMBER, ClockStatus::deletionResumesInSeconds),
-              json.unknown(ClockStatus::unknown)));
-}
+    @Unknown Map<String, Object> unknown)
+    implements JsonRecord {}

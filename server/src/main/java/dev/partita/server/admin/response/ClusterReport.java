@@ -1,10 +1,7 @@
 package dev.partita.server.admin.response;
 
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,22 +17,12 @@ public record ClusterReport(
     long format,
     List<Member> nodes,
     List<GroupState> groups,
-    Activity activity,
+    @Inline Activity activity,
     String verdict,
     List<String> problems,
     String nextStep,
-    @Nullable Tolerance tolerance) {
-  public static final RecordCodec<ClusterReport> CODEC =
-      new RecordCodec<>(json ->
-          new ClusterReport(
-              json.member("Format", NUMBER, ClusterReport::format),
-              json.member("Nodes", listOf(Member.CODEC), ClusterReport::nodes),
-              json.member("Groups", listOf(GroupState.CODEC), ClusterReport::groups),
-              json.inline(Activity.CODEC, ClusterReport::activity),
-              json.member("Verdict", TEXT, ClusterReport::verdict),
-              json.member("Problems", listOf(TEXT), ClusterReport::problems),
-              json.member("NextStep", TEXT, ClusterReport::nextStep),
-              json.optional("Tolerance", Tolerance.CODEC, ClusterReport::tolerance)));
+    @Nullable Tolerance tolerance)
+    implements JsonRecord {
 
   /**
    * Which further loss the cluster would survive.
@@ -44,14 +31,8 @@ public record ClusterReport(
    * @param criticalNodes the responding nodes without which some group has no quorum
    * @param criticalZones the same for zones
    */
-  public record Tolerance(String survives, List<String> criticalNodes, List<String> criticalZones) {
-    public static final RecordCodec<Tolerance> CODEC =
-        new RecordCodec<>(json ->
-            new Tolerance(
-                json.member("Survives", TEXT, Tolerance::survives),
-                json.member("CriticalNodes", listOf(TEXT), Tolerance::criticalNodes),
-                json.member("CriticalZones", listOf(TEXT), Tolerance::criticalZones)));
-  }
+  public record Tolerance(String survives, List<String> criticalNodes, List<String> criticalZones)
+      implements JsonRecord {}
 
   /**
    * A node of the cluster.
@@ -66,15 +47,5 @@ public record ClusterReport(
       String state,
       String address,
       long replicasMax,
-      @Nullable NodeStatus status) {
-    static final RecordCodec<Member> CODEC =
-        new RecordCodec<>(json ->
-            new Member(
-                json.member("Node", TEXT, Member::node),
-                json.member("Zone", TEXT, Member::zone),
-                json.member("State", TEXT, Member::state),
-                json.member("Address", TEXT, Member::address),
-                json.member("ReplicasMax", NUMBER, Member::replicasMax),
-                json.optional("Status", NodeStatus.CODEC, Member::status)));
-  }
+      @Nullable NodeStatus status) {}
 }

@@ -1,10 +1,9 @@
 package dev.partita.server.admin.response;
 
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Inline;
+import dev.partita.json.JsonRecord.Name;
+import dev.partita.json.JsonRecord.Unknown;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,28 +25,14 @@ public record NodeStatus(
     long uptimeSeconds,
     String testControls,
     @Nullable ClockStatus clock,
-    Place place,
+    @Inline Place place,
     @Nullable NodeHealth health,
     List<ReplicaStatus> groups,
-    Activity activity,
+    @Inline Activity activity,
     @Nullable List<TableSummary> tables,
-    @Nullable Activity leaderActivity,
-    Map<String, Object> unknown) {
-  public static final RecordCodec<NodeStatus> CODEC =
-      new RecordCodec<>(json ->
-          new NodeStatus(
-              json.member("Region", TEXT, NodeStatus::region),
-              json.member("Time", TEXT, NodeStatus::time),
-              json.member("UptimeSeconds", NUMBER, NodeStatus::uptimeSeconds),
-              json.member("TestControls", TEXT, NodeStatus::testControls),
-              json.optional("Clock", ClockStatus.CODEC, NodeStatus::clock),
-              json.inline(Place.CODEC, NodeStatus::place),
-              json.optional("Health", NodeHealth.CODEC, NodeStatus::health),
-              json.member("Groups", listOf(ReplicaStatus.CODEC), NodeStatus::groups),
-              json.inline(Activity.CODEC, NodeStatus::activity),
-              json.optional("Tables", listOf(TableSummary.CODEC), NodeStatus::tables),
-              json.optional("Activity", Activity.CODEC, NodeStatus::leaderActivity),
-              json.unknown(NodeStatus::unknown)));
+    @Name("Activity") @Nullable Activity leaderActivity,
+    @Unknown Map<String, Object> unknown)
+    implements JsonRecord {
 
   /** A copy with these tables. */
   public NodeStatus withTables(List<TableSummary> next) {
@@ -96,15 +81,6 @@ public record NodeStatus(
       @Nullable String zone,
       @Nullable String endpoint,
       @Nullable Long newestFormat) {
-    static final RecordCodec<Place> CODEC =
-        new RecordCodec<>(json ->
-            new Place(
-                json.optional("Cluster", TEXT, Place::cluster),
-                json.optional("ClusterId", TEXT, Place::clusterId),
-                json.optional("Node", TEXT, Place::node),
-                json.optional("Zone", TEXT, Place::zone),
-                json.optional("Endpoint", TEXT, Place::endpoint),
-                json.optional("NewestFormat", NUMBER, Place::newestFormat)));
 
     /** Of a single server. */
     public static final Place NONE = new Place(null, null, null, null, null, null);

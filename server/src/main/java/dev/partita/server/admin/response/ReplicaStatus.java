@@ -1,10 +1,10 @@
 package dev.partita.server.admin.response;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Inline;
+import dev.partita.json.JsonRecord.Name;
+import dev.partita.json.JsonRecord.Unknown;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,66 +24,23 @@ public record ReplicaStatus(
     @Nullable Long partitions,
     @Nullable Long waitingBytes,
     @Nullable String state,
-    Replication replication,
+    @Inline Replication replication,
     @Nullable String fault,
-    @Nullable Long timeAheadMillis,
+    @Name("TimeAheadMilliseconds") @Nullable Long timeAheadMillis,
     @Nullable Long damagedFiles,
     @Nullable String divergence,
-    Map<String, Object> unknown) {
+    @Unknown Map<String, Object> unknown)
+    implements JsonRecord {
 
-  /** A replica that has not diverged. */
-  public ReplicaStatus(
-      long group,
-      @Nullable Long partitions,
-      @Nullable Long waitingBytes,
-      @Nullable String state,
-      Replication replication,
-      @Nullable String fault,
-      @Nullable Long timeAheadMillis,
-      @Nullable Long damagedFiles,
-      Map<String, Object> unknown) {
-    this(
-        group,
-        partitions,
-        waitingBytes,
-        state,
-        replication,
-        fault,
-        timeAheadMillis,
-        damagedFiles,
-        null,
-        unknown);
-  }
-
-  /** A replica whose time is not ahead and that has no known damaged files. */
-  public ReplicaStatus(
-      long group,
-      @Nullable Long partitions,
-      @Nullable Long waitingBytes,
-      @Nullable String state,
-      Replication replication,
-      @Nullable String fault,
-      Map<String, Object> unknown) {
-    this(group, partitions, waitingBytes, state, replication, fault, null, null, unknown);
-  }
-
-  public static final RecordCodec<ReplicaStatus> CODEC = new RecordCodec<>(ReplicaStatus::describe);
-
-  private static ReplicaStatus describe(RecordCodec.Binding<ReplicaStatus> json) {
-    long group = json.member("Group", NUMBER, ReplicaStatus::group);
-    // A fault that prevents counting the partitions is written in their place.
-    json.optional("Fault", TEXT, it -> it.group != 0 && it.partitions == null ? it.fault : null);
-    return new ReplicaStatus(
-        group,
-        json.optional("Partitions", NUMBER, ReplicaStatus::partitions),
-        json.optional("WaitingBytes", NUMBER, ReplicaStatus::waitingBytes),
-        json.optional("State", TEXT, ReplicaStatus::state),
-        json.inline(Replication.CODEC, ReplicaStatus::replication),
-        json.optional("Fault", TEXT, ReplicaStatus::fault),
-        json.optional("TimeAheadMilliseconds", NUMBER, ReplicaStatus::timeAheadMillis),
-        json.optional("DamagedFiles", NUMBER, ReplicaStatus::damagedFiles),
-        json.optional("Divergence", TEXT, ReplicaStatus::divergence),
-        json.unknown(ReplicaStatus::unknown));
+  /** A fault that prevents counting the partitions is written in their place. */
+  @Override
+  public Map<String, Object> toTree() {
+    Map<String, Object> tree = new LinkedHashMap<>(Map.of("Group", group));
+    if (group != 0 && partitions == null && fault != null) {
+      tree.put("Fault", fault);
+    }
+    tree.putAll(JsonRecord.super.toTree());
+    return tree;
   }
 
   /**
@@ -98,17 +55,8 @@ public record ReplicaStatus(
       @Nullable Long entry,
       @Nullable Boolean votes,
       @Nullable Long voterCount,
-      @Nullable Long behindMillis,
+      @Name("BehindMilliseconds") @Nullable Long behindMillis,
       @Nullable Long repairs) {
-    static final RecordCodec<Replication> CODEC =
-        new RecordCodec<>(json ->
-            new Replication(
-                json.optional("Leader", TEXT, Replication::leader),
-                json.optional("Entry", NUMBER, Replication::entry),
-                json.optional("Votes", FLAG, Replication::votes),
-                json.optional("VoterCount", NUMBER, Replication::voterCount),
-                json.optional("BehindMilliseconds", NUMBER, Replication::behindMillis),
-                json.optional("Repairs", NUMBER, Replication::repairs)));
 
     /** On a single server. */
     public static final Replication NONE = new Replication(null, null, null, null, null, null);

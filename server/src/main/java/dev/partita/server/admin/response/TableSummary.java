@@ -1,10 +1,8 @@
 package dev.partita.server.admin.response;
 
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.mapOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
+import dev.partita.json.JsonRecord.Unknown;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,21 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param globalIndexes their statuses by name; null if there are none
  */
 public record TableSummary(
-    String name,
-    String status,
+    @Name("TableName") String name,
+    @Name("TableStatus") String status,
     @Nullable Long items,
     @Nullable Long itemBytes,
     @Nullable Map<String, String> globalIndexes,
     @Nullable Long indexLagChanges,
-    Map<String, Object> unknown) {
-  public static final RecordCodec<TableSummary> CODEC =
-      new RecordCodec<>(json ->
-          new TableSummary(
-              json.member("TableName", TEXT, TableSummary::name),
-              json.member("TableStatus", TEXT, TableSummary::status),
-              json.optional("Items", NUMBER, TableSummary::items),
-              json.optional("ItemBytes", NUMBER, TableSummary::itemBytes),
-              json.optional("GlobalIndexes", mapOf(TEXT), TableSummary::globalIndexes),
-              json.optional("IndexLagChanges", NUMBER, TableSummary::indexLagChanges),
-              json.unknown(TableSummary::unknown)));
-}
+    @Unknown Map<String, Object> unknown)
+    implements JsonRecord {}

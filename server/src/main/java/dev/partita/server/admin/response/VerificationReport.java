@@ -1,18 +1,10 @@
 package dev.partita.server.admin.response;
 
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 import java.util.List;
 
 /** {@code POST /_partita/cluster/verify}. */
-public record VerificationReport(List<Group> groups) {
-  public static final RecordCodec<VerificationReport> CODEC =
-      new RecordCodec<>(json ->
-          new VerificationReport(
-              json.member("Groups", listOf(Group.CODEC), VerificationReport::groups)));
+public record VerificationReport(List<Group> groups) implements JsonRecord {
 
   /**
    * The comparison of one group's replicas.
@@ -29,15 +21,5 @@ public record VerificationReport(List<Group> groups) {
       List<String> equal,
       List<String> differing,
       long bytes,
-      List<String> problems) {
-    static final RecordCodec<Group> CODEC =
-        new RecordCodec<>(json ->
-            new Group(
-                json.member("Group", NUMBER, Group::group),
-                json.member("Outcome", TEXT, Group::outcome),
-                json.member("Equal", listOf(TEXT), Group::equal),
-                json.member("Differing", listOf(TEXT), Group::differing),
-                json.member("Bytes", NUMBER, Group::bytes),
-                json.member("Problems", listOf(TEXT), Group::problems)));
-  }
+      List<String> problems) {}
 }

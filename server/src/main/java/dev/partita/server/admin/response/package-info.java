@@ -1,7 +1,6 @@
 /**
- * Responses of the admin API as records, which the server writes and the commands read. Each has a
- * {@link dev.partita.json.RecordCodec} named {@code CODEC}. A new response is defined here, and not
- * as a map.
+ * Responses of the admin API as records, which the server writes and the commands read. Each is a
+ * {@link dev.partita.json.JsonRecord}. A new response is defined here, and not as a map.
  *
  * <p>Writer and reader may be of different versions. A released member keeps its name and type, a
  * member that some version lacks is optional, and constants are strings. A record that is passed on

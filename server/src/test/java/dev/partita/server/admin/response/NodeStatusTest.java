@@ -3,6 +3,7 @@ package dev.partita.server.admin.response;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.AdminJson;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +31,6 @@ class NodeStatusTest {
     Map<String, Object> sent = AdminJson.read((START + rest).replace('\'', '"').getBytes(UTF_8));
     assertEquals(
         new String(AdminJson.write(sent), UTF_8),
-        new String(
-            AdminJson.write(NodeStatus.CODEC.toTree(NodeStatus.CODEC.fromTree(sent))), UTF_8));
+        new String(AdminJson.write(JsonRecord.fromTree(NodeStatus.class, sent).toTree()), UTF_8));
   }
 }

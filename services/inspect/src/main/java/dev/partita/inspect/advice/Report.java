@@ -105,7 +105,7 @@ public final class Report {
 
   private static Map<String, Object> row(AccessPattern pattern, double rate) {
     long charged = Math.max(1, pattern.count(Count.EXECUTED) + pattern.count(Count.CACHE_HITS));
-    Map<String, Object> row = new LinkedHashMap<>(Shape.CODEC.toTree(pattern.shape()));
+    Map<String, Object> row = new LinkedHashMap<>(pattern.shape().toTree());
     row.put("Example", pattern.example());
     row.put("Requests", pattern.count(Count.REQUESTS));
     row.put("CacheHits", pattern.count(Count.CACHE_HITS));

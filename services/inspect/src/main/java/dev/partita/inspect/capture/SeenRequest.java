@@ -112,7 +112,7 @@ record SeenRequest(
   Map<String, Object> toTree() {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("Time", wallMillis / 1e3);
-    tree.putAll(Shape.CODEC.toTree(shape));
+    tree.putAll(shape.toTree());
     tree.put("Expressions", expressions);
     if (!key.isEmpty()) {
       tree.put("Key", key);

@@ -1,11 +1,7 @@
 package dev.partita.inspect.traffic;
 
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-import static dev.partita.json.JsonType.mapOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Inline;
 import dev.partita.monitoring.metric.Histogram;
 import java.util.HashMap;
 import java.util.List;
@@ -25,26 +21,16 @@ import org.jspecify.annotations.Nullable;
  * @param latencies by the number of a {@link Histogram} bucket of milliseconds
  */
 public record AccessPattern(
-    Shape shape,
+    @Inline Shape shape,
     String example,
     @Nullable ReadPlan plan,
     Map<String, List<String>> samples,
     Map<String, Long> counts,
     Map<String, Long> errors,
-    Map<String, Long> latencies) {
+    Map<String, Long> latencies)
+    implements JsonRecord {
   /** How many samples are kept for each combination of value types, and how many combinations. */
   public static final int SAMPLES_MAX = 4;
-
-  static final RecordCodec<AccessPattern> CODEC =
-      new RecordCodec<>(json ->
-          new AccessPattern(
-              json.inline(Shape.CODEC, AccessPattern::shape),
-              json.member("Example", TEXT, AccessPattern::example),
-              json.optional("Plan", ReadPlan.CODEC, AccessPattern::plan),
-              json.member("Samples", mapOf(listOf(TEXT)), AccessPattern::samples),
-              json.member("Counts", mapOf(NUMBER), AccessPattern::counts),
-              json.member("Errors", mapOf(NUMBER), AccessPattern::errors),
-              json.member("Latencies", mapOf(NUMBER), AccessPattern::latencies)));
 
   /** One of its sums. */
   public long count(Count count) {

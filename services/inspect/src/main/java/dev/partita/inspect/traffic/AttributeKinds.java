@@ -1,10 +1,6 @@
 package dev.partita.inspect.traffic;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.mapOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 import dev.partita.model.Item;
 import dev.partita.model.KeyAttribute;
 import java.util.EnumMap;
@@ -17,7 +13,8 @@ import java.util.function.IntPredicate;
  *
  * @param isPartial whether attributes are missing for lack of room
  */
-public record AttributeKinds(Map<String, Map<String, Long>> counts, boolean isPartial) {
+public record AttributeKinds(Map<String, Map<String, Long>> counts, boolean isPartial)
+    implements JsonRecord {
   /** Of no items. */
   public static final AttributeKinds NONE = new AttributeKinds(Map.of(), false);
 
@@ -26,12 +23,6 @@ public record AttributeKinds(Map<String, Map<String, Long>> counts, boolean isPa
 
   private static final int ATTRIBUTES_MAX = 256;
   private static final int NAME_CHARACTERS_MAX = 255;
-
-  static final RecordCodec<AttributeKinds> CODEC =
-      new RecordCodec<>(json ->
-          new AttributeKinds(
-              json.member("Counts", mapOf(mapOf(NUMBER)), AttributeKinds::counts),
-              json.member("Partial", FLAG, AttributeKinds::isPartial)));
 
   /** One count. */
   public long count(String attribute, ValueKind kind) {

@@ -1,10 +1,6 @@
 package dev.partita.inspect.traffic;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,16 +18,8 @@ public record ReadPlan(
     List<String> ranges,
     List<String> filtered,
     List<String> projected,
-    boolean returnsAll) {
-  static final RecordCodec<ReadPlan> CODEC =
-      new RecordCodec<>(json ->
-          new ReadPlan(
-              json.member("Scan", FLAG, ReadPlan::isScan),
-              json.member("Equal", listOf(TEXT), ReadPlan::equal),
-              json.member("Ranges", listOf(TEXT), ReadPlan::ranges),
-              json.member("Filtered", listOf(TEXT), ReadPlan::filtered),
-              json.member("Projected", listOf(TEXT), ReadPlan::projected),
-              json.member("ReturnsAll", FLAG, ReadPlan::returnsAll)));
+    boolean returnsAll)
+    implements JsonRecord {
 
   /** Whether responses contain all that it needs of a row, beyond the keys. */
   public boolean showsSizes() {

@@ -1,13 +1,8 @@
 package dev.partita.inspect.traffic;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-import static dev.partita.json.JsonType.mapOf;
-
 import dev.partita.engine.index.ProjectedAttributes;
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 import dev.partita.model.AttributeType;
 import dev.partita.model.KeyAttribute;
 import dev.partita.model.KeySchema;
@@ -31,7 +26,7 @@ import java.util.stream.Stream;
  * @param hasOtherKeys whether there were accesses to keys that {@code keys} lacks
  */
 public record ResourceUse(
-    String index,
+    @Name("IndexName") String index,
     List<String> partitionKey,
     List<String> sortKey,
     List<String> types,
@@ -43,26 +38,10 @@ public record ResourceUse(
     long writeHalfUnits,
     long accesses,
     Map<String, Long> keys,
-    boolean hasOtherKeys) {
+    boolean hasOtherKeys)
+    implements JsonRecord {
   /** How many keys a node counts. */
   public static final int KEYS = 8;
-
-  static final RecordCodec<ResourceUse> CODEC =
-      new RecordCodec<>(json ->
-          new ResourceUse(
-              json.member("IndexName", TEXT, ResourceUse::index),
-              json.member("PartitionKey", listOf(TEXT), ResourceUse::partitionKey),
-              json.member("SortKey", listOf(TEXT), ResourceUse::sortKey),
-              json.member("Types", listOf(TEXT), ResourceUse::types),
-              json.member("Local", FLAG, ResourceUse::isLocal),
-              json.member("Omitted", NUMBER, ResourceUse::omitted),
-              json.member("Projection", TEXT, ResourceUse::projection),
-              json.member("Included", listOf(TEXT), ResourceUse::included),
-              json.member("Writes", NUMBER, ResourceUse::writes),
-              json.member("WriteHalfUnits", NUMBER, ResourceUse::writeHalfUnits),
-              json.member("Accesses", NUMBER, ResourceUse::accesses),
-              json.member("Keys", mapOf(NUMBER), ResourceUse::keys),
-              json.member("HasOtherKeys", FLAG, ResourceUse::hasOtherKeys)));
 
   /** Whether an attribute is part of its key. */
   public boolean hasKey(String attribute) {

@@ -1,8 +1,7 @@
 package dev.partita.inspect.traffic;
 
-import static dev.partita.json.JsonType.TEXT;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 
 /**
  * What the requests of an access pattern have in common.
@@ -11,15 +10,12 @@ import dev.partita.json.RecordCodec;
  * @param index empty for the table itself
  * @param text the expressions and options, with a question mark for each value
  */
-public record Shape(String operation, String table, String index, String text) {
-  /** Its members in JSON. */
-  public static final RecordCodec<Shape> CODEC =
-      new RecordCodec<>(json ->
-          new Shape(
-              json.member("Operation", TEXT, Shape::operation),
-              json.member("TableName", TEXT, Shape::table),
-              json.member("IndexName", TEXT, Shape::index),
-              json.member("Pattern", TEXT, Shape::text)));
+public record Shape(
+    String operation,
+    @Name("TableName") String table,
+    @Name("IndexName") String index,
+    @Name("Pattern") String text)
+    implements JsonRecord {
 
   /** The table, or table and index. */
   public String resource() {

@@ -1,12 +1,7 @@
 package dev.partita.inspect.traffic;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-import static dev.partita.json.JsonType.listOf;
-import static dev.partita.json.JsonType.mapOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param minuteReads half units by the minute since 1970, for the last hour with traffic
  */
 public record TableUse(
-    String name,
+    @Name("TableName") String name,
     long readCapacity,
     long writeCapacity,
-    boolean hasVectorIndex,
+    @Name("VectorIndex") boolean hasVectorIndex,
     List<String> vectorIndexes,
     long vectorAttributes,
     String timeToLive,
@@ -37,23 +32,8 @@ public record TableUse(
     long repetitions,
     List<ResourceUse> resources,
     Map<String, Long> minuteReads,
-    Map<String, Long> minuteWrites) {
-  static final RecordCodec<TableUse> CODEC =
-      new RecordCodec<>(json ->
-          new TableUse(
-              json.member("TableName", TEXT, TableUse::name),
-              json.member("ReadCapacity", NUMBER, TableUse::readCapacity),
-              json.member("WriteCapacity", NUMBER, TableUse::writeCapacity),
-              json.member("VectorIndex", FLAG, TableUse::hasVectorIndex),
-              json.member("VectorIndexes", listOf(TEXT), TableUse::vectorIndexes),
-              json.member("VectorAttributes", NUMBER, TableUse::vectorAttributes),
-              json.member("TimeToLive", TEXT, TableUse::timeToLive),
-              json.member("Written", AttributeKinds.CODEC, TableUse::written),
-              json.member("Deletes", NUMBER, TableUse::deletes),
-              json.member("Repetitions", NUMBER, TableUse::repetitions),
-              json.member("Resources", listOf(ResourceUse.CODEC), TableUse::resources),
-              json.member("MinuteReads", mapOf(NUMBER), TableUse::minuteReads),
-              json.member("MinuteWrites", mapOf(NUMBER), TableUse::minuteWrites)));
+    Map<String, Long> minuteWrites)
+    implements JsonRecord {
 
   /** The table without its indexes. */
   public ResourceUse own() {

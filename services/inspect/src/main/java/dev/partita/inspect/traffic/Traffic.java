@@ -1,9 +1,6 @@
 package dev.partita.inspect.traffic;
 
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.listOf;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,17 +14,10 @@ import java.util.stream.Stream;
  *
  * @param untracked requests whose pattern or table found no room
  */
-public record Traffic(List<AccessPattern> patterns, List<TableUse> tables, long untracked) {
+public record Traffic(List<AccessPattern> patterns, List<TableUse> tables, long untracked)
+    implements JsonRecord {
   /** No requests. */
   public static final Traffic NONE = new Traffic(List.of(), List.of(), 0);
-
-  /** Its form between nodes. */
-  public static final RecordCodec<Traffic> CODEC =
-      new RecordCodec<>(json ->
-          new Traffic(
-              json.member("Patterns", listOf(AccessPattern.CODEC), Traffic::patterns),
-              json.member("Tables", listOf(TableUse.CODEC), Traffic::tables),
-              json.member("Untracked", NUMBER, Traffic::untracked)));
 
   /** The number of requests in its patterns. */
   public long requests() {

@@ -11,6 +11,7 @@ import dev.partita.conformance.CommandRun;
 import dev.partita.inspect.advice.Report;
 import dev.partita.inspect.traffic.Traffic;
 import dev.partita.inspect.trial.Trials;
+import dev.partita.json.JsonRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -65,7 +66,7 @@ class OutOfTimeTest {
             Clock.SYSTEM,
             Clock.SYSTEM.monotonicNanos());
     return JSON.writeValueAsBytes(
-        Report.of(Traffic.CODEC.fromTree(JSON.readValue(traffic, Map.class)), 1, late));
+        Report.of(JsonRecord.fromTree(Traffic.class, JSON.readValue(traffic, Map.class)), 1, late));
   }
 
   private static String advise(int exitCode, String patterns, String option) throws Exception {

@@ -1,10 +1,7 @@
 package dev.partita.migrate.control;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 import java.util.UUID;
 
 /**
@@ -18,20 +15,12 @@ import java.util.UUID;
  */
 public record Job(
     String id,
-    boolean finishes,
-    boolean repairs,
-    boolean reverses,
+    @Name("Finish") boolean finishes,
+    @Name("Repair") boolean repairs,
+    @Name("Reverse") boolean reverses,
     long seconds,
-    boolean rehearses) {
-  static final RecordCodec<Job> CODEC =
-      new RecordCodec<>(json ->
-          new Job(
-              json.member("Id", TEXT, Job::id),
-              json.member("Finish", FLAG, Job::finishes),
-              json.member("Repair", FLAG, Job::repairs),
-              json.member("Reverse", FLAG, Job::reverses),
-              json.member("Seconds", NUMBER, Job::seconds),
-              json.member("Rehearse", FLAG, Job::rehearses)));
+    @Name("Rehearse") boolean rehearses)
+    implements JsonRecord {
 
   /** A verification. */
   public static Job verify(boolean repairs, long waitSeconds) {

@@ -1,12 +1,8 @@
 package dev.partita.migrate.control;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-
 import dev.partita.base.Clock;
-import dev.partita.json.JsonType;
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 import dev.partita.migrate.state.StateDirectory;
 import dev.partita.migrate.state.StateFile;
 import java.io.IOException;
@@ -37,17 +33,8 @@ public final class Mailbox {
       String progress,
       String failure,
       long exitCode,
-      boolean rehearses) {
-    static final RecordCodec<Reply> CODEC =
-        new RecordCodec<>(json ->
-            new Reply(
-                json.member("Id", TEXT, Reply::id),
-                json.member("Results", JsonType.listOf(TEXT), Reply::results),
-                json.member("Progress", TEXT, Reply::progress),
-                json.member("Failure", TEXT, Reply::failure),
-                json.member("ExitCode", NUMBER, Reply::exitCode),
-                json.member("Rehearse", FLAG, Reply::rehearses)));
-  }
+      @Name("Rehearse") boolean rehearses)
+      implements JsonRecord {}
 
   /** Collects the output of a job for the command that waits for it. */
   public final class Outbox implements Report {
@@ -91,8 +78,8 @@ public final class Mailbox {
   /** The mailbox of a directory. */
   public Mailbox(StateDirectory directory) {
     this.directory = directory;
-    request = new StateFile<>(directory.root().resolve("request.json"), Job.CODEC);
-    reply = new StateFile<>(directory.root().resolve("reply.json"), Reply.CODEC);
+    request = new StateFile<>(directory.root().resolve("request.json"), Job.class);
+    reply = new StateFile<>(directory.root().resolve("reply.json"), Reply.class);
   }
 
   /** Removes and returns the waiting job; null if there is none. */

@@ -1,13 +1,8 @@
 package dev.partita.migrate.control;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-
 import com.fasterxml.jackson.core.JsonFactory;
-import dev.partita.json.JsonType;
+import dev.partita.json.JsonRecord;
 import dev.partita.json.Nulls;
-import dev.partita.json.RecordCodec;
 import dev.partita.json.TreeWriter;
 import dev.partita.migrate.state.MigrationState;
 import dev.partita.migrate.state.StateDirectory;
@@ -32,19 +27,10 @@ public record Status(
     boolean isReversed,
     long updatedAtMillis,
     String failure,
-    List<TableStatus> tables) {
+    List<TableStatus> tables)
+    implements JsonRecord {
   private static final Duration LAG_MAX = Duration.ofSeconds(15);
   private static final Duration HEARTBEAT_MAX = Duration.ofSeconds(15);
-  private static final RecordCodec<Status> CODEC =
-      new RecordCodec<>(json ->
-          new Status(
-              json.member("State", TEXT, Status::state),
-              json.member("Source", TEXT, Status::source),
-              json.member("Target", TEXT, Status::target),
-              json.member("Reversed", FLAG, Status::isReversed),
-              json.member("UpdatedAtMillis", NUMBER, Status::updatedAtMillis),
-              json.member("Failure", TEXT, Status::failure),
-              json.member("Tables", JsonType.listOf(TableStatus.CODEC), Status::tables)));
 
   /** The status of a process that is running, or has just failed with this message. */
   public static Status of(
@@ -106,7 +92,7 @@ public record Status(
 
   /** The file of a directory. */
   public static StateFile<Status> file(StateDirectory directory) {
-    return new StateFile<>(directory.root().resolve("status.json"), CODEC);
+    return new StateFile<>(directory.root().resolve("status.json"), Status.class);
   }
 
   /** 0 if the migration works or is finished, 3 if it is held up, 1 if it does not run. */
@@ -137,6 +123,6 @@ public record Status(
   /** As one JSON object. */
   public String json() {
     return new TreeWriter(new JsonFactory(), Nulls.KEEP, TreeWriter.Layout.COMPACT)
-        .toText(CODEC.toTree(this));
+        .toText(toTree());
   }
 }

@@ -1,10 +1,6 @@
 package dev.partita.migrate.control;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 import dev.partita.migrate.plan.Figures;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,23 +32,8 @@ public record TableStatus(
     long backlogBytes,
     long appliedChanges,
     String problem,
-    String note) {
-  static final RecordCodec<TableStatus> CODEC =
-      new RecordCodec<>(json ->
-          new TableStatus(
-              json.member("Source", TEXT, TableStatus::source),
-              json.member("Target", TEXT, TableStatus::target),
-              json.member("Copied", FLAG, TableStatus::isCopied),
-              json.member("Items", NUMBER, TableStatus::items),
-              json.member("ExpectedItems", NUMBER, TableStatus::expectedItems),
-              json.member("ItemsPerSecond", NUMBER, TableStatus::itemsPerSecond),
-              json.optional("SecondsLeft", NUMBER, TableStatus::secondsLeft),
-              json.optional("LagMillis", NUMBER, TableStatus::lagMillis),
-              json.optional("SpoolLagMillis", NUMBER, TableStatus::spoolLagMillis),
-              json.member("BacklogBytes", NUMBER, TableStatus::backlogBytes),
-              json.member("AppliedChanges", NUMBER, TableStatus::appliedChanges),
-              json.member("Problem", TEXT, TableStatus::problem),
-              json.member("Note", TEXT, TableStatus::note)));
+    String note)
+    implements JsonRecord {
 
   /** The figures that stay true when the process has ended. */
   TableStatus stopped() {

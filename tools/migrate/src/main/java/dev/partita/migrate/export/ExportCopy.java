@@ -59,7 +59,7 @@ public final class ExportCopy {
     this.location = location;
     this.clock = clock;
     this.directory = directory;
-    file = new StateFile<>(directory.resolve("export.json"), ExportJob.CODEC);
+    file = new StateFile<>(directory.resolve("export.json"), ExportJob.class);
   }
 
   /** Stores the beginning. */

@@ -1,10 +1,7 @@
 package dev.partita.migrate.export;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 import java.util.UUID;
 
 /**
@@ -16,17 +13,14 @@ import java.util.UUID;
  * @param arn empty until the export has started
  * @param isLoading whether the progress of its files is stored
  */
-record ExportJob(String token, long notBeforeMillis, String arn, boolean isLoading) {
+record ExportJob(
+    @Name("ClientToken") String token,
+    long notBeforeMillis,
+    @Name("ExportArn") String arn,
+    boolean isLoading)
+    implements JsonRecord {
   /** The wait is over. */
   static final long DUE = 1;
-
-  static final RecordCodec<ExportJob> CODEC =
-      new RecordCodec<>(json ->
-          new ExportJob(
-              json.member("ClientToken", TEXT, ExportJob::token),
-              json.member("NotBeforeMillis", NUMBER, ExportJob::notBeforeMillis),
-              json.member("ExportArn", TEXT, ExportJob::arn),
-              json.member("Loading", FLAG, ExportJob::isLoading)));
 
   static ExportJob unstarted(long notBeforeMillis) {
     return new ExportJob(UUID.randomUUID().toString(), notBeforeMillis, "", false);

@@ -1,10 +1,7 @@
 package dev.partita.migrate.remote;
 
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
-
-import dev.partita.json.JsonType;
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 import dev.partita.migrate.state.Selection;
 import dev.partita.migrate.state.StateFile;
 import java.io.IOException;
@@ -36,29 +33,14 @@ public final class ScanProgress {
    *
    * @param key the last evaluated key in JSON; empty at the beginning
    */
-  public record Cursor(long segment, String key, long items) {
-    private static final RecordCodec<Cursor> CODEC =
-        new RecordCodec<>(json ->
-            new Cursor(
-                json.member("Segment", NUMBER, Cursor::segment),
-                json.member("Key", TEXT, Cursor::key),
-                json.member("Items", NUMBER, Cursor::items)));
-  }
+  public record Cursor(long segment, String key, long items) {}
 
   /**
    * Of {@code total} segments, the first {@code wanted} are read; those before {@code next} began.
    */
   private record Position(
-      long total, long wanted, long next, long finishedItems, List<Cursor> open) {
-    static final RecordCodec<Position> CODEC =
-        new RecordCodec<>(json ->
-            new Position(
-                json.member("Segments", NUMBER, Position::total),
-                json.member("Wanted", NUMBER, Position::wanted),
-                json.member("Next", NUMBER, Position::next),
-                json.member("FinishedItems", NUMBER, Position::finishedItems),
-                json.member("Open", JsonType.listOf(Cursor.CODEC), Position::open)));
-  }
+      @Name("Segments") long total, long wanted, long next, long finishedItems, List<Cursor> open)
+      implements JsonRecord {}
 
   private ScanProgress(Position position, @Nullable StateFile<Position> file, boolean storesKeys) {
     this.file = file;
@@ -82,12 +64,12 @@ public final class ScanProgress {
    */
   public static void create(Path file, TableShape table, int parallel, long sample)
       throws IOException, InterruptedException {
-    new StateFile<>(file, Position.CODEC).write(beginning(table, parallel, sample));
+    new StateFile<>(file, Position.class).write(beginning(table, parallel, sample));
   }
 
   /** Stores the beginning of a copy that has this many parts. */
   public static void create(Path file, long parts) throws IOException, InterruptedException {
-    new StateFile<>(file, Position.CODEC).write(new Position(parts, parts, 0, 0, List.of()));
+    new StateFile<>(file, Position.class).write(new Position(parts, parts, 0, 0, List.of()));
   }
 
   /**
@@ -96,7 +78,7 @@ public final class ScanProgress {
    * @param storesKeys if not, unfinished segments begin again after a restart
    */
   public static ScanProgress open(Path path, boolean storesKeys) throws IOException {
-    StateFile<Position> file = new StateFile<>(path, Position.CODEC);
+    StateFile<Position> file = new StateFile<>(path, Position.class);
     return new ScanProgress(file.read(), file, storesKeys);
   }
 

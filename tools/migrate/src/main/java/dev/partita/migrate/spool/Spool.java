@@ -1,9 +1,8 @@
 package dev.partita.migrate.spool;
 
-import static dev.partita.json.JsonType.NUMBER;
-
 import dev.partita.base.file.DurableFile;
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 import dev.partita.migrate.state.DamagedStateException;
 import dev.partita.migrate.state.StateDirectory;
 import dev.partita.migrate.state.StateFile;
@@ -48,14 +47,8 @@ public final class Spool implements Closeable {
    *
    * @param capturedAtMillis all changes from before this local time were appended
    */
-  public record Positions(long applied, long end, long capturedAtMillis) {
-    private static final RecordCodec<Positions> CODEC =
-        new RecordCodec<>(json ->
-            new Positions(
-                json.member("Applied", NUMBER, Positions::applied),
-                json.member("End", NUMBER, Positions::end),
-                json.member("CapturedAt", NUMBER, Positions::capturedAtMillis)));
-  }
+  public record Positions(long applied, long end, @Name("CapturedAt") long capturedAtMillis)
+      implements JsonRecord {}
 
   /**
    * The oldest unapplied entries.
@@ -114,7 +107,7 @@ public final class Spool implements Closeable {
   }
 
   private static StateFile<Positions> positionsFile(Path directory) {
-    return new StateFile<>(directory.resolve("positions.json"), Positions.CODEC);
+    return new StateFile<>(directory.resolve("positions.json"), Positions.class);
   }
 
   private static Path segment(Path directory, long offset) {

@@ -1,9 +1,6 @@
 package dev.partita.migrate.state;
 
-import static dev.partita.json.JsonType.FLAG;
-
-import dev.partita.json.JsonType;
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 import java.util.List;
 
 /**
@@ -19,17 +16,8 @@ public record MigrationState(
     Selection selection,
     List<TablePair> tables,
     boolean isReversed,
-    boolean isFinished) {
-  static final RecordCodec<MigrationState> CODEC =
-      new RecordCodec<>(json ->
-          new MigrationState(
-              json.member("From", Side.CODEC, MigrationState::from),
-              json.member("To", Side.CODEC, MigrationState::to),
-              json.member("Pace", Pace.CODEC, MigrationState::pace),
-              json.member("Selection", Selection.CODEC, MigrationState::selection),
-              json.member("Tables", JsonType.listOf(TablePair.CODEC), MigrationState::tables),
-              json.member("Reversed", FLAG, MigrationState::isReversed),
-              json.member("Finished", FLAG, MigrationState::isFinished)));
+    boolean isFinished)
+    implements JsonRecord {
 
   /** The side that is read. */
   public Side source() {

@@ -1,8 +1,6 @@
 package dev.partita.migrate.state;
 
-import static dev.partita.json.JsonType.NUMBER;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 
 /**
  * How fast a migration works. Each number is 0 if it is not set.
@@ -11,16 +9,9 @@ import dev.partita.json.RecordCodec;
  * @param readPercent the share of a table's read capacity
  * @param readUnits per second and table, instead of a share
  */
-public record Pace(long parallel, long readPercent, long readUnits) {
+public record Pace(long parallel, long readPercent, long readUnits) implements JsonRecord {
   /** The defaults. */
   public static final Pace DEFAULT = new Pace(16, 25, 0);
-
-  static final RecordCodec<Pace> CODEC =
-      new RecordCodec<>(json ->
-          new Pace(
-              json.member("Parallel", NUMBER, Pace::parallel),
-              json.member("ReadPercent", NUMBER, Pace::readPercent),
-              json.member("ReadUnits", NUMBER, Pace::readUnits)));
 
   /** These settings, and the others where none is given. */
   public Pace orElse(Pace other) {

@@ -1,13 +1,10 @@
 package dev.partita.migrate.state;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.NUMBER;
-import static dev.partita.json.JsonType.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.partita.base.signature.Hmac;
-import dev.partita.json.JsonType;
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
+import dev.partita.json.JsonRecord.Name;
 import dev.partita.migrate.item.Masks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,11 +24,12 @@ import java.util.List;
 public record Selection(
     boolean once,
     long sample,
-    List<String> dropped,
-    List<String> hashed,
+    @Name("Drop") List<String> dropped,
+    @Name("Hash") List<String> hashed,
     String hashKeyFile,
     String hashKeyId,
-    String export) {
+    String export)
+    implements JsonRecord {
   /** The sample that has all items. */
   public static final long WHOLE = 10_000;
 
@@ -41,17 +39,6 @@ public record Selection(
 
   private static final int KEY_BYTES_MIN = 16;
   private static final int KEY_BYTES_MAX = 4_096;
-
-  static final RecordCodec<Selection> CODEC =
-      new RecordCodec<>(json ->
-          new Selection(
-              json.member("Once", FLAG, Selection::once),
-              json.member("Sample", NUMBER, Selection::sample),
-              json.member("Drop", JsonType.listOf(TEXT), Selection::dropped),
-              json.member("Hash", JsonType.listOf(TEXT), Selection::hashed),
-              json.member("HashKeyFile", TEXT, Selection::hashKeyFile),
-              json.member("HashKeyId", TEXT, Selection::hashKeyId),
-              json.member("Export", TEXT, Selection::export)));
 
   /** A single copy; {@code hashKeyFile} is empty if nothing is hashed. */
   public static Selection ofCopy(

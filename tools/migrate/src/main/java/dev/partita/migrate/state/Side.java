@@ -1,8 +1,6 @@
 package dev.partita.migrate.state;
 
-import static dev.partita.json.JsonType.TEXT;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 
 /**
  * How to reach one endpoint. It holds no secrets. Each text but the URL is empty for its default.
@@ -17,16 +15,8 @@ public record Side(
     String region,
     String profile,
     String credentials,
-    String caCertificate) {
-  static final RecordCodec<Side> CODEC =
-      new RecordCodec<>(json ->
-          new Side(
-              json.member("Url", TEXT, Side::url),
-              json.member("StreamsUrl", TEXT, Side::streamsUrl),
-              json.member("Region", TEXT, Side::region),
-              json.member("Profile", TEXT, Side::profile),
-              json.member("Credentials", TEXT, Side::credentials),
-              json.member("CaCertificate", TEXT, Side::caCertificate)));
+    String caCertificate)
+    implements JsonRecord {
 
   /** These settings, and the stored ones where none is given. The keys are replaced as a whole. */
   public Side orElse(Side stored) {

@@ -35,7 +35,7 @@ public record StateDirectory(Path root) {
 
   /** The file with the definition. */
   public StateFile<MigrationState> state() {
-    return new StateFile<>(root.resolve("migration.json"), MigrationState.CODEC);
+    return new StateFile<>(root.resolve("migration.json"), MigrationState.class);
   }
 
   /** The files of all tables in one direction. */

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.partita.base.file.DurableFile;
 import dev.partita.client.JsonTree;
+import dev.partita.json.JsonRecord;
 import dev.partita.json.Nulls;
-import dev.partita.json.RecordCodec;
 import dev.partita.json.TreeReader;
 import dev.partita.json.TreeWriter;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** A record in a JSON file with a checksum, replaced atomically. */
-public record StateFile<T>(Path path, RecordCodec<T> codec) {
+public record StateFile<T extends JsonRecord>(Path path, Class<T> type) {
   private static final long FORMAT = 1;
   private static final long BYTES_MAX = 16 << 20;
   private static final TreeReader READER = new TreeReader(Nulls.KEEP);
@@ -48,9 +48,7 @@ public record StateFile<T>(Path path, RecordCodec<T> codec) {
         || !checksum(content).equals(file.get("Checksum"))) {
       throw new DamagedStateException(path + " is damaged or was edited");
     }
-    Map<String, Object> members = new LinkedHashMap<>();
-    content.forEach((name, value) -> members.put(String.valueOf(name), value));
-    return codec.fromTree(members);
+    return JsonRecord.fromTree(type, content);
   }
 
   /** The content of a file that must exist. */
@@ -64,7 +62,7 @@ public record StateFile<T>(Path path, RecordCodec<T> codec) {
 
   /** Replaces the content; it is on disk when this returns. */
   public void write(T record) throws IOException, InterruptedException {
-    Map<String, Object> content = codec.toTree(record);
+    Map<String, Object> content = record.toTree();
     Map<String, Object> file = new LinkedHashMap<>();
     file.put("Format", FORMAT);
     file.put("Checksum", checksum(content));

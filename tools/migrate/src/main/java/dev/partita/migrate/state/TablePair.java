@@ -1,9 +1,6 @@
 package dev.partita.migrate.state;
 
-import static dev.partita.json.JsonType.FLAG;
-import static dev.partita.json.JsonType.TEXT;
-
-import dev.partita.json.RecordCodec;
+import dev.partita.json.JsonRecord;
 
 /**
  * A table and its copy.
@@ -21,17 +18,8 @@ public record TablePair(
     String targetId,
     String streamArn,
     boolean ownsStream,
-    String expiryAttribute) {
-  static final RecordCodec<TablePair> CODEC =
-      new RecordCodec<>(json ->
-          new TablePair(
-              json.member("Source", TEXT, TablePair::source),
-              json.member("SourceId", TEXT, TablePair::sourceId),
-              json.member("Target", TEXT, TablePair::target),
-              json.member("TargetId", TEXT, TablePair::targetId),
-              json.member("StreamArn", TEXT, TablePair::streamArn),
-              json.member("OwnsStream", FLAG, TablePair::ownsStream),
-              json.member("ExpiryAttribute", TEXT, TablePair::expiryAttribute)));
+    String expiryAttribute)
+    implements JsonRecord {
 
   /** The opposite direction, which follows this stream of the target. */
   public TablePair reversed(String targetStreamArn) {
