@@ -92,12 +92,14 @@ class DegradedPlannerTest {
       while (cluster.down.size() < Survey.missingMax(nodes)) {
         cluster.down.add(members.get(random.nextInt(nodes)).id());
       }
-      for (int partition = 0; partition < 4 * groups; partition++) {
-        cluster.put(
-            random.nextInt(groups) + 1,
-            random.nextLong(GB, 10 * GB),
-            500 * random.nextExponential(),
-            0);
+      // Below this load, the balancer leaves the nodes uneven by design.
+      double lacking = nodes * (double) BalanceSettings.DEFAULT.loadMin();
+      for (int partition = 0; partition < 4 * groups || lacking > 0; partition++) {
+        int group = random.nextInt(groups) + 1;
+        long bytes = random.nextLong(GB, 10 * GB);
+        double load = 500 * random.nextExponential();
+        cluster.put(group, bytes, load, 0);
+        lacking -= load;
       }
       cluster.settle(200, where + ", down");
       stepsWhileDown += cluster.stepCount();
