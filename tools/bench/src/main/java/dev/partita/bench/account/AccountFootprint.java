@@ -44,7 +44,7 @@ public final class AccountFootprint {
                 "--init=" + Fixtures.create(processes.directory(), 5, 10_000)),
             "-Djava.io.tmpdir=" + temporary);
     AccountCalls calls =
-        new AccountCalls(processes.awaitReady(List.of(server), server).resolve("/"));
+        new AccountCalls(processes.awaitReady(List.of(server)).getFirst().resolve("/"));
     AccountFootprint footprint = new AccountFootprint(calls, server.process().pid(), temporary);
     footprint.measure(accounts, forks);
     return footprint.rows;

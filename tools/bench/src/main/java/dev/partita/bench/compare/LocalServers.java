@@ -5,12 +5,12 @@ import dev.partita.bench.ceiling.CeilingProcess;
 import dev.partita.bench.harness.ChildProcesses;
 import dev.partita.bench.harness.ChildProcesses.Child;
 import dev.partita.bench.harness.DelayProxy;
+import dev.partita.bench.harness.Ports;
 import dev.partita.bench.mongo.ReplicaSet;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the systems as child processes on loopback, with their data in a temporary directory. */
@@ -42,12 +43,12 @@ final class LocalServers implements Servers {
   private final @Nullable DelayProxy proxy;
   private final Map<Subject, String> members = new EnumMap<>(Subject.class);
   private final Map<Subject, List<Child>> clusters = new EnumMap<>(Subject.class);
-  private int nextPort;
+  private final Ports ports;
 
   LocalServers(ComparisonSettings settings, Clock clock, PrintStream progress) throws IOException {
     this.programs = settings.programs();
     this.sizes = settings.sizes();
-    this.nextPort = programs.firstPort();
+    this.ports = new Ports(programs.firstPort());
     this.children = new ChildProcesses(programs.directory(), clock, progress);
     this.mongod = settings.peers().mongod();
     this.proxy =
@@ -83,14 +84,8 @@ final class LocalServers implements Servers {
 
   private Running cluster(Subject subject) throws IOException, InterruptedException {
     if (!members.containsKey(subject)) {
-      StringJoiner all = new StringJoiner(",");
-      for (int node = 0; node < NODES; node++) {
-        String host = proxy == null ? LOOPBACK : "n" + node;
-        all.add("n" + node + "/zone" + node + "=" + host + ":" + takePeerPort());
-        // A node also listens on the next port.
-        takePeerPort();
-      }
-      members.put(subject, all.toString());
+      IntFunction<String> host = node -> proxy == null ? LOOPBACK : "n" + node;
+      members.put(subject, ChildProcesses.members(NODES, host, this::takePeerPort));
     }
     List<Child> nodes = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
@@ -143,11 +138,7 @@ final class LocalServers implements Servers {
   }
 
   private Running awaitPartita(List<Child> nodes) throws IOException, InterruptedException {
-    List<URI> addresses = new ArrayList<>();
-    for (Child node : nodes) {
-      addresses.add(children.awaitReady(nodes, node));
-    }
-    return running(addresses, nodes);
+    return running(children.awaitReady(nodes), nodes);
   }
 
   private Running etcd() throws IOException, InterruptedException {
@@ -155,7 +146,7 @@ final class LocalServers implements Servers {
     List<String> peers = new ArrayList<>();
     StringJoiner all = new StringJoiner(",");
     for (int node = 0; node < NODES; node++) {
-      clients.add(URI.create("http://127.0.0.1:" + takePort()));
+      clients.add(URI.create("http://127.0.0.1:" + ports.take()));
       peers.add("http://" + peerHost() + ":" + takePeerPort());
       all.add("n" + node + "=" + peers.getLast());
     }
@@ -218,7 +209,7 @@ final class LocalServers implements Servers {
 
   /** The next port, which other nodes reach at {@link #peerHost}. */
   private int takePeerPort() throws IOException {
-    int port = takePort();
+    int port = ports.take();
     if (proxy != null) {
       var _ =
           proxy.forward(
@@ -235,15 +226,6 @@ final class LocalServers implements Servers {
 
   private static Running running(List<URI> addresses, List<Child> nodes) {
     return new Running(addresses, nodes.stream().map(node -> node.process().toHandle()).toList());
-  }
-
-  /** The next port. It must be free, or the load could reach somebody else's server. */
-  private int takePort() throws IOException {
-    try (ServerSocket _ = new ServerSocket(nextPort, 1, InetAddress.getLoopbackAddress())) {
-      return nextPort++;
-    } catch (IOException taken) {
-      throw new IOException("port " + nextPort + " is in use; choose another --port", taken);
-    }
   }
 
   @Override

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Servers with their data in a temporary directory. Closing ends them and deletes it. */
@@ -79,9 +81,24 @@ public final class ChildProcesses implements AutoCloseable {
     return "--config=" + Files.writeString(Path.of(home + ".conf"), settings);
   }
 
-  /** Waits until {@code node}, one of Partita's {@code nodes}, is ready; returns its address. */
-  public URI awaitReady(List<Child> nodes, Child node) throws IOException, InterruptedException {
-    return await(nodes, () -> readyAddress(node));
+  /** The list of a cluster's nodes. Each takes two consecutive ports. */
+  public static String members(int nodes, IntFunction<String> host, Check<Integer> port)
+      throws IOException {
+    StringJoiner all = new StringJoiner(",");
+    for (int node = 0; node < nodes; node++) {
+      all.add("n" + node + "/zone" + node + "=" + host.apply(node) + ":" + port.run());
+      port.run();
+    }
+    return all.toString();
+  }
+
+  /** Waits until these servers are ready, and returns their addresses. */
+  public List<URI> awaitReady(List<Child> nodes) throws IOException, InterruptedException {
+    List<URI> addresses = new ArrayList<>();
+    for (Child node : nodes) {
+      addresses.add(await(nodes, () -> readyAddress(node)));
+    }
+    return addresses;
   }
 
   private static URI readyAddress(Child node) throws IOException {

@@ -2,6 +2,7 @@ package dev.partita.bench.latency;
 
 import dev.partita.base.Clock;
 import dev.partita.bench.harness.ChildProcesses;
+import dev.partita.bench.harness.Ports;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -12,7 +13,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 
 /** Runs the selected rows. Each family of rows gets new servers. */
 public final class LatencyComparison {
@@ -23,8 +23,8 @@ public final class LatencyComparison {
   private final Clock clock;
   private final PrintStream progress;
   private final LatencyReport report;
+  private final Ports ports;
   private int started;
-  private int nextPort;
 
   private interface Family {
     void run(Rounds rounds, List<LatencyRow> rows) throws IOException, InterruptedException;
@@ -36,7 +36,7 @@ public final class LatencyComparison {
     this.clock = clock;
     this.progress = progress;
     this.report = new LatencyReport(progress);
-    this.nextPort = settings.programs().firstPort();
+    this.ports = new Ports(settings.programs().firstPort());
   }
 
   /** Runs all rows. Called once. */
@@ -110,33 +110,24 @@ public final class LatencyComparison {
             isLarge ? settings.sizes().largeMemoryMebibytes() : settings.sizes().memoryMebibytes(),
             List.of(),
             isLarge && settings.large().directReads() ? DIRECT_READS : "");
-    URI address = children.awaitReady(List.of(child), child);
+    URI address = children.awaitReady(List.of(child)).getFirst();
     return new Server(build, address, new ProcessUse(child.process().toHandle()), clock);
   }
 
   /** Returns the first node of three. */
   private Server startCluster(ChildProcesses children, Build build, String launcher)
       throws IOException, InterruptedException {
-    StringJoiner members = new StringJoiner(",");
-    for (int node = 0; node < NODES; node++) {
-      members.add("n%1$d/zone%1$d=127.0.0.1:%2$d".formatted(node, nextPort));
-      // A node also listens on the next port.
-      nextPort += 2;
-    }
+    String members = ChildProcesses.members(NODES, _ -> "127.0.0.1", ports::take);
     Path objects = Files.createDirectory(children.directory().resolve("objects" + started));
     String store = "--object-store=" + objects;
     List<ChildProcesses.Child> nodes = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
       Path home = children.directory().resolve("server" + started++);
-      List<String> options =
-          List.of(ChildProcesses.nodeOption(home, node, members.toString()), store);
+      List<String> options = List.of(ChildProcesses.nodeOption(home, node, members), store);
       nodes.add(children.partita(launcher, home, settings.sizes().memoryMebibytes(), options));
     }
-    List<URI> addresses = new ArrayList<>();
-    for (ChildProcesses.Child node : nodes) {
-      addresses.add(children.awaitReady(nodes, node));
-    }
+    URI address = children.awaitReady(nodes).getFirst();
     ProcessUse use = new ProcessUse(nodes.getFirst().process().toHandle());
-    return new Server(build, addresses.getFirst(), use, clock);
+    return new Server(build, address, use, clock);
   }
 }

@@ -65,7 +65,8 @@ public final class MigrationRates {
         processes.partita(
             launcher, processes.directory().resolve(name), SERVER_MEBIBYTES, List.of());
     return new ApiClient(
-        new Endpoint(processes.awaitReady(List.of(node), node), "us-east-1", Optional.empty()));
+        new Endpoint(
+            processes.awaitReady(List.of(node)).getFirst(), "us-east-1", Optional.empty()));
   }
 
   /** One row for each comparison, with the medians of the rounds. */

@@ -51,7 +51,7 @@ final class PartitaVectors {
     ChildProcesses.Child node =
         processes.partita(launcher, processes.directory().resolve(name), SERVER_MEBIBYTES, options);
     this.images = images;
-    this.address = processes.awaitReady(List.of(node), node);
+    this.address = processes.awaitReady(List.of(node)).getFirst();
     this.api = new ApiClient(new Endpoint(address, "us-east-1", Optional.empty()));
     Arrays.setAll(
         components,
