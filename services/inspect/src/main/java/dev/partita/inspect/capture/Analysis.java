@@ -4,6 +4,7 @@ import dev.partita.engine.metadata.Index;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.RequestExpressions;
+import dev.partita.engine.operation.RequestTarget;
 import dev.partita.inspect.traffic.ReadPlan;
 import dev.partita.inspect.traffic.ValueKind;
 import dev.partita.model.AttributeValue;
@@ -52,8 +53,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,7 @@ final class Analysis {
   /** The terms of its filter. */
   List<FilterTerm> filter = List.of();
 
+  private final SortedSet<String> tables = new TreeSet<>();
   private final TableCatalog catalog;
   private final InspectorPool pool;
 
@@ -93,15 +95,21 @@ final class Analysis {
 
   /** Stops with an exception at an invalid expression, which the engine reports itself. */
   void read(RequestContext context, ApiRequest request) {
+    RequestTarget target = RequestTarget.of(request, RequestTarget.Lookup.NONE);
+    isAboutTables = target.kind() == RequestTarget.Kind.CONTROL;
+    if (isAboutTables || target.kind().namesItems()) {
+      target.tables().forEach(this::addTable);
+      isWrite = target.kind().writes();
+      setIndex(target.indexName());
+    }
     switch (request) {
-      case GetItemRequest get -> add(Access.of(get.tableName(), get.key()), false);
-      case PutItemRequest put -> add(Access.put(put.tableName(), put.item()), true);
+      case GetItemRequest get -> accesses.add(Access.of(get.tableName(), get.key()));
+      case PutItemRequest put -> accesses.add(Access.put(put.tableName(), put.item()));
       case DeleteItemRequest delete ->
-          add(Access.of(delete.tableName(), delete.key()).deleting(), true);
+          accesses.add(Access.of(delete.tableName(), delete.key()).deleting());
       case UpdateItemRequest update -> {
         isUpdate = true;
-        addTable(update.tableName());
-        add(Access.of(update.tableName(), update.key()).updating(update(update)), true);
+        accesses.add(Access.of(update.tableName(), update.key()).updating(update(update)));
       }
       case QueryRequest query -> query(query);
       case ScanRequest scan -> scan(scan);
@@ -109,19 +117,19 @@ final class Analysis {
           batch
               .requestItems()
               .forEach(
-                  (name, part) -> part.keys().forEach(key -> add(Access.of(name, key), false)));
+                  (name, part) -> part.keys().forEach(key -> accesses.add(Access.of(name, key))));
       case BatchWriteItemRequest batch ->
           batch
               .requestItems()
               .forEach(
-                  (name, writes) -> writes.forEach(write -> add(Access.of(name, write), true)));
+                  (name, writes) -> writes.forEach(write -> accesses.add(Access.of(name, write))));
       case TransactGetItemsRequest gets -> {
         isSingleAction = gets.transactItems().size() == 1;
-        gets.transactItems().forEach(get -> add(Access.of(get.tableName(), get.key()), false));
+        gets.transactItems().forEach(get -> accesses.add(Access.of(get.tableName(), get.key())));
       }
       case TransactWriteItemsRequest writes -> {
         isSingleAction = writes.transactItems().size() == 1;
-        writes.transactItems().forEach(action -> add(access(action), true));
+        writes.transactItems().forEach(action -> accesses.add(access(action)));
       }
       case ExecuteStatementRequest one -> statement(one);
       case BatchExecuteStatementRequest batch ->
@@ -130,12 +138,9 @@ final class Analysis {
         isSingleAction = all.transactStatements().size() == 1;
         all.transactStatements().forEach(one -> statement(one.statement(), one.parameters()));
       }
-      case OperationRequest<?> other -> {
-        isAboutTables = !other.operation().readsItems();
-        other.tables().forEach(this::addTable);
+      case OperationRequest<?> _ -> {
         SentMembers members = context instanceof SentRequest sent ? sent.members() : null;
-        String name = members == null ? null : members.text("IndexName");
-        index = name == null ? "" : ExpressionText.shortened(name, NAME_CHARACTERS_MAX);
+        setIndex(members == null ? null : members.text("IndexName"));
       }
       case ListStreamsRequest _,
           DescribeStreamRequest _,
@@ -158,51 +163,36 @@ final class Analysis {
   private Access access(TransactWriteItem action) {
     return switch (action) {
       case TransactWriteItem.Put put -> Access.put(put.tableName(), put.item());
-      case TransactWriteItem.Update update -> {
-        addTable(update.tableName());
-        yield Access.of(update.tableName(), update.key())
-            .updating(
-                pool.expressions
-                    .bind(update.expressionAttributeNames(), update.expressionAttributeValues())
-                    .transactedUpdate(update.updateExpression()));
-      }
+      case TransactWriteItem.Update update ->
+          Access.of(update.tableName(), update.key())
+              .updating(
+                  pool.expressions
+                      .bind(update.expressionAttributeNames(), update.expressionAttributeValues())
+                      .transactedUpdate(update.updateExpression()));
       case TransactWriteItem.Delete delete ->
           Access.of(delete.tableName(), delete.key()).deleting();
       case TransactWriteItem.ConditionCheck check -> Access.of(check.tableName(), check.key());
     };
   }
 
-  private void add(Access access, boolean writes) {
-    isWrite |= writes;
-    accesses.add(access);
-    addTable(access.table());
-  }
-
   private void addTable(String name) {
-    if (table.isEmpty()) {
-      table = ExpressionText.shortened(name, NAME_CHARACTERS_MAX);
-    } else if (!table.equals(name) && table.length() < ExpressionText.CHARACTERS_MAX) {
-      Set<String> names = new TreeSet<>(List.of(table.split(", ", -1)));
-      names.add(ExpressionText.shortened(name, NAME_CHARACTERS_MAX));
-      table = String.join(", ", names);
+    if (table.length() < ExpressionText.CHARACTERS_MAX
+        && tables.add(ExpressionText.shortened(name, NAME_CHARACTERS_MAX))) {
+      table = tables.size() == 1 ? tables.first() : String.join(", ", tables);
     }
   }
 
-  private void page(
-      String name, @Nullable String indexName, @Nullable Boolean consistent, boolean isNext) {
-    addTable(name);
-    index =
-        ExpressionText.shortened(Objects.requireNonNullElse(indexName, ""), NAME_CHARACTERS_MAX);
+  private void setIndex(@Nullable String name) {
+    index = name == null ? "" : ExpressionText.shortened(name, NAME_CHARACTERS_MAX);
+  }
+
+  private void page(@Nullable Boolean consistent, boolean isNext) {
     isConsistent = Boolean.TRUE.equals(consistent);
     isNextPage = isNext;
   }
 
   private void query(QueryRequest query) {
-    page(
-        query.tableName(),
-        query.indexName(),
-        query.consistentRead(),
-        query.exclusiveStartKey() != null);
+    page(query.consistentRead(), query.exclusiveStartKey() != null);
     limit = query.limit();
     ExpressionBinding binding =
         pool.expressions.bind(query.expressionAttributeNames(), query.expressionAttributeValues());
@@ -227,11 +217,7 @@ final class Analysis {
   }
 
   private void scan(ScanRequest scan) {
-    page(
-        scan.tableName(),
-        scan.indexName(),
-        scan.consistentRead(),
-        scan.exclusiveStartKey() != null);
+    page(scan.consistentRead(), scan.exclusiveStartKey() != null);
     limit = scan.limit();
     isLaterSegment = scan.segment() != null && scan.segment() > 0;
     ExpressionBinding binding =
@@ -253,11 +239,9 @@ final class Analysis {
       statement(statement);
       return;
     }
-    page(
-        select.table(),
-        select.source().index(),
-        request.consistentRead(),
-        request.nextToken() != null);
+    addTable(select.table());
+    setIndex(select.source().index());
+    page(request.consistentRead(), request.nextToken() != null);
     limit = request.limit();
     KeySchema key = key(table, index);
     Condition where = select.where();
