@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>
+    <dependency><groupId>dev.partita</groupId><artifactId>partita-json</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-peer</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-replication-ratis</artifactId></dependency>

@@ -1,10 +1,8 @@
 package dev.partita.cli.account;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.partita.cli.options.AdminOptions;
 import dev.partita.cli.text.Printable;
-import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.AccountList;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +37,7 @@ public final class AccountsCommand {
 
   private interface Request {
     /** Returns the ids to print. */
-    List<JsonTree> send() throws IOException;
+    List<String> send() throws IOException;
   }
 
   public AccountsCommand(Map<String, String> environment) {
@@ -48,7 +46,7 @@ public final class AccountsCommand {
 
   @Command(name = "list", description = "Prints the id of each account.")
   int list() {
-    return run(() -> parse(server.client().get("accounts")).get("Accounts").elements());
+    return run(() -> server.client().get("accounts", AccountList.class).accounts());
   }
 
   @Command(
@@ -66,8 +64,12 @@ public final class AccountsCommand {
     if (from != null) {
       parameters.put("From", from);
     }
-    return run(
-        () -> List.of(parse(server.client().post("accounts/fork", parameters)).get("Account")));
+    return run(() ->
+        List.of(
+            server
+                .client()
+                .post("accounts/fork", parameters, AccountList.Changed.class)
+                .account()));
   }
 
   @Command(name = "reset", description = "Restores the state that an account was created with.")
@@ -87,14 +89,10 @@ public final class AccountsCommand {
     });
   }
 
-  private static JsonTree parse(String response) throws IOException {
-    return JsonTree.parse(response.getBytes(UTF_8));
-  }
-
   private int run(Request request) {
     CommandLine command = Objects.requireNonNull(spec, "not parsed").commandLine();
     try {
-      request.send().forEach(id -> command.getOut().println(Printable.line(id.text())));
+      request.send().forEach(id -> command.getOut().println(Printable.line(id)));
       command.getOut().flush();
       return 0;
     } catch (IOException failure) {

@@ -1,7 +1,5 @@
 package dev.partita.cli.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.partita.base.Clock;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
@@ -9,11 +7,9 @@ import dev.partita.client.ApiClient;
 import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
-import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.AdminJson;
-import dev.partita.server.disaster.InventoryReport;
+import dev.partita.server.admin.response.BackupResponses.Listing;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +22,8 @@ final class BackupSession {
   /** Outlasts a failover or a restart. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  interface Call {
-    JsonTree run() throws IOException;
+  interface Call<T> {
+    T run() throws IOException;
   }
 
   private final AdminClient admin;
@@ -44,22 +40,12 @@ final class BackupSession {
     this.progress = new ProgressLine(command.getErr(), terminal, Clock.SYSTEM);
   }
 
-  JsonTree get(String route) throws IOException {
-    return JsonTree.parse(admin.get("backup/" + route).getBytes(UTF_8));
+  AdminClient admin() {
+    return admin;
   }
 
-  JsonTree post(String route, Map<String, ?> parameters) throws IOException {
-    return JsonTree.parse(admin.post("backup/" + route, parameters).getBytes(UTF_8));
-  }
-
-  /** Restores one part of a database besides its tables. */
-  InventoryReport restore(String path, String database, boolean dryRun) throws IOException {
-    String response = admin.post(path, Map.of("Database", database, "DryRun", dryRun));
-    Map<String, Object> members = new HashMap<>();
-    JsonTree.parse(response.getBytes(UTF_8))
-        .members()
-        .forEach((name, member) -> members.put(name, member.value()));
-    return JsonRecord.fromTree(InventoryReport.class, members);
+  Listing list() throws IOException {
+    return admin.get("backup/list", Listing.class);
   }
 
   JsonTree call(String operation, Map<String, ?> request) throws IOException {
@@ -71,7 +57,7 @@ final class BackupSession {
   }
 
   /** Repeats a call while the server is unavailable. */
-  JsonTree retrying(Call call) throws IOException, InterruptedException {
+  <T> T retrying(Call<T> call) throws IOException, InterruptedException {
     long start = Clock.SYSTEM.monotonicNanos();
     for (boolean first = true; ; first = false) {
       try {
@@ -115,15 +101,7 @@ final class BackupSession {
     note("partita backup: " + message);
   }
 
-  void reportProblems(JsonTree response) {
-    response.get("Problems").elements().forEach(problem -> fail(problem.text()));
-  }
-
   int exitCode() {
     return failed ? 1 : 0;
-  }
-
-  static long number(JsonTree object, String name) {
-    return object.get(name).number().longValue();
   }
 }

@@ -1,11 +1,10 @@
 package dev.partita.cli.backup;
 
-import static dev.partita.cli.backup.BackupSession.number;
-
 import dev.partita.base.arn.ResourcePath;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.BackupResponses.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +40,7 @@ final class CreateCommand extends BackupSubcommand {
     if (all != tables.isEmpty()) {
       throw wrongOptions("give either table names or --all");
     }
-    session.get("list"); // Fails at once if the store is unusable.
+    session.list(); // Fails at once if the store is unusable.
     List<String> arns = new ArrayList<>();
     for (String table : all ? listTables(session) : tables) {
       try {
@@ -63,16 +62,17 @@ final class CreateCommand extends BackupSubcommand {
 
   private static void await(BackupSession session, List<String> running)
       throws IOException, InterruptedException {
-    Map<String, JsonTree> states = new HashMap<>();
+    Map<String, Progress> states = new HashMap<>();
     while (!running.isEmpty()) {
       for (String arn : List.copyOf(running)) {
         String id = Objects.requireNonNull(ResourcePath.ofArn(arn), arn).id();
-        JsonTree state = session.retrying(() -> session.get("progress?Id=" + id));
+        Progress state =
+            session.retrying(() -> session.admin().get("backup/progress?Id=" + id, Progress.class));
         states.put(arn, state);
-        if (state.get("Status").is("AVAILABLE")) {
+        if (state.archive().status().equals("AVAILABLE")) {
           session.print(arn);
           running.remove(arn);
-        } else if (state.get("Status").is("DELETED")) {
+        } else if (state.archive().status().equals("DELETED")) {
           session.fail(arn + " failed or was deleted; see the server's log");
           running.remove(arn);
         }
@@ -81,8 +81,8 @@ final class CreateCommand extends BackupSubcommand {
         session
             .progress()
             .show(
-                states.values().stream().mapToLong(each -> number(each, "DoneItems")).sum(),
-                states.values().stream().mapToLong(each -> number(each, "Items")).sum(),
+                states.values().stream().mapToLong(Progress::doneItems).sum(),
+                states.values().stream().mapToLong(each -> each.archive().items()).sum(),
                 "items");
         session.pause();
       }

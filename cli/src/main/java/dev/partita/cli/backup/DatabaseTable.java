@@ -1,12 +1,11 @@
 package dev.partita.cli.backup;
 
-import static dev.partita.cli.backup.BackupSession.number;
-
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
-import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.BackupResponses.Database;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -16,24 +15,19 @@ final class DatabaseTable {
 
   private DatabaseTable() {}
 
-  static String of(JsonTree databases) {
+  static String of(List<Database> databases) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("DATABASE", "REGION", "LATEST", "ITEMS", "SERVER", "TABLES"));
-    for (JsonTree database : databases.elements()) {
-      List<JsonTree> tables = database.get("Tables").elements();
+    for (Database database : databases) {
+      List<String> tables = database.tables();
       rows.add(
           List.of(
-              database.get("Id").text(),
-              Printable.line(database.get("Region").text()),
-              database.get("Time").isThere() ? database.get("Time").text() : "-",
-              Long.toString(number(database, "Items")),
-              Boolean.TRUE.equals(database.get("Own").value())
-                  ? "this one"
-                  : Printable.line(database.get("Server").text()),
-              tables.stream()
-                      .limit(TABLES_MAX)
-                      .map(JsonTree::text)
-                      .collect(Collectors.joining(", "))
+              database.id(),
+              Printable.line(database.region()),
+              Objects.toString(database.time(), "-"),
+              Long.toString(database.items()),
+              database.isOwn() ? "this one" : Printable.line(database.server()),
+              tables.stream().limit(TABLES_MAX).collect(Collectors.joining(", "))
                   + (tables.size() > TABLES_MAX
                       ? " and " + (tables.size() - TABLES_MAX) + " more"
                       : "")));

@@ -1,14 +1,19 @@
 package dev.partita.cli.backup;
 
-import static dev.partita.cli.backup.BackupSession.number;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Columns;
 import dev.partita.client.JsonTree;
+import dev.partita.json.JsonRecord;
+import dev.partita.server.admin.response.BackupResponses.Archive;
+import dev.partita.server.admin.response.BackupResponses.Listing;
+import dev.partita.server.admin.response.BackupResponses.StoredArchive;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,7 +35,8 @@ final class ListCommand extends BackupSubcommand {
 
   @Override
   void run(BackupSession session) throws IOException, InterruptedException {
-    JsonTree stored = session.get("list");
+    String response = session.admin().get("backup/list");
+    Listing stored = JsonRecord.parse(Listing.class, response);
     List<List<String>> rows = new ArrayList<>();
     rows.add(
         List.of(
@@ -43,33 +49,29 @@ final class ListCommand extends BackupSubcommand {
             "NAME OR START",
             "DATABASE",
             "REGION"));
-    for (JsonTree archive : stored.get("Archives").elements()) {
+    for (StoredArchive each : stored.archives()) {
+      Archive archive = each.archive();
       rows.add(
           List.of(
-              archive.get("Id").text(),
-              archive.get("TableName").text(),
-              archive.get("Kind").text(),
-              archive.get("Status").text(),
-              Long.toString(number(archive, "Items")),
-              archive.get("Time").text(),
-              archive
-                  .get(archive.get("Kind").is("RECOVERY") ? "EarliestTime" : "BackupName")
-                  .text(),
-              optional(archive.get("Database")),
-              optional(archive.get("Region"))));
+              archive.id(),
+              archive.tableName(),
+              archive.kind(),
+              archive.status(),
+              Long.toString(archive.items()),
+              archive.time(),
+              Objects.toString(
+                  archive.kind().equals("RECOVERY") ? archive.earliestTime() : archive.backupName(),
+                  ""),
+              Objects.toString(each.database(), "-"),
+              Objects.toString(each.region(), "-")));
     }
     if (json) {
-      session.print(stored.json());
+      session.print(JsonTree.parse(response.getBytes(UTF_8)).json());
     } else if (databases) {
-      session.print(DatabaseTable.of(stored.get("Databases")));
+      session.print(DatabaseTable.of(stored.databases()));
     } else {
       session.print(Columns.of(rows, Set.of(4)).stripTrailing());
     }
-    session.reportProblems(stored);
-  }
-
-  /** Older servers do not send every field. */
-  private static String optional(JsonTree field) {
-    return field.isThere() ? field.text() : "-";
+    stored.problems().forEach(session::fail);
   }
 }

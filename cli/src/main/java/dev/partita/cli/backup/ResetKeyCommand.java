@@ -16,7 +16,7 @@ final class ResetKeyCommand extends BackupSubcommand {
 
   @Override
   void run(BackupSession session) throws IOException {
-    session.post("reset-key", Map.of());
+    session.admin().post("backup/reset-key", Map.of());
     session.print("new archives use archive-key-file, and are not encrypted if it is unset");
   }
 }

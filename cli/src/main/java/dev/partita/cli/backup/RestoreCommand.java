@@ -4,7 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
-import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.BackupResponses.Database;
+import dev.partita.server.admin.response.BackupResponses.Listing;
+import dev.partita.server.admin.response.BackupResponses.Plan;
+import dev.partita.server.admin.response.BackupResponses.Step;
+import dev.partita.server.admin.response.BackupResponses.StoredArchive;
 import dev.partita.server.disaster.InventoryReport;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -81,29 +85,25 @@ final class RestoreCommand extends BackupSubcommand {
     if (!all && (database != null || acceptsOmissions || tablesOnly)) {
       throw wrongOptions("--database, --tables-only and --accept-omissions need --all");
     }
-    JsonTree plan = session.get("plan" + query(session));
-    session.reportProblems(plan);
-    if (plan.get("Databases").isThere()) {
-      session.print(DatabaseTable.of(plan.get("Databases")));
+    Plan plan = session.admin().get("backup/plan" + query(session), Plan.class);
+    plan.problems().forEach(session::fail);
+    if (plan.databases() != null) {
+      session.print(DatabaseTable.of(plan.databases()));
       return;
     }
-    JsonTree source = plan.get("Database");
-    if (source.isThere()) {
+    Database source = plan.database();
+    if (source != null) {
       session.note(
-          "database: %s %s %s"
-              .formatted(
-                  source.get("Id").text(), source.get("Region").text(), source.get("Server").text())
-              .strip());
+          "database: %s %s %s".formatted(source.id(), source.region(), source.server()).strip());
     }
     restoreTables(session, plan);
-    plan.get("Notes").elements().forEach(note -> session.note(note.text()));
-    List<String> leftOut = new ArrayList<>();
-    plan.get("LeftOut").elements().forEach(each -> leftOut.add(each.text()));
-    String lost = source.get("Id").text();
-    if (!tablesOnly && Objects.equals(plan.get("HasIdentities").value(), true)) {
+    Objects.requireNonNullElse(plan.notes(), List.<String>of()).forEach(session::note);
+    List<String> leftOut = new ArrayList<>(Objects.requireNonNullElse(plan.leftOut(), List.of()));
+    String lost = source == null ? "" : source.id();
+    if (!tablesOnly && Objects.equals(plan.hasIdentities(), true)) {
       leftOut.addAll(restore(session, "users, roles and policies", "iam/restore", lost));
     }
-    if (!tablesOnly && Objects.equals(plan.get("HasMonitoring").value(), true)) {
+    if (!tablesOnly && Objects.equals(plan.hasMonitoring(), true)) {
       leftOut.addAll(
           restore(session, "alarms and auto scaling", "backup/restore-monitoring", lost));
     }
@@ -117,7 +117,8 @@ final class RestoreCommand extends BackupSubcommand {
   private List<String> restore(BackupSession session, String part, String path, String lost) {
     InventoryReport report;
     try {
-      report = session.restore(path, lost, dryRun);
+      Map<String, ?> request = Map.of("Database", lost, "DryRun", dryRun);
+      report = session.admin().post(path, request, InventoryReport.class);
     } catch (IOException failed) {
       session.fail(
           "failed to restore %s (--tables-only skips them): %s"
@@ -140,13 +141,11 @@ final class RestoreCommand extends BackupSubcommand {
         + (time == null ? "" : "&Time=" + time);
   }
 
-  private void restoreTables(BackupSession session, JsonTree plan)
+  private void restoreTables(BackupSession session, Plan plan)
       throws IOException, InterruptedException {
-    Map<String, JsonTree> steps = new LinkedHashMap<>();
-    plan.get("Steps")
-        .elements()
-        .forEach(step -> steps.put(target == null ? step.get("TableName").text() : target, step));
-    if (steps.isEmpty() && plan.get("Problems").elements().isEmpty()) {
+    Map<String, Step> steps = new LinkedHashMap<>();
+    plan.steps().forEach(step -> steps.put(target == null ? step.tableName() : target, step));
+    if (steps.isEmpty() && plan.problems().isEmpty()) {
       session.fail(
           "the object store has no tables of another database; check the server's object-store"
               + " and archive-bucket, or restore by id");
@@ -154,7 +153,7 @@ final class RestoreCommand extends BackupSubcommand {
       steps.forEach((table, step) ->
           session.print(
               "%s: would restore archive %s as of %s"
-                  .formatted(table, step.get("Id").text(), RestoreRun.asOf(step))));
+                  .formatted(table, step.id(), step.wallTime())));
     } else if (!steps.isEmpty()) {
       new RestoreRun(session, steps, /* exactTime= */ !all).run();
     }
@@ -164,13 +163,13 @@ final class RestoreCommand extends BackupSubcommand {
     if (!given.startsWith("arn:")) {
       return given;
     }
-    JsonTree stored = session.get("list");
-    for (JsonTree archive : stored.get("Archives").elements()) {
-      if (archive.get("BackupArn").is(given)) {
-        return archive.get("Id").text();
+    Listing stored = session.list();
+    for (StoredArchive each : stored.archives()) {
+      if (given.equals(each.archive().backupArn())) {
+        return each.archive().id();
       }
     }
-    session.reportProblems(stored);
+    stored.problems().forEach(session::fail);
     throw new IOException("the object store has no backup " + given);
   }
 }

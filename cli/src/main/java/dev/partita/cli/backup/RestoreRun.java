@@ -1,9 +1,9 @@
 package dev.partita.cli.backup;
 
-import static dev.partita.cli.backup.BackupSession.number;
-
 import dev.partita.client.ApiException;
-import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.BackupResponses.Restore;
+import dev.partita.server.admin.response.BackupResponses.Restores;
+import dev.partita.server.admin.response.BackupResponses.Step;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the restores of a plan, or finds those of an earlier run, and waits for them. */
 final class RestoreRun {
@@ -19,7 +20,7 @@ final class RestoreRun {
   private static final int RUNNING_MAX = 25;
 
   private final BackupSession session;
-  private final Map<String, JsonTree> steps;
+  private final Map<String, Step> steps;
   private final boolean exactTime;
   private final Map<String, Long> doneItems = new HashMap<>();
 
@@ -27,16 +28,16 @@ final class RestoreRun {
    * @param steps by target table
    * @param exactTime false if an earlier run may have planned another time of the same archive
    */
-  RestoreRun(BackupSession session, Map<String, JsonTree> steps, boolean exactTime) {
+  RestoreRun(BackupSession session, Map<String, Step> steps, boolean exactTime) {
     this.session = session;
     this.steps = steps;
     this.exactTime = exactTime;
   }
 
   void run() throws IOException, InterruptedException {
-    long total = steps.values().stream().mapToLong(step -> number(step, "Items")).sum();
-    Deque<Map.Entry<String, JsonTree>> waiting = new ArrayDeque<>(steps.entrySet());
-    List<Map.Entry<String, JsonTree>> running = new ArrayList<>();
+    long total = steps.values().stream().mapToLong(Step::items).sum();
+    Deque<Map.Entry<String, Step>> waiting = new ArrayDeque<>(steps.entrySet());
+    List<Map.Entry<String, Step>> running = new ArrayList<>();
     while (!waiting.isEmpty() || !running.isEmpty()) {
       while (!waiting.isEmpty() && running.size() < RUNNING_MAX) {
         var next = waiting.remove();
@@ -45,7 +46,8 @@ final class RestoreRun {
         }
       }
       session.pause();
-      JsonTree jobs = session.retrying(() -> session.get("restores")).get("Restores");
+      Map<String, Restore> jobs =
+          session.retrying(() -> session.admin().get("backup/restores", Restores.class)).restores();
       running.removeIf(each -> hasEnded(each.getKey(), each.getValue(), jobs.get(each.getKey())));
       session
           .progress()
@@ -54,12 +56,11 @@ final class RestoreRun {
   }
 
   /** Returns whether the target exists now. */
-  private boolean start(String table, JsonTree step) throws IOException, InterruptedException {
+  private boolean start(String table, Step step) throws IOException, InterruptedException {
     try {
       session.retrying(() ->
           session.call(
-              "RestoreTableFromBackup",
-              Map.of("TargetTableName", table, "BackupArn", step.get("Arn").text())));
+              "RestoreTableFromBackup", Map.of("TargetTableName", table, "BackupArn", step.arn())));
     } catch (ApiException rejected) {
       if (!Set.of("TableAlreadyExistsException", "TableInUseException").contains(rejected.type())) {
         session.fail(table + ": " + rejected.getMessage());
@@ -69,34 +70,28 @@ final class RestoreRun {
     return true;
   }
 
-  private boolean hasEnded(String table, JsonTree step, JsonTree job) {
-    if (!job.get("Id").is(step.get("Id").text())
-        || (exactTime && !job.get("Time").is(step.get("Time").text()))) {
+  private boolean hasEnded(String table, Step step, @Nullable Restore job) {
+    if (job == null
+        || !job.id().equals(step.id())
+        || (exactTime && !job.time().equals(step.time()))) {
       session.fail(
           table
               + ": another table has this name; delete it, or restore "
-              + step.get("Id").text()
+              + step.id()
               + " with --to");
       return true;
     }
-    doneItems.put(table, number(job, "DoneItems"));
-    if (job.get("Status").is("FAILED")) {
-      session.fail(table + ": " + job.get("Failure").text());
-    } else if (job.get("Status").is("COMPLETED")) {
+    doneItems.put(table, job.doneItems());
+    if (job.status().equals("FAILED")) {
+      session.fail(table + ": " + job.failure());
+    } else if (job.status().equals("COMPLETED")) {
       session.print(
           table
               + ": restored "
-              + number(job, "DoneItems")
+              + job.doneItems()
               + " items as of "
-              + (job.get("Time").is(step.get("Time").text())
-                  ? asOf(step)
-                  : job.get("Time").text()));
+              + (job.time().equals(step.time()) ? step.wallTime() : job.time()));
     }
-    return !job.get("Status").is("IN_PROGRESS");
-  }
-
-  /** The wall time of a step. Its Time is a group time, and all that older servers report. */
-  static String asOf(JsonTree step) {
-    return step.get(step.get("AsOf").isThere() ? "AsOf" : "Time").text();
+    return !job.status().equals("IN_PROGRESS");
   }
 }

@@ -1,7 +1,7 @@
 package dev.partita.cli.backup;
 
 import dev.partita.cli.options.Surroundings;
-import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.BackupResponses.KeyRotation;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -21,13 +21,13 @@ final class RotateKeyCommand extends BackupSubcommand {
 
   @Override
   void run(BackupSession session) throws IOException {
-    JsonTree done = session.post("rotate-key", Map.of("Key", keyId));
-    done.get("Notes").elements().forEach(note -> session.note(note.text()));
-    long others = BackupSession.number(done, "OtherDataKeys");
+    KeyRotation done =
+        session.admin().post("backup/rotate-key", Map.of("Key", keyId), KeyRotation.class);
+    done.notes().forEach(session::note);
+    long others = done.otherDataKeys();
     if (others > 0) {
       session.note("data keys of other databases, now readable with old and new key: " + others);
     }
-    session.print(
-        "rotated to key " + done.get("Key").text() + "; this database no longer needs older keys");
+    session.print("rotated to key " + done.key() + "; this database no longer needs older keys");
   }
 }

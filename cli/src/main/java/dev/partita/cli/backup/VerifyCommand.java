@@ -1,9 +1,10 @@
 package dev.partita.cli.backup;
 
-import static dev.partita.cli.backup.BackupSession.number;
-
 import dev.partita.cli.options.Surroundings;
-import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.BackupResponses.Archive;
+import dev.partita.server.admin.response.BackupResponses.Listing;
+import dev.partita.server.admin.response.BackupResponses.StoredArchive;
+import dev.partita.server.admin.response.BackupResponses.VerifiedFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -28,31 +29,32 @@ final class VerifyCommand extends BackupSubcommand {
 
   @Override
   void run(BackupSession session) throws IOException, InterruptedException {
-    JsonTree stored = session.get("list");
-    List<JsonTree> archives =
-        stored.get("Archives").elements().stream()
-            .filter(each -> id == null || each.get("Id").is(id) || each.get("BackupArn").is(id))
+    Listing stored = session.list();
+    List<Archive> archives =
+        stored.archives().stream()
+            .map(StoredArchive::archive)
+            .filter(each -> id == null || id.equals(each.id()) || id.equals(each.backupArn()))
             .toList();
     if (id == null || archives.isEmpty()) {
-      session.reportProblems(stored);
+      stored.problems().forEach(session::fail);
     }
     if (archives.isEmpty()) {
       String state = session.exitCode() == 0 ? "" : "readable ";
       session.fail("the object store has no " + state + "archive" + (id == null ? "s" : " " + id));
     }
-    long total = archives.stream().mapToLong(each -> number(each, "Bytes")).sum();
+    long total = archives.stream().mapToLong(Archive::bytes).sum();
     long done = 0;
-    for (JsonTree archive : archives) {
+    for (Archive archive : archives) {
       try {
         verify(session, archive, done, total);
       } catch (IOException failed) {
-        session.fail(archive.get("Id").text() + ": " + failed.getMessage());
+        session.fail(archive.id() + ": " + failed.getMessage());
       }
-      done += number(archive, "Bytes");
+      done += archive.bytes();
     }
   }
 
-  private static void verify(BackupSession session, JsonTree archive, long doneBefore, long total)
+  private static void verify(BackupSession session, Archive archive, long doneBefore, long total)
       throws IOException {
     String after = "";
     boolean intact = true;
@@ -60,21 +62,17 @@ final class VerifyCommand extends BackupSubcommand {
     while (share < 1) {
       session
           .progress()
-          .show(
-              (doneBefore + (long) (share * (double) number(archive, "Bytes"))) >> 20,
-              total >> 20,
-              "MiB");
-      JsonTree slice =
-          session.post("verify", Map.of("Id", archive.get("Id").text(), "After", after));
-      session.reportProblems(slice);
-      intact &= slice.get("Problems").elements().isEmpty();
-      after = slice.get("After").text();
-      long files = number(slice, "Files");
-      share = files == 0 ? 1 : (double) number(slice, "DoneFiles") / files;
+          .show((doneBefore + (long) (share * (double) archive.bytes())) >> 20, total >> 20, "MiB");
+      Map<String, String> request = Map.of("Id", archive.id(), "After", after);
+      VerifiedFiles slice = session.admin().post("backup/verify", request, VerifiedFiles.class);
+      slice.problems().forEach(session::fail);
+      intact &= slice.problems().isEmpty();
+      after = slice.after();
+      long files = slice.files();
+      share = files == 0 ? 1 : (double) slice.doneFiles() / files;
     }
     String verdict =
-        !intact ? "DAMAGED" : archive.get("Status").is("AVAILABLE") ? "intact" : "incomplete";
-    session.print(
-        archive.get("Id").text() + " " + archive.get("TableName").text() + ": " + verdict);
+        !intact ? "DAMAGED" : archive.status().equals("AVAILABLE") ? "intact" : "incomplete";
+    session.print(archive.id() + " " + archive.tableName() + ": " + verdict);
   }
 }

@@ -1,6 +1,7 @@
 package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
+import dev.partita.server.admin.response.GroupState;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +21,8 @@ final class AddGroupCommand extends GrowthSubcommand {
 
   @Override
   void run(AdminClient client) throws IOException {
-    String response =
-        client.post("cluster/add-group", leader == null ? Map.of() : Map.of("Leader", leader));
-    long group = ClusterStatus.number(ClusterStatus.parse(response).get("Group"));
+    Map<String, String> request = leader == null ? Map.of() : Map.of("Leader", leader);
+    long group = client.post("cluster/add-group", request, GroupState.Changed.class).group();
     out().println("group " + group + " is ready");
   }
 }

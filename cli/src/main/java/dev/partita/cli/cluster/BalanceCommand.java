@@ -2,8 +2,8 @@ package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
-import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.BalancePlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -37,17 +37,14 @@ final class BalanceCommand extends GrowthSubcommand {
   @Override
   void run(AdminClient client) throws IOException {
     if (dryRun) {
-      print(ClusterStatus.parse(client.get("cluster/balance-plan")));
+      print(client.get("cluster/balance-plan", BalancePlan.class));
       return;
     }
+    String change = pauses ? "cluster/pause-balancer" : "cluster/resume-balancer";
     Activity state =
-        JsonRecord.fromTree(
-            Activity.class,
-            ClusterStatus.parse(
-                pauses || resumes
-                    ? client.post(
-                        pauses ? "cluster/pause-balancer" : "cluster/resume-balancer", Map.of())
-                    : client.get("cluster/moves")));
+        pauses || resumes
+            ? client.post(change, Map.of(), Activity.class)
+            : client.get("cluster/moves", Activity.class);
     out()
         .println(
             state.balancer() != null
@@ -57,13 +54,12 @@ final class BalanceCommand extends GrowthSubcommand {
     out().flush();
   }
 
-  private void print(Map<String, Object> plan) throws IOException {
-    if (plan.get("WaitingFor") instanceof String obstacle && !obstacle.isEmpty()) {
-      throw new IOException("the balancer cannot plan now: " + Printable.line(obstacle));
+  private void print(BalancePlan plan) throws IOException {
+    if (!plan.waitingFor().isEmpty()) {
+      throw new IOException("the balancer cannot plan now: " + Printable.line(plan.waitingFor()));
     }
-    List<Map<?, ?>> steps = ClusterStatus.objects(plan.get("Steps"));
-    steps.forEach(
-        step -> out().println(Printable.line(step.get("Action") + ": " + step.get("Reason"))));
+    List<BalancePlan.Step> steps = plan.steps();
+    steps.forEach(step -> out().println(Printable.line(step.action() + ": " + step.reason())));
     if (steps.isEmpty()) {
       out().println("nothing to do");
     }

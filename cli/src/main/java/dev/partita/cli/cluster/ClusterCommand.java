@@ -6,7 +6,9 @@ import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
 import dev.partita.dax.DaxConfiguration;
+import dev.partita.server.admin.response.ScrubResult;
 import dev.partita.server.cluster.ClusterSeat;
+import dev.partita.server.recovery.RecoveryPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -405,10 +407,9 @@ public final class ClusterCommand {
       throws InterruptedException {
     return ask(client ->
         RecoveryReport.print(
-            ClusterStatus.parse(
-                isAccepted
-                    ? client.post("cluster/recover", Map.of())
-                    : client.get("cluster/recovery-plan")),
+            isAccepted
+                ? client.post("cluster/recover", Map.of(), RecoveryPlan.class)
+                : client.get("cluster/recovery-plan", RecoveryPlan.class),
             out()));
   }
 
@@ -418,10 +419,9 @@ public final class ClusterCommand {
           "Verifies all files of one node now, and starts repairs. Exits with 1 after damage.")
   int scrub() throws InterruptedException {
     return ask(client -> {
-      if (ClusterStatus.parse(client.post("scrub", Map.of())).get("Damage")
-              instanceof List<?> damage
-          && !damage.isEmpty()) {
-        damage.forEach(line -> out().println(Printable.line(line.toString())));
+      List<String> damage = client.post("scrub", Map.of(), ScrubResult.class).damage();
+      if (!damage.isEmpty()) {
+        damage.forEach(line -> out().println(Printable.line(line)));
         return 1;
       }
       out().println("no damage found on this node");

@@ -3,7 +3,6 @@ package dev.partita.cli.cluster;
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
 import dev.partita.json.JsonRecord;
-import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.admin.response.ClusterReport;
@@ -71,17 +70,9 @@ final class ClusterStatus {
    * @throws IOException if it is something else
    */
   ClusterStatus(String answer) throws IOException {
-    report = JsonRecord.fromTree(ClusterReport.class, parse(answer));
+    report = JsonRecord.parse(ClusterReport.class, answer);
     report.groups().forEach(group -> states.put(group.group(), MoveText.word(group.state())));
     report.nodes().forEach(node -> nodes.add(row(node)));
-  }
-
-  static Map<String, Object> parse(String answer) throws IOException {
-    try {
-      return AdminJson.read(answer.getBytes(StandardCharsets.UTF_8));
-    } catch (AdminException malformed) {
-      throw new IOException("malformed response: " + malformed.getMessage(), malformed);
-    }
   }
 
   private static NodeRow row(ClusterReport.Member node) {
@@ -112,22 +103,6 @@ final class ClusterStatus {
         node.replicasMax(),
         status.health(),
         replicas);
-  }
-
-  static List<Map<?, ?>> objects(@Nullable Object list) {
-    List<Map<?, ?>> objects = new ArrayList<>();
-    if (list instanceof List<?> elements) {
-      for (Object element : elements) {
-        if (element instanceof Map<?, ?> object) {
-          objects.add(object);
-        }
-      }
-    }
-    return objects;
-  }
-
-  static long number(@Nullable Object value) {
-    return value instanceof Number number ? number.longValue() : 0;
   }
 
   /** How many replicas a node has; the one of the list of tables counts too. */

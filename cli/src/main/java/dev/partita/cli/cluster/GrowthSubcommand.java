@@ -1,9 +1,9 @@
 package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
+import dev.partita.json.JsonRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -50,13 +50,13 @@ abstract class GrowthSubcommand implements Callable<Integer> {
   }
 
   /** Reads a path after a short pause. Retries for a while, to outlast elections and restarts. */
-  static Map<String, Object> poll(AdminClient client, String path)
+  static <R extends JsonRecord> R poll(AdminClient client, String path, Class<R> type)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     while (true) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       try {
-        return ClusterStatus.parse(client.get(path));
+        return client.get(path, type);
       } catch (IOException failed) {
         if (System.nanoTime() - start > SILENCE_NANOS_MAX) {
           throw new IOException(

@@ -1,13 +1,11 @@
 package dev.partita.cli.cluster;
 
-import static dev.partita.cli.cluster.ClusterStatus.number;
-import static dev.partita.cli.cluster.ClusterStatus.objects;
-
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
 import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.Move;
 import dev.partita.server.admin.response.MoveHistory;
+import dev.partita.server.admin.response.TablePartitions;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +69,7 @@ final class MoveCommand extends GrowthSubcommand {
       out().printf("partition %s is moving to group %s%n", partition, group);
       return;
     }
-    long successor = JsonRecord.fromTree(Move.class, ClusterStatus.parse(response)).newPartition();
+    long successor = JsonRecord.parse(Move.class, response).newPartition();
     await(client, successor);
     out().printf("partition %s is now partition %s in group %s%n", partition, successor, group);
   }
@@ -79,7 +77,7 @@ final class MoveCommand extends GrowthSubcommand {
   private void await(AdminClient client, long successor) throws IOException, InterruptedException {
     long reported = System.nanoTime();
     while (true) {
-      MoveHistory history = JsonRecord.fromTree(MoveHistory.class, poll(client, "cluster/moves"));
+      MoveHistory history = poll(client, "cluster/moves", MoveHistory.class);
       Optional<MoveHistory.Ending> ended =
           history.ended().stream()
               .filter(each -> each.move().newPartition() == successor)
@@ -106,9 +104,8 @@ final class MoveCommand extends GrowthSubcommand {
       AdminClient client, MoveHistory.@Nullable Ending ended, long successor)
       throws IOException, InterruptedException {
     if (ended == null) {
-      Object partitions = poll(client, PartitionsCommand.path(table)).get("Partitions");
-      if (objects(partitions).stream()
-          .noneMatch(each -> number(each.get("Partition")) == successor)) {
+      if (poll(client, PartitionsCommand.path(table), TablePartitions.class).partitions().stream()
+          .noneMatch(each -> each.partition() == successor)) {
         throw new IOException("the move has ended without completing; see the logs of the nodes");
       }
     } else if (!"COMPLETED".equals(ended.result())) {

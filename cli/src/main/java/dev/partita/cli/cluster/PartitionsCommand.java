@@ -3,13 +3,14 @@ package dev.partita.cli.cluster;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
+import dev.partita.json.JsonRecord;
+import dev.partita.server.admin.response.TablePartitions;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -34,24 +35,24 @@ final class PartitionsCommand extends GrowthSubcommand {
   @Override
   void run(AdminClient client) throws IOException {
     String response = client.get(path(table));
-    out().print(json ? response : text(ClusterStatus.parse(response)));
+    out().print(json ? response : text(JsonRecord.parse(TablePartitions.class, response)));
     out().flush();
   }
 
-  private static String text(Map<String, Object> response) {
+  private static String text(TablePartitions response) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("partition", "group", "items", "size", "first hash", "index"));
-    for (Map<?, ?> partition : ClusterStatus.objects(response.get("Partitions"))) {
+    for (TablePartitions.Partition partition : response.partitions()) {
       rows.add(
           List.of(
-              String.valueOf(ClusterStatus.number(partition.get("Partition"))),
-              String.valueOf(ClusterStatus.number(partition.get("Group"))),
-              partition.get("Items") instanceof Long items
-                  ? String.format(Locale.ROOT, "%,d", items)
-                  : "unknown",
-              partition.get("ItemBytes") instanceof Long bytes ? MoveText.size(bytes) : "unknown",
-              Printable.line(String.valueOf(partition.get("FirstHash"))),
-              Printable.line(Objects.toString(partition.get("IndexName"), ""))));
+              String.valueOf(partition.partition()),
+              String.valueOf(partition.group()),
+              partition.items() == null
+                  ? "unknown"
+                  : String.format(Locale.ROOT, "%,d", partition.items()),
+              partition.itemBytes() == null ? "unknown" : MoveText.size(partition.itemBytes()),
+              Printable.line(partition.firstHash()),
+              Printable.line(Objects.toString(partition.indexName(), ""))));
     }
     return Columns.of(rows, Set.of(0, 1, 2, 3));
   }

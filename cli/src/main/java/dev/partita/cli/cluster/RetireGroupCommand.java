@@ -1,7 +1,6 @@
 package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AdminClient;
-import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.GroupState;
 import java.io.IOException;
 import java.util.Map;
@@ -56,9 +55,7 @@ final class RetireGroupCommand extends GrowthSubcommand {
   private boolean awaitRetirement(AdminClient client) throws IOException, InterruptedException {
     while (true) {
       Optional<GroupState> listed =
-          JsonRecord.fromTree(GroupState.Listing.class, poll(client, "cluster/groups"))
-              .groups()
-              .stream()
+          poll(client, "cluster/groups", GroupState.Listing.class).groups().stream()
               .filter(each -> each.group() == group)
               .findFirst();
       if (listed.isEmpty() || !"DRAINING".equals(listed.get().state())) {

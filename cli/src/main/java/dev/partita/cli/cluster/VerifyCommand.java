@@ -1,7 +1,6 @@
 package dev.partita.cli.cluster;
 
 import dev.partita.cli.text.Printable;
-import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.VerificationReport;
 import java.io.PrintWriter;
 import java.util.List;
@@ -31,11 +30,8 @@ final class VerifyCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
     return Objects.requireNonNull(parent)
-        .ask(client -> {
-          Map<String, Object> response =
-              ClusterStatus.parse(client.post("cluster/verify", Map.of()));
-          return print(JsonRecord.fromTree(VerificationReport.class, response).groups(), out);
-        });
+        .ask(client ->
+            print(client.post("cluster/verify", Map.of(), VerificationReport.class).groups(), out));
   }
 
   /** Returns the exit code. */

@@ -4,8 +4,8 @@ import dev.partita.cli.options.AccessOptions;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.ServerAddress;
 import dev.partita.cli.options.Surroundings;
-import dev.partita.server.admin.AdminException;
-import dev.partita.server.admin.AdminJson;
+import dev.partita.json.JsonRecord;
+import dev.partita.server.admin.response.Heat;
 import dev.partita.server.heat.history.HeatWindow;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -92,7 +92,7 @@ public final class HeatCommand implements Callable<Integer> {
         if (isJson) {
           out.print(answer);
         } else {
-          String text = HeatReport.of(read(answer), surroundings);
+          String text = HeatReport.of(JsonRecord.parse(Heat.class, answer), surroundings);
           out.print(isLive ? HOME + text.replace("\n", CLEAR_LINE) + CLEAR_BELOW : text);
         }
         out.flush();
@@ -115,14 +115,6 @@ public final class HeatCommand implements Callable<Integer> {
         return client.get(question); // A server of an earlier version keeps no history.
       }
       throw failed;
-    }
-  }
-
-  private static Map<String, Object> read(String answer) throws IOException {
-    try {
-      return AdminJson.read(answer.getBytes(StandardCharsets.UTF_8));
-    } catch (AdminException malformed) {
-      throw new IOException("incompatible server version", malformed);
     }
   }
 }

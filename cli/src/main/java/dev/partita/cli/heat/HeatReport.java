@@ -3,6 +3,7 @@ package dev.partita.cli.heat;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
+import dev.partita.server.admin.response.Heat;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -10,9 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The server's answer as people read it. */
 final class HeatReport {
@@ -31,26 +30,26 @@ final class HeatReport {
 
   private final Surroundings surroundings;
   private final boolean isEnforced;
-  private final double readUnitsMax;
-  private final double writeUnitsMax;
+  private final long readUnitsMax;
+  private final long writeUnitsMax;
   private final StringBuilder text = new StringBuilder();
 
-  private HeatReport(Map<String, Object> heat, Surroundings surroundings) {
+  private HeatReport(Heat heat, Surroundings surroundings) {
     this.surroundings = surroundings;
-    this.isEnforced = "enforced".equals(heat.get("Capacity"));
-    this.readUnitsMax = number(heat, "PartitionReadUnitsMax");
-    this.writeUnitsMax = number(heat, "PartitionWriteUnitsMax");
+    this.isEnforced = "enforced".equals(heat.capacity());
+    this.readUnitsMax = heat.partitionReadUnitsMax();
+    this.writeUnitsMax = heat.partitionWriteUnitsMax();
   }
 
-  static String of(Map<String, Object> heat, Surroundings surroundings) {
+  static String of(Heat heat, Surroundings surroundings) {
     HeatReport report = new HeatReport(heat, surroundings);
     report.add(heat);
     return report.text.toString();
   }
 
-  private void add(Map<String, Object> heat) {
-    boolean isOnDemand = "PAY_PER_REQUEST".equals(heat.get("BillingMode"));
-    addResource("table " + heat.get("TableName"), heat);
+  private void add(Heat heat) {
+    boolean isOnDemand = "PAY_PER_REQUEST".equals(heat.billingMode());
+    addResource("table " + heat.tableName(), heat.table());
     text.append(
         surroundings.faint(
             "%s; limits are %s"
@@ -58,42 +57,43 @@ final class HeatReport {
                     isOnDemand ? "On demand" : "Provisioned",
                     isEnforced ? "enforced" : "only observed: nothing is throttled")));
     text.append('\n');
-    for (Map<String, Object> index : objects(heat, "GlobalIndexes")) {
+    for (Heat.Index index : heat.globalIndexes()) {
       text.append('\n');
-      addResource("index " + index.get("IndexName"), index);
+      addResource("index " + index.indexName(), index.resource());
     }
-    for (Map<String, Object> change : objects(heat, "AutoScaling")) {
+    for (Heat.Scaling change : heat.autoScaling()) {
       text.append(
           "%s auto scaling, %s: %s\n"
               .formatted(
-                  time(change), shown(change.get("Resource")), shown(change.get("Description"))));
+                  time(change.time()),
+                  Printable.line(change.resource()),
+                  Printable.line(change.description())));
     }
-    if (heat.get("SilentNodes") instanceof List<?> silent) {
-      text.append("\nNo response from node ").append(silent).append('\n');
+    if (heat.silentNodes() != null) {
+      text.append("\nNo response from node ").append(heat.silentNodes()).append('\n');
     }
-    if (heat.get("NodesWithoutHistory") instanceof List<?> nodes) {
-      text.append("\nNo history from node ").append(nodes).append('\n');
+    if (heat.nodesWithoutHistory() != null) {
+      text.append("\nNo history from node ").append(heat.nodesWithoutHistory()).append('\n');
     }
-    if (heat.get("Advice") instanceof List<?> advice) {
-      advice.forEach(
-          line -> text.append('\n').append(surroundings.bold("> " + shown(line))).append('\n'));
+    for (String line : heat.advice()) {
+      text.append('\n').append(surroundings.bold("> " + Printable.line(line))).append('\n');
     }
   }
 
-  private void addResource(String name, Map<String, Object> resource) {
-    text.append(surroundings.bold(shown(name)))
+  private void addResource(String name, Heat.Resource resource) {
+    text.append(surroundings.bold(Printable.line(name)))
         .append("  writes ")
-        .append(units(resource, "WriteUnits"))
+        .append(units(resource.writeUnits(), resource.writeUnitsMax()))
         .append("  reads ")
-        .append(units(resource, "ReadUnits"))
+        .append(units(resource.readUnits(), resource.readUnitsMax()))
         .append("\n\n");
-    List<Map<String, Object>> partitions = objects(resource, "Partitions");
+    List<Heat.Partition> partitions = resource.partitions();
     List<Row> rows = new ArrayList<>();
     for (int place = 0; place < partitions.size(); place++) {
       String end =
           place + 1 == partitions.size()
               ? "f".repeat(2 * Long.BYTES)
-              : String.valueOf(partitions.get(place + 1).get("FirstHash"));
+              : partitions.get(place + 1).firstHash();
       rows.add(new Row(partitions.get(place), end));
     }
     text.append(
@@ -103,41 +103,21 @@ final class HeatReport {
           String.format(
               Locale.ROOT, "  ... and %,d less busy ones\n", rows.size() - PARTITIONS_MAX));
     }
-    List<Map<String, Object>> splits = objects(resource, "Splits");
+    List<Heat.Split> splits = resource.splits();
     if (!splits.isEmpty()) {
-      text.append("  last split: ").append(time(splits.getLast())).append('\n');
+      text.append("  last split: ").append(time(splits.getLast().time())).append('\n');
     }
-    if (resource.get("History") instanceof Map<?, ?> history) {
-      text.append(PastReport.of(objects(history, "Periods"), isEnforced, surroundings));
+    if (resource.history() != null) {
+      text.append(PastReport.of(resource.history().periods(), isEnforced, surroundings));
     }
-  }
-
-  static String shown(@Nullable Object text) {
-    return Printable.line(String.valueOf(text));
-  }
-
-  private static String time(Map<String, Object> event) {
-    return time(instant(event));
   }
 
   static String time(Instant instant) {
     return TIME.format(instant);
   }
 
-  static Instant instant(Map<String, Object> event) {
-    return Instant.parse(String.valueOf(event.get("Time")));
-  }
-
-  /** The throttles a second of a partition. */
-  static double throttled(Map<String, Object> partition) {
-    return partition.get("Throttled") instanceof Map<?, ?> reasons
-        ? reasons.values().stream().mapToDouble(HeatReport::number).sum()
-        : 0;
-  }
-
-  private static String units(Map<String, Object> resource, String name) {
-    double most = number(resource, name + "Max");
-    return String.format(Locale.ROOT, "%,.1f", number(resource, name))
+  private static String units(double used, double most) {
+    return String.format(Locale.ROOT, "%,.1f", used)
         + (most == 0 ? "" : String.format(Locale.ROOT, " of %,.0f", most))
         + " units/s";
   }
@@ -147,15 +127,14 @@ final class HeatReport {
    *
    * @param end the first hash of the next one
    */
-  private record Row(Map<String, Object> partition, String end) {
+  private record Row(Heat.Partition partition, String end) {
     double units() {
-      return number(partition, "ReadUnits")
-          + number(partition, "WriteUnits")
-          + throttled(partition);
+      Heat.Load load = partition.load();
+      return load.readUnits() + load.writeUnits() + load.throttles();
     }
 
     String hashes() {
-      String first = String.valueOf(partition.get("FirstHash"));
+      String first = partition.firstHash();
       String last = "%016x".formatted(Long.parseUnsignedLong(end, HEXADECIMAL) - 1);
       return first.substring(0, HASH_DIGITS) + "-" + last.substring(0, HASH_DIGITS);
     }
@@ -185,20 +164,20 @@ final class HeatReport {
         .filter(row -> row.units() >= least)
         .limit(PARTITIONS_MAX)
         .forEach(row -> {
-          Map<String, Object> partition = row.partition;
-          double writes = number(partition, "WriteUnits");
-          double reads = number(partition, "ReadUnits");
+          Heat.Partition partition = row.partition;
+          double writes = partition.load().writeUnits();
+          double reads = partition.load().readUnits();
           cells.add(
               List.of(
                   row.hashes(),
-                  String.format(Locale.ROOT, "%,d", (long) number(partition, "Items")),
-                  bytes(number(partition, "ItemBytes")),
+                  String.format(Locale.ROOT, "%,d", partition.items()),
+                  bytes(partition.itemBytes()),
                   String.format(Locale.ROOT, "%,.1f", writes),
                   bar(writes / writeUnitsMax),
                   String.format(Locale.ROOT, "%,.1f", reads),
                   bar(reads / readUnitsMax),
-                  String.format(Locale.ROOT, "%,.1f", throttled(partition)),
-                  keys(partition)));
+                  String.format(Locale.ROOT, "%,.1f", partition.load().throttles()),
+                  keys(partition.load())));
         });
     return cells;
   }
@@ -209,48 +188,31 @@ final class HeatReport {
     return "#".repeat(full) + ".".repeat(BAR_MAX - full);
   }
 
-  static String keys(Map<String, Object> partition) {
-    double all = number(partition, "ReadUnits") + number(partition, "WriteUnits");
-    if (all == 0 && throttled(partition) > 0) {
+  static String keys(Heat.Load partition) {
+    double all = partition.readUnits() + partition.writeUnits();
+    if (all == 0 && partition.throttles() > 0) {
       // An earlier period has used up the units, so the keys have no share in this one.
       return String.join(
-          "  ",
-          objects(partition, "HottestKeys").stream().map(key -> shown(key.get("Key"))).toList());
+          "  ", partition.hottestKeys().stream().map(key -> Printable.line(key.key())).toList());
     }
     return String.join(
         "  ",
-        objects(partition, "HottestKeys").stream()
-            .filter(key -> all > 0 && number(key, "Units") / all >= KEY_SHARE_MIN)
+        partition.hottestKeys().stream()
+            .filter(key -> all > 0 && key.units() / all >= KEY_SHARE_MIN)
             .map(key ->
                 String.format(
-                    Locale.ROOT,
-                    "%s %.0f%%",
-                    shown(key.get("Key")),
-                    100 * number(key, "Units") / all))
+                    Locale.ROOT, "%s %.0f%%", Printable.line(key.key()), 100 * key.units() / all))
             .toList());
   }
 
-  private static String bytes(double bytes) {
+  private static String bytes(long bytes) {
     String[] units = {"B", "KB", "MB", "GB"};
-    double rest = bytes;
+    double rest = (double) bytes;
     int unit = 0;
     while (rest >= 1_000 && unit + 1 < units.length) {
       rest /= 1_000;
       unit++;
     }
     return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", rest, units[unit]);
-  }
-
-  static double number(Map<?, ?> object, String name) {
-    return number(object.get(name));
-  }
-
-  private static double number(@Nullable Object value) {
-    return value instanceof Number number ? number.doubleValue() : 0;
-  }
-
-  @SuppressWarnings("unchecked") // what a JSON object is read as
-  static List<Map<String, Object>> objects(Map<?, ?> object, String name) {
-    return object.get(name) instanceof List<?> list ? (List<Map<String, Object>>) list : List.of();
   }
 }

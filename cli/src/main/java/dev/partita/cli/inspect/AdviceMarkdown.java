@@ -1,7 +1,9 @@
 package dev.partita.cli.inspect;
 
 import dev.partita.cli.text.Printable;
-import dev.partita.client.JsonTree;
+import dev.partita.inspect.advice.AdviceReport;
+import dev.partita.inspect.advice.AdviceReport.Advice;
+import dev.partita.inspect.advice.AdviceReport.PatternCost;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -32,9 +34,9 @@ final class AdviceMarkdown {
 
   private AdviceMarkdown() {}
 
-  static String of(JsonTree report, Baseline baseline, List<String> gaps) {
+  static String of(AdviceReport report, Baseline baseline, List<String> gaps) {
     StringBuilder out = new StringBuilder("## Partita advice\n\n");
-    List<JsonTree> patterns = report.get("Patterns").elements();
+    List<PatternCost> patterns = report.patterns();
     if (!gaps.isEmpty()) {
       out.append("**The report is incomplete:**\n\n").append(block("text", gaps));
     }
@@ -45,7 +47,7 @@ final class AdviceMarkdown {
     if (!regressions.isEmpty()) {
       out.append("### More expensive than the baseline\n\n").append(block("text", regressions));
     }
-    List<JsonTree> advice = AdviceText.unaccepted(report, baseline);
+    List<Advice> advice = AdviceText.unaccepted(report, baseline);
     advice.forEach(finding -> finding(out, finding));
     out.append(AdviceText.tally(report, baseline).strip()).append("\n\n");
     out.append("### Access patterns\n\nThe on-demand cost assumes a rate of ")
@@ -57,21 +59,15 @@ final class AdviceMarkdown {
     return out.toString();
   }
 
-  private static void finding(StringBuilder out, JsonTree finding) {
-    out.append("### ")
-        .append(span(finding.get("Rule").text()))
-        .append(' ')
-        .append(span(finding.get("Subject").text()));
+  private static void finding(StringBuilder out, Advice finding) {
+    out.append("### ").append(span(finding.rule())).append(' ').append(span(finding.subject()));
     out.append("\n\n").append(block("text", AdviceText.lines(finding)));
     finding
-        .get("Remedy")
-        .get("Code")
-        .members()
+        .code()
         .forEach((name, code) -> {
           if (SYNTAX.containsKey(name)) {
             out.append("<details><summary>").append(name).append("</summary>\n\n");
-            out.append(block(SYNTAX.get(name), code.text().lines().toList()))
-                .append("</details>\n\n");
+            out.append(block(SYNTAX.get(name), code.lines().toList())).append("</details>\n\n");
           }
         });
   }

@@ -3,8 +3,11 @@ package dev.partita.cli.inspect;
 import dev.partita.cli.options.AdminOptions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
-import dev.partita.client.JsonTree;
+import dev.partita.inspect.advice.AdviceReport;
+import dev.partita.inspect.advice.AdviceReport.Advice;
+import dev.partita.inspect.advice.AdviceReport.Undecided;
 import dev.partita.inspect.advice.Rule;
+import dev.partita.json.JsonRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -128,7 +131,7 @@ public final class AdviseCommand implements Callable<Integer> {
                   "advice?Rate="
                       + rate.setScale(9, RoundingMode.HALF_UP).toPlainString()
                       + (isSuite ? "&Suite=true" : ""));
-      JsonTree report = Responses.parse(response);
+      AdviceReport report = JsonRecord.parse(AdviceReport.class, response);
       List<String> gaps = gaps(report);
       command.getOut().print(format(response, report, baseline, gaps));
       command.getOut().flush();
@@ -147,7 +150,8 @@ public final class AdviseCommand implements Callable<Integer> {
     }
   }
 
-  private String format(String response, JsonTree report, Baseline baseline, List<String> gaps) {
+  private String format(
+      String response, AdviceReport report, Baseline baseline, List<String> gaps) {
     if (isJson) {
       return response
           .lines()
@@ -186,25 +190,25 @@ public final class AdviseCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> gaps(JsonTree report) {
+  private List<String> gaps(AdviceReport report) {
     List<String> gaps = new ArrayList<>();
-    if (!Responses.silence(report).isEmpty()) {
-      gaps.add(Responses.silence(report));
+    if (!report.silentNodes().isEmpty()) {
+      gaps.add(Responses.silence(report.silentNodes()));
     }
-    if (Responses.count(report, "Untracked") > 0) {
+    if (report.untracked() > 0) {
       gaps.add(
           "there was no room for some patterns; check parts of the run,"
               + " with partita requests --clear between them");
     }
-    if ((!failOn.isEmpty() || baselineFile != null) && report.get("Units").number().signum() == 0) {
+    if ((!failOn.isEmpty() || baselineFile != null) && report.units() == 0) {
       gaps.add(
           "the server has seen no reads or writes of items"
-              + (report.get("OtherAccounts").is("true") ? " in this account; add --suite" : ""));
+              + (report.hasOtherAccounts() ? " in this account; add --suite" : ""));
     }
-    for (JsonTree check : report.get("OutOfTime").get("Checks").elements()) {
-      String rule = Responses.text(check, "Rule");
+    for (Undecided check : report.outOfTime().checks()) {
+      String rule = Printable.line(check.rule());
       if (failsOn(rule)) {
-        gaps.add("there was no time to check " + rule + " for " + Responses.text(check, "Subject"));
+        gaps.add("there was no time to check " + rule + " for " + Printable.line(check.subject()));
       }
     }
     return gaps;
@@ -216,10 +220,10 @@ public final class AdviseCommand implements Callable<Integer> {
         || (failOn.isEmpty() && baselineFile != null);
   }
 
-  private boolean hasFailed(JsonTree report, Baseline baseline, PrintWriter err) {
+  private boolean hasFailed(AdviceReport report, Baseline baseline, PrintWriter err) {
     List<String> failed =
         AdviceText.unaccepted(report, baseline).stream()
-            .map(advice -> advice.get("Rule").text())
+            .map(Advice::rule)
             .filter(this::failsOn)
             .distinct()
             .toList();

@@ -3,6 +3,9 @@ package dev.partita.cli.inspect;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
+import dev.partita.inspect.advice.AdviceReport;
+import dev.partita.inspect.advice.AdviceReport.Advice;
+import dev.partita.inspect.advice.AdviceReport.PatternCost;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -38,12 +41,13 @@ final class Baseline {
   }
 
   /** Accepts all of a report. */
-  static Baseline of(JsonTree report) {
+  static Baseline of(AdviceReport report) {
     Baseline baseline = new Baseline(new TreeSet<>(), new TreeMap<>());
-    report.get("Advice").elements().forEach(finding -> baseline.accepted.add(name(finding)));
-    for (JsonTree pattern : report.get("Patterns").elements()) {
-      if (pattern.get("UnitsPerRequest").number().signum() > 0) {
-        baseline.units.put(Responses.subject(pattern), pattern.get("UnitsPerRequest").number());
+    report.advice().forEach(finding -> baseline.accepted.add(name(finding)));
+    for (PatternCost pattern : report.patterns()) {
+      if (pattern.unitsPerRequest() > 0) {
+        baseline.units.put(
+            pattern.shape().toString(), BigDecimal.valueOf(pattern.unitsPerRequest()));
       }
     }
     return baseline;
@@ -102,23 +106,22 @@ final class Baseline {
     return "\n    " + Printable.line(new JsonTree(text).json());
   }
 
-  private static String name(JsonTree finding) {
-    return finding.get("Rule").text() + ": " + finding.get("Subject").text();
+  private static String name(Advice finding) {
+    return finding.rule() + ": " + finding.subject();
   }
 
-  boolean accepts(JsonTree finding) {
+  boolean accepts(Advice finding) {
     return accepted.contains(name(finding));
   }
 
   /** A line for each pattern that has become more expensive. */
-  List<String> regressions(JsonTree report) {
+  List<String> regressions(AdviceReport report) {
     List<String> lines = new ArrayList<>();
-    for (JsonTree pattern : report.get("Patterns").elements()) {
-      BigDecimal before = units.get(Responses.subject(pattern));
-      BigDecimal now = pattern.get("UnitsPerRequest").number();
+    for (PatternCost pattern : report.patterns()) {
+      BigDecimal before = units.get(pattern.shape().toString());
+      BigDecimal now = BigDecimal.valueOf(pattern.unitsPerRequest());
       if (before != null && now.compareTo(before.multiply(TOLERANCE)) > 0) {
-        lines.add(
-            "%s: %s units a request, was %s".formatted(Responses.subject(pattern), now, before));
+        lines.add("%s: %s units a request, was %s".formatted(pattern.shape(), now, before));
       }
     }
     return lines;

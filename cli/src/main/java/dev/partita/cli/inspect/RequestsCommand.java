@@ -5,13 +5,14 @@ import dev.partita.cli.options.AdminOptions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
+import dev.partita.inspect.traffic.RequestPage;
+import dev.partita.json.JsonRecord;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -91,14 +92,14 @@ public final class RequestsCommand implements Callable<Integer> {
     }
     try {
       AdminClient client = server.client();
-      JsonTree page =
-          Responses.parse(
-              clears
-                  ? client.post("requests/clear", Map.of())
-                  : client.get("requests?Limit=" + Objects.requireNonNullElse(limit, 50)));
-      String silence = show(page, "", command);
+      String response =
+          clears
+              ? client.post("requests/clear", Map.of())
+              : client.get("requests?Limit=" + Objects.requireNonNullElse(limit, 50));
+      RequestPage page = JsonRecord.parse(RequestPage.class, response);
+      String silence = show(response, page, "", command);
       if (follows) {
-        follow(client, page.get("Next").text(), silence, command);
+        follow(client, page.next(), silence, command);
       }
       return silence.isEmpty() ? 0 : 1;
     } catch (IOException failed) {
@@ -118,11 +119,11 @@ public final class RequestsCommand implements Callable<Integer> {
       hasMore = false;
       try {
         String after = URLEncoder.encode(next, StandardCharsets.UTF_8);
-        JsonTree page =
-            Responses.parse(client.get("requests?Limit=" + LIMIT_MAX + "&After=" + after));
-        problem = show(page, problem, command);
-        next = page.get("Next").text();
-        hasMore = Boolean.TRUE.equals(page.get("More").value());
+        String response = client.get("requests?Limit=" + LIMIT_MAX + "&After=" + after);
+        RequestPage page = JsonRecord.parse(RequestPage.class, response);
+        problem = show(response, page, problem, command);
+        next = page.next();
+        hasMore = page.hasMore();
       } catch (IOException failed) {
         if (!problem.equals(UNREACHABLE)) {
           command.getErr().println(PREFIX + Printable.line(failed.getMessage() + "; retrying"));
@@ -133,67 +134,76 @@ public final class RequestsCommand implements Callable<Integer> {
   }
 
   /** Returns which nodes are silent, and reports that if it has changed. */
-  private String show(JsonTree page, String silenceBefore, CommandLine command) {
-    String silence = Responses.silence(page);
+  private String show(String response, RequestPage page, String silenceBefore, CommandLine command)
+      throws IOException {
+    String silence = Responses.silence(page.silentNodes());
     if (!silence.isEmpty() && !silence.equals(silenceBefore)) {
       command.getErr().println(PREFIX + silence);
     }
-    if (!clears && Responses.count(page, "Dropped") > 0) {
+    if (!clears && page.dropped() > 0) {
       command
           .getErr()
           .println(
-              PREFIX + Responses.number(page, "Dropped", 0) + " requests left the buffer unseen");
+              PREFIX + Responses.number(page.dropped(), 0) + " requests left the buffer unseen");
     }
-    for (JsonTree request : page.get("Requests").elements()) {
-      command.getOut().println(isJson ? Printable.line(request.json()) : line(request));
+    if (isJson) {
+      // The tree keeps the members that only a newer server knows.
+      JsonTree tree = JsonTree.parse(response.getBytes(StandardCharsets.UTF_8));
+      for (JsonTree request : tree.get("Requests").elements()) {
+        command.getOut().println(Printable.line(request.json()));
+      }
+    } else {
+      page.requests().forEach(each -> command.getOut().println(line(each.request())));
     }
     command.getOut().flush();
     return silence;
   }
 
-  private String line(JsonTree request) {
-    long millis = request.get("Time").number().movePointRight(3).longValue();
+  private String line(RequestPage.Request request) {
+    long millis = Math.round(request.time() * 1_000);
     StringJoiner line = new StringJoiner("  ");
     line.add(
         surroundings.faint(
             TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()))));
     line.add(
         surroundings.bold(
-            (Responses.text(request, "Operation") + " " + Responses.resource(request)).strip()));
-    if (!request.get("Source").is("API")) {
-      line.add(Responses.text(request, "Source"));
+            (Printable.line(request.shape().operation())
+                    + " "
+                    + Responses.resource(request.shape()))
+                .strip()));
+    if (!request.source().equals("API")) {
+      line.add(Printable.line(request.source()));
     }
-    if (Responses.count(request, "ItemsRead") > 0) {
+    if (request.itemsRead() > 0) {
       line.add(
-          Responses.number(request, "ItemsReturned", 0)
+          Responses.number(request.itemsReturned(), 0)
               + " of "
-              + Responses.number(request, "ItemsRead", 0)
+              + Responses.number(request.itemsRead(), 0)
               + " items");
     }
-    if (request.get("VectorSearchBytes").isThere()) {
-      line.add(Responses.number(request, "VectorSearchBytes", 0) + " bytes");
+    if (request.vectorSearchBytes() != null) {
+      line.add(Responses.number(request.vectorSearchBytes(), 0) + " bytes");
     }
-    for (String access : List.of("Read", "Write")) {
-      if (request.get(access + "Units").number().signum() > 0) {
-        line.add(Responses.number(request, access + "Units", 1) + " " + access.charAt(0) + "CU");
-      }
+    if (request.readUnits() > 0) {
+      line.add(Responses.number(request.readUnits(), 1) + " RCU");
     }
-    line.add(Responses.number(request, "Milliseconds", 2) + " ms");
-    if (!request.get("Error").text().isEmpty()) {
-      line.add(
-          surroundings.alarming(
-              Responses.text(request, "Error") + ": " + Responses.text(request, "Message")));
+    if (request.writeUnits() > 0) {
+      line.add(Responses.number(request.writeUnits(), 1) + " WCU");
+    }
+    line.add(Responses.number(request.milliseconds(), 2) + " ms");
+    if (request.error() != null) {
+      line.add(surroundings.alarming(Printable.line(request.error() + ": " + request.message())));
     }
     return line.add(content(request)).toString();
   }
 
   /** Expressions do not name the key of a single item; the body does. */
-  private static String content(JsonTree request) {
-    String expressions = Responses.text(request, "Expressions");
-    if (!expressions.isEmpty() && !request.get("Operation").text().endsWith("Item")) {
+  private static String content(RequestPage.Request request) {
+    String expressions = Printable.line(request.expressions());
+    if (!expressions.isEmpty() && !request.shape().operation().endsWith("Item")) {
       return expressions;
     }
-    String body = Responses.text(request, "Body");
+    String body = Printable.line(request.body());
     String start =
         body.length() > BODY_CHARACTERS_MAX ? body.substring(0, BODY_CHARACTERS_MAX) + "..." : body;
     return expressions.isEmpty() ? start : expressions + "  " + start;

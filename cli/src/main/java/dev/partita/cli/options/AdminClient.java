@@ -1,6 +1,7 @@
 package dev.partita.cli.options;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.cli.text.Printable;
 import dev.partita.client.ApiAnswer;
 import dev.partita.client.Credentials;
@@ -9,6 +10,7 @@ import dev.partita.client.RequestSigner;
 import dev.partita.client.ServerTrust;
 import dev.partita.client.SignatureV4;
 import dev.partita.client.Unreachable;
+import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.AdminEndpoint;
 import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
@@ -103,6 +105,12 @@ public final class AdminClient {
     return answer(signed(connection(path), new byte[0]));
   }
 
+  /** Reads a response of this type from a path. */
+  @Internal
+  public <R extends JsonRecord> R get(String path, Class<R> type) throws IOException {
+    return JsonRecord.parse(type, get(path));
+  }
+
   /** Whether the server stays silent for 5 s. Other failures are left to the next request. */
   public boolean isFrozen() throws IOException {
     HttpURLConnection connection = connection("health/live");
@@ -137,6 +145,13 @@ public final class AdminClient {
       throw noAnswer(broken);
     }
     return answer(connection);
+  }
+
+  /** As above, for a response of this type. */
+  @Internal
+  public <R extends JsonRecord> R post(String path, Map<String, ?> parameters, Class<R> type)
+      throws IOException {
+    return JsonRecord.parse(type, post(path, parameters));
   }
 
   private HttpURLConnection connection(String path) throws IOException {

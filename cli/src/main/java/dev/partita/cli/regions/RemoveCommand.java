@@ -1,7 +1,8 @@
 package dev.partita.cli.regions;
 
+import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
-import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.RegionResponses.Removal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.HashMap;
@@ -34,18 +35,18 @@ final class RemoveCommand extends RegionsSubcommand {
   }
 
   @Override
-  int run(PrintWriter out) throws IOException {
+  int run(AdminClient client, PrintWriter out) throws IOException {
     Map<String, Object> request = new HashMap<>(Map.of("Region", lost, "Force", isForced));
     if (table != null) {
       request.put("TableName", table);
     }
-    List<JsonTree> tables = post("regions/remove", request).get("Tables").elements();
+    List<String> tables = client.post("regions/remove", request, Removal.class).tables();
     if (tables.isEmpty()) {
       throw new IOException(
           Printable.line(
               (table == null ? "no table has a" : table + " has no") + " replica in " + lost));
     }
-    tables.forEach(name -> out.println(Printable.line("Removed " + lost + " from " + name.text())));
+    tables.forEach(name -> out.println(Printable.line("Removed " + lost + " from " + name)));
     return 0;
   }
 }

@@ -1,7 +1,16 @@
 package dev.partita.cli.regions;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Columns;
+import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
+import dev.partita.json.JsonRecord;
+import dev.partita.server.admin.response.RegionResponses.Link;
+import dev.partita.server.admin.response.RegionResponses.Replica;
+import dev.partita.server.admin.response.RegionResponses.Status;
+import dev.partita.server.admin.response.RegionResponses.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -24,43 +33,46 @@ final class StatusCommand extends RegionsSubcommand {
   }
 
   @Override
-  int run(PrintWriter out) throws IOException {
-    JsonTree status = get("regions");
-    out.print(isJson ? status.json() + "\n" : render(status));
+  int run(AdminClient client, PrintWriter out) throws IOException {
+    String response = client.get("regions");
+    out.print(
+        isJson
+            ? JsonTree.parse(response.getBytes(UTF_8)).json() + "\n"
+            : render(JsonRecord.parse(Status.class, response)));
     return 0;
   }
 
-  private static String render(JsonTree status) {
+  private static String render(Status status) {
     List<List<String>> links = new ArrayList<>();
     links.add(List.of("LINK TO", "STATE", "CLOCK AHEAD", "DETAIL"));
-    for (JsonTree link : status.get("Links").elements()) {
+    for (Link link : status.links()) {
       links.add(
           List.of(
-              text(link, "Region"),
-              text(link, "Connected").equals("true") ? "up" : "down",
-              number(link, "ClockAheadMillis") + " ms",
-              text(link, "Detail")));
+              Printable.line(link.region()),
+              link.isConnected() ? "up" : "down",
+              link.clockAheadMillis() + " ms",
+              Printable.line(link.detail())));
     }
     List<List<String>> tables = new ArrayList<>();
     tables.add(
         List.of("TABLE", "TO", "STATE", "LAG", "BACKLOG", "SENT", "CONFLICTS", "RESYNCS", ""));
-    for (JsonTree table : status.get("Tables").elements()) {
-      for (JsonTree replica : table.get("Replicas").elements()) {
+    for (Table table : status.tables()) {
+      for (Replica replica : table.replicas()) {
         tables.add(
             List.of(
-                text(table, "TableName"),
-                text(replica, "Region"),
-                text(replica, "State"),
-                number(replica, "LagMillis") + " ms",
-                text(replica, "BacklogChanges"),
-                text(replica, "SentItems"),
-                text(replica, "Conflicts"),
-                text(replica, "Resyncs"),
-                text(replica, "Error")));
+                Printable.line(table.tableName()),
+                Printable.line(replica.region()),
+                Printable.line(replica.state()),
+                replica.lagMillis() + " ms",
+                Long.toString(replica.backlogChanges()),
+                Long.toString(replica.sentItems()),
+                Long.toString(replica.conflicts()),
+                Long.toString(replica.resyncs()),
+                replica.error() == null ? "" : Printable.line(replica.error())));
       }
     }
     return "Region "
-        + text(status, "Region")
+        + Printable.line(status.region())
         + "\n\n"
         + Columns.of(links, Set.of(2))
         + "\n"

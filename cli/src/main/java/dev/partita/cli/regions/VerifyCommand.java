@@ -1,12 +1,14 @@
 package dev.partita.cli.regions;
 
+import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
 import dev.partita.client.JsonTree;
+import dev.partita.server.admin.response.RegionResponses.Difference;
+import dev.partita.server.admin.response.RegionResponses.VerifiedRange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -32,31 +34,28 @@ final class VerifyCommand extends RegionsSubcommand {
   }
 
   @Override
-  int run(PrintWriter out) throws IOException {
+  int run(AdminClient client, PrintWriter out) throws IOException {
     Map<String, Object> request = new HashMap<>(Map.of("TableName", table));
     long items = 0;
     long tombstones = 0;
     long lagging = 0;
     long diverged = 0;
     int shown = 0;
-    JsonTree slice;
+    VerifiedRange slice;
     do {
-      slice = post("regions/verify", request);
-      items += number(slice, "Items");
-      tombstones += number(slice, "Tombstones");
-      lagging += number(slice, "Lagging");
-      diverged += number(slice, "Diverged");
-      for (JsonTree example : slice.get("Examples").elements()) {
+      slice = client.post("regions/verify", request, VerifiedRange.class);
+      items += slice.items();
+      tombstones += slice.tombstones();
+      lagging += slice.lagging();
+      diverged += slice.diverged();
+      for (Difference example : slice.examples()) {
         if (shown++ < EXAMPLES_MAX) {
           print(out, example);
         }
       }
-      request.put("From", slice.get("Next").text());
-    } while (slice.get("Next").isThere());
-    String regions =
-        slice.get("Regions").elements().stream()
-            .map(JsonTree::text)
-            .collect(Collectors.joining(", "));
+      request.put("From", slice.next());
+    } while (slice.next() != null);
+    String regions = String.join(", ", slice.regions());
     String verdict = diverged > 0 ? "DIVERGED" : lagging > 0 ? "lagging" : "identical";
     out.println(
         Printable.line(
@@ -65,12 +64,11 @@ final class VerifyCommand extends RegionsSubcommand {
     return diverged > 0 ? DIVERGED : lagging > 0 ? LAGGING : 0;
   }
 
-  private static void print(PrintWriter out, JsonTree example) {
-    out.println(Printable.line(example.get("Key").json()));
+  private static void print(PrintWriter out, Difference example) {
+    out.println(Printable.line(new JsonTree(example.key()).json()));
     example
-        .get("Replicas")
-        .members()
-        .forEach((name, state) -> out.println("  " + Printable.line(name + ": " + state.text())));
+        .replicas()
+        .forEach((name, state) -> out.println("  " + Printable.line(name + ": " + state)));
     out.flush();
   }
 }

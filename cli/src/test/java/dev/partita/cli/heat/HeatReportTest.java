@@ -5,13 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.cli.options.Surroundings;
+import dev.partita.json.JsonRecord;
+import dev.partita.server.admin.response.Heat;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class HeatReportTest {
   @Test
-  void keysAreEscapedAndListedOnlyIfTheyHaveAShare() {
+  void keysAreEscapedAndListedOnlyIfTheyHaveAShare() throws IOException {
     String key = "\u001b[31mred\nnext";
     List<Object> keys =
         List.of(Map.of("Key", key, "Units", 900), Map.of("Key", "cold", "Units", 1));
@@ -19,36 +23,36 @@ class HeatReportTest {
         Map.of("FirstHash", "0".repeat(16), "WriteUnits", 1000, "HottestKeys", keys);
     String report =
         HeatReport.of(
-            Map.of("TableName", "t", "Partitions", List.of(partition), "Advice", List.of(key)),
+            JsonRecord.fromTree(
+                Heat.class,
+                Map.of("TableName", "t", "Partitions", List.of(partition), "Advice", List.of(key))),
             Surroundings.NONE);
     assertTrue(report.contains("\\u001b[31mred\\nnext 90%"), report);
     assertFalse(report.contains("\u001b") || report.contains("cold"), report);
   }
 
-  private static Map<String, Object> period(String time, double throttled, String key) {
-    Map<String, Object> partition =
-        Map.of(
-            "FirstHash", "4".repeat(16),
-            "LastHash", "7".repeat(16),
-            "WriteUnits", 10,
-            "Throttled", Map.of("TableWriteKeyRangeThroughputExceeded", throttled),
-            "HottestKeys", List.of(Map.of("Key", key, "Units", 10)));
-    return Map.of(
-        "Time", time, "Seconds", 5, "Partitions", List.of(partition), "Advice", List.of(key));
+  private static Heat.Load load(double units, double throttled, String key) {
+    return new Heat.Load(
+        0,
+        units,
+        Map.of("TableWriteKeyRangeThroughputExceeded", throttled),
+        List.of(new Heat.Key(key, units)));
+  }
+
+  private static Heat.Period period(String time, double throttled, String key) {
+    Heat.PastPartition partition =
+        new Heat.PastPartition("4".repeat(16), "7".repeat(16), 0, 1, load(10, throttled, key));
+    return new Heat.Period(Instant.parse(time), 5, 0, 0, List.of(partition), List.of(key));
   }
 
   @Test
   void aPeriodWithOnlyThrottlesNamesTheKeyThatUsedUpTheUnits() {
-    Map<String, Object> partition =
-        Map.of(
-            "Throttled", Map.of("TableWriteKeyRangeThroughputExceeded", 7),
-            "HottestKeys", List.of(Map.of("Key", "id=hot", "Units", 0)));
-    assertEquals("id=hot", HeatReport.keys(partition));
+    assertEquals("id=hot", HeatReport.keys(load(0, 7, "id=hot")));
   }
 
   @Test
   void theHistoryCountsAllThrottlesAndShowsTheWorstPeriod() {
-    List<Map<String, Object>> periods =
+    List<Heat.Period> periods =
         List.of(
             period("2026-01-01T12:00:00Z", 30, "\u001bworst"),
             period("2026-01-01T12:00:05Z", 0.4, "mild"));

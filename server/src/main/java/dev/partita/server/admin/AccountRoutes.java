@@ -3,6 +3,7 @@ package dev.partita.server.admin;
 import dev.partita.http.HttpResponse;
 import dev.partita.server.account.AccountException;
 import dev.partita.server.account.Accounts;
+import dev.partita.server.admin.response.AccountList;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class AccountRoutes {
 
   private AccountRoutes(Accounts accounts) {
     this.accounts = accounts;
-    byName.put("accounts", AdminCommand.get((_, reply) -> reply.done(list())));
+    byName.put("accounts", AdminCommand.get((_, reply) -> reply.done(list().toTree())));
     add("fork", this::fork, "From", ACCOUNT);
     add(
         "reset",
@@ -66,7 +67,7 @@ public final class AccountRoutes {
     AdminCommand.Action action =
         (parameters, reply) -> {
           try {
-            reply.done(Map.of(ACCOUNT, change.run(parameters)));
+            reply.done(new AccountList.Changed(change.run(parameters)).toTree());
           } catch (AccountException refused) {
             reply.failed(refused.kind().status(), String.valueOf(refused.getMessage()));
           }
@@ -80,13 +81,12 @@ public final class AccountRoutes {
         parameters.optionalText(ACCOUNT));
   }
 
-  private Map<String, Object> list() {
-    Map<String, Object> list = new LinkedHashMap<>();
-    list.put("DefaultAccount", accounts.defaultId());
-    list.put("Accounts", accounts.ids());
-    list.put("AccountsMax", accounts.accountsMax());
-    list.put("DataBytes", accounts.budget().usedBytes());
-    list.put("DataBytesMax", accounts.budget().bytesMax());
-    return list;
+  private AccountList list() {
+    return new AccountList(
+        accounts.defaultId(),
+        accounts.ids(),
+        accounts.accountsMax(),
+        accounts.budget().usedBytes(),
+        accounts.budget().bytesMax());
   }
 }

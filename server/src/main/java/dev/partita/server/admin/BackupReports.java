@@ -21,6 +21,18 @@ import dev.partita.backup.restore.RestoreJob;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.json.JsonRecord;
+import dev.partita.server.admin.response.BackupResponses.Archive;
+import dev.partita.server.admin.response.BackupResponses.Database;
+import dev.partita.server.admin.response.BackupResponses.Deleted;
+import dev.partita.server.admin.response.BackupResponses.Listing;
+import dev.partita.server.admin.response.BackupResponses.Plan;
+import dev.partita.server.admin.response.BackupResponses.Progress;
+import dev.partita.server.admin.response.BackupResponses.Restore;
+import dev.partita.server.admin.response.BackupResponses.Restores;
+import dev.partita.server.admin.response.BackupResponses.Step;
+import dev.partita.server.admin.response.BackupResponses.StoredArchive;
+import dev.partita.server.admin.response.BackupResponses.VerifiedFiles;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -28,7 +40,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,7 +64,7 @@ final class BackupReports {
   }
 
   /** The archives in the store. Those that the database expects there in vain are problems. */
-  Map<String, ?> list() throws IOException {
+  Listing list() throws IOException {
     BackupAdmin.Stored stored = admin.stored();
     Set<String> found = stored.archives().stream().map(Manifest::id).collect(Collectors.toSet());
     List<String> problems = new ArrayList<>(stored.problems());
@@ -76,41 +87,35 @@ final class BackupReports {
         problems.add("archive file databases/" + database.id() + " is missing");
       }
     }
-    List<Map<String, Object>> archives = new ArrayList<>();
+    List<StoredArchive> archives = new ArrayList<>();
     for (Manifest archive : stored.archives()) {
-      Map<String, Object> fields = describe(archive);
-      fields.put("Database", Objects.requireNonNull(databaseByArchive.get(archive.id())));
-      fields.put("Region", StoredDatabase.region(archive.table()));
-      archives.add(fields);
+      archives.add(
+          new StoredArchive(
+              describe(archive, /* isStored= */ true),
+              Objects.requireNonNull(databaseByArchive.get(archive.id())),
+              StoredDatabase.region(archive.table())));
     }
-    return Map.of(
-        "Archives",
-        archives,
-        "Databases",
-        databases.stream().map(this::describe).toList(),
-        "Problems",
-        problems);
+    return new Listing(archives, databases.stream().map(this::describe).toList(), problems);
   }
 
   private List<StoredDatabase> databases(BackupAdmin.Stored stored) throws IOException {
     return StoredDatabase.all(service.databases(), service.archives(), stored.archives());
   }
 
-  private Map<String, Object> describe(StoredDatabase database) {
+  private Database describe(StoredDatabase database) {
     DatabaseRecord record = database.record();
     Collection<Manifest> latest = database.latest();
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Id", database.id());
-    fields.put("Region", database.region());
-    fields.put("Own", database.isOwn());
-    fields.put("Server", record == null ? "" : record.label());
-    fields.put("Tables", latest.stream().map(each -> each.table().name()).toList());
-    fields.put("Items", latest.stream().mapToLong(each -> each.table().itemCount()).sum());
-    latest.stream()
-        .map(each -> asOf(each, each.time()))
-        .max(Comparator.naturalOrder())
-        .ifPresent(time -> fields.put("Time", time));
-    return fields;
+    return new Database(
+        database.id(),
+        database.region(),
+        database.isOwn(),
+        record == null ? "" : record.label(),
+        latest.stream().map(each -> each.table().name()).toList(),
+        latest.stream().mapToLong(each -> each.table().itemCount()).sum(),
+        latest.stream()
+            .map(each -> asOf(each, each.time()))
+            .max(Comparator.naturalOrder())
+            .orElse(null));
   }
 
   private static boolean isUsable(@Nullable Manifest archive) {
@@ -119,22 +124,18 @@ final class BackupReports {
         && archive.timeline().isRestorable();
   }
 
-  private Map<String, Object> describe(Manifest archive) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Id", archive.id());
-    fields.put("TableName", archive.table().name());
-    fields.put("Kind", archive.kind());
-    fields.put("Status", archive.timeline().isRestorable() ? "AVAILABLE" : "CREATING");
-    fields.put("Time", asOf(archive, archive.time()));
-    if (archive.isBackup()) {
-      fields.put("BackupName", archive.name());
-      fields.put("BackupArn", archive.backupArn());
-    } else {
-      fields.put("EarliestTime", asOf(archive, archive.timeline().earliest()));
-    }
-    fields.put("Items", archive.table().itemCount());
-    fields.put("Bytes", Run.totalBytes(archive.timeline().runs()));
-    return fields;
+  private Archive describe(Manifest archive, boolean isStored) {
+    return new Archive(
+        archive.id(),
+        archive.table().name(),
+        archive.kind().name(),
+        isStored && archive.timeline().isRestorable() ? "AVAILABLE" : "CREATING",
+        asOf(archive, archive.time()).toString(),
+        archive.isBackup() ? archive.name() : null,
+        archive.isBackup() ? archive.backupArn() : null,
+        archive.isBackup() ? null : asOf(archive, archive.timeline().earliest()).toString(),
+        archive.table().itemCount(),
+        Run.totalBytes(archive.timeline().runs()));
   }
 
   private Instant asOf(Manifest archive, long groupTime) {
@@ -150,25 +151,21 @@ final class BackupReports {
   }
 
   /** The progress of a backup of this database. */
-  Map<String, ?> progress(String id) throws IOException, AdminException {
+  JsonRecord progress(String id) throws IOException, AdminException {
     Manifest archive = service.archives().own(checked(id));
     if (archive == null || archive.state() == Manifest.State.DELETED) {
-      return Map.of("Id", id, "Status", "DELETED");
+      return new Deleted(id, "DELETED");
     }
     Timeline.Scan scan = archive.timeline().scan();
     long scanned = scan == null ? 0 : scan.parts().stream().mapToLong(Run::rows).sum();
-    Map<String, Object> fields = describe(archive);
-    fields.put(
-        "DoneItems", archive.timeline().bases().isEmpty() ? scanned : archive.table().itemCount());
     // A backup survives the database only when the store has its final manifest.
-    if (!isUsable(service.archives().files(id).readManifest())) {
-      fields.put("Status", "CREATING");
-    }
-    return fields;
+    return new Progress(
+        describe(archive, isUsable(service.archives().files(id).readManifest())),
+        archive.timeline().bases().isEmpty() ? scanned : archive.table().itemCount());
   }
 
   /** The restore of one archive. */
-  Map<String, ?> plan(String id, @Nullable String time) throws IOException, AdminException {
+  Plan plan(String id, @Nullable String time) throws IOException, AdminException {
     Manifest stored = stored(id);
     boolean isDoubtful =
         stored.isDoubtful(groupClockMillis()) && service.archives().own(id) == null;
@@ -176,19 +173,15 @@ final class BackupReports {
     if (archive == null || !isUsable(archive)) {
       throw AdminException.badRequest("archive " + id + " is incomplete");
     }
-    return Map.of(
-        "Steps",
-        List.of(step(archive, time == null ? archive.time() : groupTime(archive, time))),
-        "Problems",
-        List.of(),
-        "Notes",
+    return Plan.of(
+        step(archive, time == null ? archive.time() : groupTime(archive, time)),
         RestoredSettings.leftOut(archive.table()).stream()
             .map(each -> "left out: " + each)
             .toList());
   }
 
   /** The restores of a disaster recovery. A refusal has no steps, and lists the databases. */
-  Map<String, ?> planAll(@Nullable String wanted) throws IOException {
+  Plan planAll(@Nullable String wanted) throws IOException {
     BackupAdmin.Stored stored = admin.stored(wanted);
     List<StoredDatabase> databases = databases(stored);
     List<String> problems = new ArrayList<>(stored.problems());
@@ -197,20 +190,14 @@ final class BackupReports {
       database = DatabaseChoice.of(databases, wanted, service.engine().identity().region());
     } catch (DatabaseChoice.Refusal refusal) {
       problems.add(String.valueOf(refusal.getMessage()));
-      return Map.of(
-          "Steps",
-          List.of(),
-          "Problems",
-          problems,
-          "Databases",
-          databases.stream().map(this::describe).toList());
+      return Plan.empty(problems, databases.stream().map(this::describe).toList());
     }
     if (database == null) {
-      return Map.of("Steps", List.of(), "Problems", problems);
+      return Plan.empty(problems, null);
     }
     if (database.problem() != null && database.archives().isEmpty()) {
       problems.add(database.problem());
-      return Map.of("Steps", List.of(), "Problems", problems);
+      return Plan.empty(problems, null);
     }
     Databases.Contents contents =
         database.record() == null ? null : service.databases().contents(database.id());
@@ -222,7 +209,7 @@ final class BackupReports {
             service.databases().hasProgress(database.id()),
             groupClockMillis());
     problems.addAll(plan.problems());
-    List<Map<String, ?>> steps = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     for (BackupAdmin.Step each : admin.plan(new BackupAdmin.Stored(plan.archives(), List.of()))) {
       if (each.archive().isDoubtful(groupClockMillis())) {
         problems.add(doubt(each.archive()));
@@ -231,20 +218,14 @@ final class BackupReports {
             step(each.archive(), Objects.requireNonNull(ArchiveArn.parse(each.arn())).time()));
       }
     }
-    return Map.of(
-        "Database",
-        describe(database),
-        "Steps",
+    return new Plan(
         steps,
-        "Problems",
         problems,
-        "LeftOut",
-        plan.leftOut(),
-        "Notes",
         plan.notes(),
-        "HasIdentities",
+        /* databases= */ null,
+        describe(database),
+        plan.leftOut(),
         inventory != null && !inventory.identities().isEmpty(),
-        "HasMonitoring",
         inventory != null && !inventory.monitoring().isEmpty());
   }
 
@@ -292,49 +273,35 @@ final class BackupReports {
     return Math.clamp(HybridLogicalClock.endOf(real), from, archive.time());
   }
 
-  private Map<String, ?> step(Manifest archive, long time) {
-    return new TreeMap<>(
-        Map.of(
-            "Id",
-            archive.id(),
-            "TableName",
-            archive.table().name(),
-            "Arn",
-            ArchiveArn.of(archive, time),
-            "Time",
-            instant(time),
-            "AsOf",
-            asOf(archive, time),
-            "Items",
-            archive.table().itemCount()));
+  private Step step(Manifest archive, long time) {
+    return new Step(
+        ArchiveArn.of(archive, time),
+        asOf(archive, time),
+        archive.id(),
+        archive.table().itemCount(),
+        archive.table().name(),
+        instant(time));
   }
 
   /** For each table name its latest restore, unless another table has taken the name since. */
-  Map<String, ?> restores() throws IOException {
-    Map<String, Object> byTable = new TreeMap<>();
+  Restores restores() throws IOException {
+    Map<String, Restore> byTable = new TreeMap<>();
     for (RestoreJob job : admin.restores()) {
       TableDescriptor table = service.engine().catalog().find(job.tableName());
       if (table == null || table.tableId() == job.tableId()) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("Id", job.archiveId());
-        fields.put("Time", instant(job.time()));
-        fields.put("DoneItems", job.loadedItems());
-        fields.put(
-            "Status",
-            job.failure() != null
-                ? "FAILED"
-                : job.endedMillis() == 0 ? "IN_PROGRESS" : "COMPLETED");
-        if (job.failure() != null) {
-          fields.put("Failure", job.failure());
-        }
-        byTable.put(job.tableName(), fields);
+        String status =
+            job.failure() != null ? "FAILED" : job.endedMillis() == 0 ? "IN_PROGRESS" : "COMPLETED";
+        byTable.put(
+            job.tableName(),
+            new Restore(
+                job.archiveId(), instant(job.time()), job.loadedItems(), status, job.failure()));
       }
     }
-    return Map.of("Restores", byTable);
+    return new Restores(byTable);
   }
 
   /** Reads files of an archive for about a second. {@code After} in the response continues. */
-  Map<String, ?> verify(String id, @Nullable String after) throws IOException, AdminException {
+  VerifiedFiles verify(String id, @Nullable String after) throws IOException, AdminException {
     ArchiveFiles files = service.archives().files(checked(id));
     TreeSet<String> keys = new TreeSet<>(keys(files));
     Map<String, String> problems = new TreeMap<>();
@@ -355,16 +322,8 @@ final class BackupReports {
       // Compaction and retention may have removed files since the manifest was read.
       problems.keySet().retainAll(Set.copyOf(keys(files)));
     }
-    return new TreeMap<>(
-        Map.of(
-            "Files",
-            keys.size(),
-            "DoneFiles",
-            keys.headSet(last, true).size(),
-            "After",
-            last,
-            "Problems",
-            problems.values()));
+    return new VerifiedFiles(
+        last, keys.headSet(last, true).size(), keys.size(), List.copyOf(problems.values()));
   }
 
   private List<String> keys(ArchiveFiles files) throws IOException, AdminException {

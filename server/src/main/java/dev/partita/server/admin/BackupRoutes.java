@@ -3,6 +3,7 @@ package dev.partita.server.admin;
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.kinesis.KinesisDestinations;
+import dev.partita.json.JsonRecord;
 import dev.partita.monitoring.definition.Definitions;
 import dev.partita.server.disaster.MonitoringRecovery;
 import java.io.IOException;
@@ -20,7 +21,7 @@ public final class BackupRoutes implements AutoCloseable {
   private static final int WAITING_MAX = 16;
 
   private interface Report {
-    Map<String, ?> of(BackupReports reports, AdminParameters parameters)
+    JsonRecord of(BackupReports reports, AdminParameters parameters)
         throws IOException, AdminException;
   }
 
@@ -74,7 +75,7 @@ public final class BackupRoutes implements AutoCloseable {
     }
   }
 
-  private Map<String, ?> restoreMonitoring(Definitions present, AdminParameters given)
+  private JsonRecord restoreMonitoring(Definitions present, AdminParameters given)
       throws IOException, AdminException {
     boolean isDryRun =
         switch (Objects.requireNonNullElse(given.optionalText("DryRun"), "false")) {
@@ -82,18 +83,16 @@ public final class BackupRoutes implements AutoCloseable {
           case "false" -> false;
           default -> throw AdminException.badRequest("DryRun must be true or false");
         };
-    return new MonitoringRecovery(host.service(), present, isDryRun)
-        .run(given.text("Database"))
-        .toTree();
+    return new MonitoringRecovery(host.service(), present, isDryRun).run(given.text("Database"));
   }
 
   /** A verification starts here, and must not succeed with a key that is only cached. */
-  private Map<String, ?> list(BackupReports reports) throws IOException {
+  private JsonRecord list(BackupReports reports) throws IOException {
     host.service().encryption().reload();
     return reports.list();
   }
 
-  private static Map<String, ?> plan(BackupReports reports, AdminParameters given)
+  private static JsonRecord plan(BackupReports reports, AdminParameters given)
       throws IOException, AdminException {
     String id = given.optionalText("Id");
     String time = given.optionalText("Time");

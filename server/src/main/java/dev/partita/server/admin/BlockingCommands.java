@@ -1,9 +1,9 @@
 package dev.partita.server.admin;
 
+import dev.partita.json.JsonRecord;
 import dev.partita.model.api.ApiException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
@@ -20,7 +20,7 @@ record BlockingCommands(String subject, Executor threads) {
 
   /** Computes the response of a command. */
   interface Report {
-    Map<String, ?> of(AdminParameters parameters) throws IOException, AdminException;
+    JsonRecord of(AdminParameters parameters) throws IOException, AdminException;
   }
 
   /** A command whose parameters have these {@code names}. */
@@ -39,7 +39,7 @@ record BlockingCommands(String subject, Executor threads) {
 
   private void run(Report report, AdminParameters parameters, AdminReply reply) {
     try {
-      reply.done(report.of(parameters));
+      reply.done(report.of(parameters).toTree());
     } catch (AdminException rejected) {
       reply.failed(rejected.status(), String.valueOf(rejected.getMessage()));
     } catch (ApiException rejected) {

@@ -20,6 +20,7 @@ import dev.partita.engine.placement.GroupChangeException;
 import dev.partita.engine.placement.GroupChanges;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.BalancePlan;
 import dev.partita.server.admin.response.GroupState;
 import dev.partita.server.admin.response.Move;
 import dev.partita.server.admin.response.MoveHistory;
@@ -88,10 +89,12 @@ public final class GrowthRoutes {
     led.put("cluster/keep-group", AdminCommand.post(this::keep, GROUP));
     led.put(
         "cluster/pause-balancer",
-        AdminCommand.post((_, reply) -> answer(balancer().pause(), reply, _ -> activityTree())));
+        AdminCommand.post(
+            (_, reply) -> answer(balancer().pause(), reply, _ -> activity().toTree())));
     led.put(
         "cluster/resume-balancer",
-        AdminCommand.post((_, reply) -> answer(balancer().resume(), reply, _ -> activityTree())));
+        AdminCommand.post(
+            (_, reply) -> answer(balancer().resume(), reply, _ -> activity().toTree())));
     led.put(
         "cluster/balance-plan",
         AdminCommand.get((_, reply) -> answer(balancer().dryRun(), reply, GrowthRoutes::of)));
@@ -121,10 +124,6 @@ public final class GrowthRoutes {
     }
     BalanceStatus status = balancer.status();
     return new Activity(running, status.state().name(), status.detail(), Map.of());
-  }
-
-  private Map<String, Object> activityTree() {
-    return activity().toTree();
   }
 
   private MoveHistory history() throws AdminException {
@@ -168,7 +167,7 @@ public final class GrowthRoutes {
               .findFirst()
               .orElseThrow(() -> new AdminException(CONFLICT, "there is no node " + name));
     }
-    answer(groups.add(leader), reply, added -> Map.of(GROUP, added.value()));
+    answer(groups.add(leader), reply, added -> new GroupState.Changed(added.value()).toTree());
   }
 
   private void retire(AdminParameters parameters, AdminReply reply) throws AdminException {
@@ -177,12 +176,12 @@ public final class GrowthRoutes {
     if (hindrance != null && GroupUse.all(catalog).contains(group)) {
       throw new AdminException(CONFLICT, hindrance);
     }
-    answer(groups.drain(group), reply, _ -> Map.of(GROUP, group.value()));
+    answer(groups.drain(group), reply, _ -> new GroupState.Changed(group.value()).toTree());
   }
 
   private void keep(AdminParameters parameters, AdminReply reply) throws AdminException {
     ReplicationGroupId group = group(parameters);
-    answer(groups.keep(group), reply, _ -> Map.of(GROUP, group.value()));
+    answer(groups.keep(group), reply, _ -> new GroupState.Changed(group.value()).toTree());
   }
 
   private Balancer balancer() throws AdminException {
@@ -247,18 +246,11 @@ public final class GrowthRoutes {
   }
 
   private static Map<String, Object> of(Proposal proposal) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Steps", proposal.steps().stream().map(GrowthRoutes::of).toList());
-    fields.put("WaitingFor", Objects.requireNonNullElse(proposal.waitingFor(), ""));
-    return fields;
-  }
-
-  private static Map<String, Object> of(Step step) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Kind", step.kind());
-    fields.put("Action", step.action());
-    fields.put("Reason", step.reason());
-    return fields;
+    List<BalancePlan.Step> steps =
+        proposal.steps().stream()
+            .map(step -> new BalancePlan.Step(step.kind().name(), step.action(), step.reason()))
+            .toList();
+    return new BalancePlan(steps, Objects.requireNonNullElse(proposal.waitingFor(), "")).toTree();
   }
 
   void writeMetrics(MetricsText text) {

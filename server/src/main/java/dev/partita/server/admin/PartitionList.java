@@ -5,6 +5,7 @@ import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.server.admin.response.TablePartitions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -59,33 +60,26 @@ record PartitionList(NodeParts parts) implements AdminCommand.Action {
     var _ =
         CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
             .orTimeout(FIGURES_SECONDS_MAX, TimeUnit.SECONDS)
-            .whenComplete((_, _) -> reply.done(describe(table, figures)));
+            .whenComplete((_, _) -> reply.done(describe(table, figures).toTree()));
   }
 
-  private static Map<String, Object> describe(
+  private static TablePartitions describe(
       TableDescriptor table, Map<PartitionId, PartitionFigures> figures) {
-    List<Map<String, Object>> partitions = new ArrayList<>();
+    List<TablePartitions.Partition> partitions = new ArrayList<>();
     maps(table)
         .forEach((index, map) -> {
           for (PartitionPlacement placement : map.partitions()) {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("Partition", placement.partition().value());
-            if (!index.isEmpty()) {
-              fields.put("IndexName", index);
-            }
-            fields.put("Group", placement.group().value());
-            fields.put("FirstHash", HexFormat.of().toHexDigits(placement.firstHash()));
             PartitionFigures known = figures.get(placement.partition());
-            if (known != null) {
-              fields.put("Items", known.counters().itemCount());
-              fields.put("ItemBytes", known.counters().itemBytes());
-            }
-            partitions.add(fields);
+            partitions.add(
+                new TablePartitions.Partition(
+                    placement.partition().value(),
+                    index.isEmpty() ? null : index,
+                    placement.group().value(),
+                    HexFormat.of().toHexDigits(placement.firstHash()),
+                    known == null ? null : known.counters().itemCount(),
+                    known == null ? null : known.counters().itemBytes()));
           }
         });
-    Map<String, Object> response = new LinkedHashMap<>();
-    response.put("TableName", table.name());
-    response.put("Partitions", partitions);
-    return response;
+    return new TablePartitions(table.name(), partitions);
   }
 }

@@ -1,10 +1,10 @@
 package dev.partita.server.admin;
 
 import dev.partita.global.control.GlobalTableControl;
+import dev.partita.server.admin.response.RegionResponses.Removal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST regions/remove}: removes a lost region from global tables. */
@@ -44,7 +44,7 @@ public final class RemoveRegionCommand {
     var _ =
         removed.whenComplete((tables, failure) -> {
           if (failure == null) {
-            reply.done(new TreeMap<>(Map.of("Region", region, "Tables", tables)));
+            reply.done(new Removal(region, tables).toTree());
           } else {
             reply.failed(UNAVAILABLE, "failed to remove the region: " + failure.getMessage());
           }

@@ -5,6 +5,7 @@ import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.ReplicaHealth;
 import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.admin.response.ReplicaStatus;
+import dev.partita.server.admin.response.ScrubResult;
 import dev.partita.server.health.ClusterVerdict;
 import dev.partita.server.recovery.QuorumRecovery;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ public final class ReplicaAdmin {
             damage.add("group " + group + ": " + found);
           }
         });
-    return Map.of("Damage", damage);
+    return new ScrubResult(damage).toTree();
   }
 
   /** The health of a replica; null if this node has no log of the group. */

@@ -5,10 +5,15 @@ import dev.partita.global.link.RegionLinks;
 import dev.partita.global.replication.ReplicaStatus;
 import dev.partita.global.replication.Replication;
 import dev.partita.global.replication.Verification;
+import dev.partita.server.admin.response.RegionResponses.Difference;
+import dev.partita.server.admin.response.RegionResponses.Link;
+import dev.partita.server.admin.response.RegionResponses.Replica;
+import dev.partita.server.admin.response.RegionResponses.Status;
+import dev.partita.server.admin.response.RegionResponses.Table;
+import dev.partita.server.admin.response.RegionResponses.VerifiedRange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,53 +53,38 @@ public final class ReplicationRoutes implements AutoCloseable {
     commands.put("regions/verify", blocking.of("POST", this::verify, "TableName", "From"));
   }
 
-  private Map<String, ?> status() throws IOException {
+  private Status status() throws IOException {
     RegionLinks links = replication.links();
-    Map<String, List<Map<String, ?>>> replicas = new TreeMap<>();
+    Map<String, List<Replica>> replicas = new TreeMap<>();
     for (ReplicaStatus status : replication.statuses()) {
       replicas.computeIfAbsent(status.table(), _ -> new ArrayList<>()).add(describe(status));
     }
-    List<Map<String, ?>> tables = new ArrayList<>();
-    replicas.forEach((name, ofTable) -> {
-      Map<String, Object> table = new LinkedHashMap<>();
-      table.put("TableName", name);
-      table.put("Replicas", ofTable);
-      tables.add(table);
-    });
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Region", links.region());
-    fields.put(
-        "Links", links.regions().stream().map(each -> describe(each, links.state(each))).toList());
-    fields.put("Tables", tables);
-    return fields;
+    List<Table> tables = new ArrayList<>();
+    replicas.forEach((name, ofTable) -> tables.add(new Table(name, ofTable)));
+    return new Status(
+        links.region(),
+        links.regions().stream().map(each -> describe(each, links.state(each))).toList(),
+        tables);
   }
 
-  private static Map<String, Object> describe(String region, LinkState link) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Region", region);
-    fields.put("Connected", link.connected());
-    fields.put("ClockAheadMillis", link.clockAheadMillis());
-    fields.put("Detail", link.detail());
-    return fields;
+  private static Link describe(String region, LinkState link) {
+    return new Link(region, link.connected(), link.clockAheadMillis(), link.detail());
   }
 
-  private static Map<String, Object> describe(ReplicaStatus status) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Region", status.region());
-    fields.put("State", status.state());
-    fields.put("LagMillis", status.lagMillis());
-    fields.put("BacklogChanges", status.backlogChanges());
-    fields.put("SentItems", status.sentItems());
-    fields.put("Conflicts", status.conflicts());
-    fields.put("Resyncs", status.resyncs());
-    fields.put("HeldBackItems", status.heldBackItems());
-    if (!status.error().isEmpty()) {
-      fields.put("Error", status.error());
-    }
-    return fields;
+  private static Replica describe(ReplicaStatus status) {
+    return new Replica(
+        status.region(),
+        status.state().name(),
+        status.lagMillis(),
+        status.backlogChanges(),
+        status.sentItems(),
+        status.conflicts(),
+        status.resyncs(),
+        status.heldBackItems(),
+        status.error().isEmpty() ? null : status.error());
   }
 
-  private Map<String, ?> verify(AdminParameters parameters) throws IOException, AdminException {
+  private VerifiedRange verify(AdminParameters parameters) throws IOException, AdminException {
     byte[] from = cursor(parameters.optionalText("From"));
     Verification result;
     try {
@@ -102,18 +92,17 @@ public final class ReplicationRoutes implements AutoCloseable {
     } catch (IllegalArgumentException unknown) {
       throw AdminException.notFound(String.valueOf(unknown.getMessage()));
     }
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("Regions", result.regions());
-    fields.put("Items", result.items());
-    fields.put("Tombstones", result.tombstones());
-    fields.put("Lagging", result.lagging());
-    fields.put("Diverged", result.diverged());
-    fields.put("Examples", result.examples().stream().map(ReplicationRoutes::example).toList());
     byte[] next = result.next();
-    if (next != null) {
-      fields.put("Next", HexFormat.of().formatHex(next));
-    }
-    return fields;
+    return new VerifiedRange(
+        result.regions(),
+        result.items(),
+        result.tombstones(),
+        result.lagging(),
+        result.diverged(),
+        result.examples().stream()
+            .map(each -> new Difference(ScrubReportJson.key(each.key()), each.byRegion()))
+            .toList(),
+        next == null ? null : HexFormat.of().formatHex(next));
   }
 
   private static byte[] cursor(@Nullable String text) throws AdminException {
@@ -127,13 +116,6 @@ public final class ReplicationRoutes implements AutoCloseable {
       throw AdminException.badRequest("From must be the Next of an earlier response");
     }
     return HexFormat.of().parseHex(text);
-  }
-
-  private static Map<String, Object> example(Verification.Example example) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    ScrubReportJson.putKey(fields, example.key());
-    fields.put("Replicas", example.byRegion());
-    return fields;
   }
 
   void writeMetrics(MetricsText text) {

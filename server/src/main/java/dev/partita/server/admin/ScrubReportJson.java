@@ -80,13 +80,17 @@ final class ScrubReportJson {
     return answer;
   }
 
-  /** Adds a key in DynamoDB JSON, so that it can be pasted into a GetItem request. */
-  static void putKey(Map<String, Object> answer, @Nullable Item key) {
+  private static void putKey(Map<String, Object> answer, @Nullable Item key) {
     if (key != null) {
-      Map<String, Object> attributes = new LinkedHashMap<>();
-      key.attributes().forEach((name, value) -> attributes.put(name, keyValue(value)));
-      answer.put("Key", attributes);
+      answer.put("Key", key(key));
     }
+  }
+
+  /** A key in DynamoDB JSON, so that it can be pasted into a GetItem request. */
+  static Map<String, Object> key(Item key) {
+    Map<String, Object> attributes = new LinkedHashMap<>();
+    key.attributes().forEach((name, value) -> attributes.put(name, keyValue(value)));
+    return attributes;
   }
 
   /** A key value in the API's format. */

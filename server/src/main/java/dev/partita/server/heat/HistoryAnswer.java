@@ -4,6 +4,7 @@ import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metering.SplitHistory;
+import dev.partita.server.admin.response.Heat;
 import dev.partita.server.heat.history.HeatWindow;
 import dev.partita.server.heat.history.PartitionLoad;
 import dev.partita.server.heat.history.WindowLoads;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -36,27 +36,24 @@ final class HistoryAnswer {
     }
   }
 
-  Map<String, Object> of(HeatWindow window, WindowLoads loads, List<SplitHistory.Split> splits) {
+  Heat.History of(HeatWindow window, WindowLoads loads, List<SplitHistory.Split> splits) {
     Instant start = Instant.ofEpochSecond(window.start());
-    List<Map<String, Object>> periods = new ArrayList<>();
+    List<Heat.Period> periods = new ArrayList<>();
     loads
         .of(map.tableId())
         .forEach((time, totals) -> periods.add(period(time, window.secondsAt(time), totals)));
-    Map<String, Object> history = new LinkedHashMap<>();
-    history.put("Start", start);
-    history.put("End", Instant.ofEpochSecond(window.end()));
-    history.put("StepSeconds", window.step());
-    history.put("Periods", periods);
-    history.put(
-        "SplitTimes",
+    return new Heat.History(
+        start,
+        Instant.ofEpochSecond(window.end()),
+        window.step(),
+        periods,
         splits.stream()
             .map(split -> Instant.ofEpochMilli(split.wallMillis()))
             .filter(start::isBefore)
             .toList());
-    return history;
   }
 
-  private Map<String, Object> period(long time, long seconds, List<PartitionLoad> totals) {
+  private Heat.Period period(long time, long seconds, List<PartitionLoad> totals) {
     List<PartitionLoad> rates =
         totals.stream()
             .map(load -> load.times(1.0 / seconds))
@@ -64,15 +61,14 @@ final class HistoryAnswer {
                 Comparator.comparingInt((PartitionLoad load) -> rows(load).first)
                     .thenComparingLong(PartitionLoad::partition))
             .toList();
-    Map<String, Object> period = new LinkedHashMap<>();
-    period.put("Time", Instant.ofEpochSecond(time));
-    period.put("Seconds", seconds);
-    period.put("ReadUnits", rounded(rates.stream().mapToDouble(PartitionLoad::readUnits).sum()));
-    period.put("WriteUnits", rounded(rates.stream().mapToDouble(PartitionLoad::writeUnits).sum()));
-    period.put("Partitions", rates.stream().map(this::partition).toList());
     String advice = HeatAdvice.of(name, rates.stream().map(HistoryAnswer::heat).toList(), limits);
-    period.put("Advice", advice == null ? List.of() : List.of(advice));
-    return period;
+    return new Heat.Period(
+        Instant.ofEpochSecond(time),
+        seconds,
+        rounded(rates.stream().mapToDouble(PartitionLoad::readUnits).sum()),
+        rounded(rates.stream().mapToDouble(PartitionLoad::writeUnits).sum()),
+        rates.stream().map(this::partition).toList(),
+        advice == null ? List.of() : List.of(advice));
   }
 
   private static PartitionHeat heat(PartitionLoad rate) {
@@ -87,24 +83,13 @@ final class HistoryAnswer {
         rate.splitHelp());
   }
 
-  private Map<String, Object> partition(PartitionLoad rate) {
-    Map<String, Object> partition = new LinkedHashMap<>();
-    partition.put("FirstHash", "%016x".formatted(rate.firstHash()));
-    partition.put("LastHash", "%016x".formatted(rate.lastHash()));
-    partition.put("Row", rows(rate).first);
-    partition.put("Rows", rows(rate).count);
-    partition.put("ReadUnits", rounded(rate.readUnits()));
-    partition.put("WriteUnits", rounded(rate.writeUnits()));
-    Map<String, Double> refused = new LinkedHashMap<>(rate.refused());
-    refused.replaceAll((_, count) -> rounded(count));
-    partition.put("Throttled", refused);
-    partition.put(
-        "HottestKeys",
-        rate.hotKeys().entrySet().stream()
-            .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-            .map(key -> Map.of("Key", key.getKey(), "Units", rounded(key.getValue())))
-            .toList());
-    return partition;
+  private Heat.PastPartition partition(PartitionLoad rate) {
+    return new Heat.PastPartition(
+        "%016x".formatted(rate.firstHash()),
+        "%016x".formatted(rate.lastHash()),
+        rows(rate).first,
+        rows(rate).count,
+        heat(rate).load(HistoryAnswer::rounded));
   }
 
   private Rows rows(PartitionLoad load) {

@@ -1,10 +1,13 @@
 package dev.partita.server.heat;
 
 import dev.partita.engine.capacity.SplitHelp;
+import dev.partita.server.admin.response.Heat;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * What a partition held and did while it was measured, on one node or on all.
@@ -107,5 +110,18 @@ record PartitionHeat(
     Map<String, Double> amounts = new HashMap<>();
     in.nested(field).forEach(one -> amounts.put(one.text(NAME), one.integer(AMOUNT, 0) / PARTS));
     return amounts;
+  }
+
+  Heat.Load load(DoubleUnaryOperator rounding) {
+    Map<String, Double> throttled = new LinkedHashMap<>(refused);
+    throttled.replaceAll((_, count) -> rounding.applyAsDouble(count));
+    return new Heat.Load(
+        rounding.applyAsDouble(readUnits),
+        rounding.applyAsDouble(writeUnits),
+        throttled,
+        hotKeys.entrySet().stream()
+            .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+            .map(key -> new Heat.Key(key.getKey(), rounding.applyAsDouble(key.getValue())))
+            .toList());
   }
 }

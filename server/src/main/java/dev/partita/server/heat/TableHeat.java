@@ -17,6 +17,7 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metering.SplitHistory;
 import dev.partita.monitoring.scaling.RecentScaling;
+import dev.partita.server.admin.response.Heat;
 import dev.partita.server.heat.history.HeatRecorder;
 import dev.partita.server.heat.history.HeatWindow;
 import dev.partita.server.heat.history.WindowLoads;
@@ -25,11 +26,11 @@ import dev.partita.storage.format.FieldWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -183,30 +184,17 @@ public final class TableHeat {
     calls.whenDone((answers, failures) -> {
       Measured measured = new Measured(table, window);
       answers.forEach(measured::add);
-      addScaling(measured.answer(failures.keySet()), end);
+      Function<List<RecentScaling.Change>, Heat> answer = measured.answer(failures.keySet());
+      var _ =
+          scaling
+              .of(table.name())
+              .exceptionally(_ -> List.of())
+              .thenAccept(changes -> end.accept(answer.apply(changes).toTree()));
     });
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // a failure is no change
-  private void addScaling(Map<String, Object> answer, Consumer<Map<String, Object>> end) {
-    scaling
-        .of(String.valueOf(answer.get("TableName")))
-        .exceptionally(_ -> List.of())
-        .thenAccept(changes -> {
-          answer.put(
-              "AutoScaling",
-              changes.subList(Math.max(0, changes.size() - SCALINGS_MAX), changes.size()).stream()
-                  .map(change ->
-                      Map.of(
-                          "Time",
-                          change.time(),
-                          "Resource",
-                          change.resource(),
-                          "Description",
-                          change.description()))
-                  .toList());
-          end.accept(answer);
-        });
+  private static <T> List<T> last(int count, List<T> all) {
+    return all.subList(Math.max(0, all.size() - count), all.size());
   }
 
   private static Transport.Request request(TableDescriptor table, @Nullable HeatWindow window) {
@@ -254,95 +242,70 @@ public final class TableHeat {
       ofNode.partitions.forEach(heat -> heats.merge(heat.partition(), heat, PartitionHeat::plus));
     }
 
-    Map<String, Object> answer(Set<NodeId> silent) {
+    /** The response, which still needs the recent changes of auto scaling. */
+    Function<List<RecentScaling.Change>, Heat> answer(Set<NodeId> silent) {
       TableDescriptor latest = catalog.find(asked.tableId());
       TableDescriptor table = latest == null ? asked : latest;
       ResourceMeter meter = capacities.resource(table.tableId());
       Capacities.Settings limits = capacities.settings();
-      Map<String, Object> answer = new LinkedHashMap<>();
-      answer.put("TableName", table.name());
-      answer.put("BillingMode", table.settings().billingMode());
-      answer.put("Capacity", meter.isEnforced() ? "enforced" : "observed");
-      answer.put("PartitionReadUnitsMax", limits.partitionReadUnits());
-      answer.put("PartitionWriteUnitsMax", limits.partitionWriteUnits());
       List<String> advice = new ArrayList<>();
-      answer.putAll(resource(table.partitionMap(), table.name(), advice));
-      List<Map<String, Object>> indexes = new ArrayList<>();
+      Heat.Resource own = resource(table.partitionMap(), table.name(), advice);
+      List<Heat.Index> indexes = new ArrayList<>();
       for (PropagatedIndex index : table.derived().propagatedIndexes()) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("IndexName", index.name());
-        fields.putAll(resource(index.partitionMap(), index.name(), advice));
-        indexes.add(fields);
+        indexes.add(
+            new Heat.Index(index.name(), resource(index.partitionMap(), index.name(), advice)));
       }
-      answer.put("GlobalIndexes", indexes);
-      answer.put("Advice", advice);
-      if (!silent.isEmpty()) {
-        answer.put("SilentNodes", silent.stream().map(NodeId::text).toList());
-      }
-      if (!withoutHistory.isEmpty()) {
-        answer.put("NodesWithoutHistory", withoutHistory);
-      }
-      return answer;
+      return changes ->
+          new Heat(
+              table.name(),
+              table.settings().billingMode().name(),
+              meter.isEnforced() ? "enforced" : "observed",
+              limits.partitionReadUnits(),
+              limits.partitionWriteUnits(),
+              own,
+              indexes,
+              advice,
+              silent.isEmpty() ? null : silent.stream().map(NodeId::text).toList(),
+              withoutHistory.isEmpty() ? null : withoutHistory,
+              last(SCALINGS_MAX, changes).stream()
+                  .map(each -> new Heat.Scaling(each.time(), each.resource(), each.description()))
+                  .toList());
     }
 
-    private Map<String, Object> resource(PartitionMap map, String name, List<String> advice) {
+    private Heat.Resource resource(PartitionMap map, String name, List<String> advice) {
       List<PartitionHeat> partitions = new ArrayList<>();
-      List<Map<String, Object>> rows = new ArrayList<>();
+      List<Heat.Partition> rows = new ArrayList<>();
       for (PartitionPlacement place : map.partitions()) {
         long id = place.partition().value();
         PartitionHeat heat = heats.getOrDefault(id, PartitionHeat.none(id));
         partitions.add(heat);
-        rows.add(row(place, heat));
+        rows.add(
+            new Heat.Partition(
+                "%016x".formatted(place.firstHash()),
+                place.group().value(),
+                heat.items(),
+                heat.itemBytes(),
+                heat.load(TableHeat::tenths)));
       }
       String remedy = HeatAdvice.of(name, partitions, capacities.settings());
       if (remedy != null) {
         advice.add(remedy);
       }
       ResourceMeter meter = capacities.resource(map.tableId());
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put(
-          "ReadUnits", tenths(partitions.stream().mapToDouble(PartitionHeat::readUnits).sum()));
-      fields.put("ReadUnitsMax", tenths(meter.allowed(Access.READ)));
-      fields.put(
-          "WriteUnits", tenths(partitions.stream().mapToDouble(PartitionHeat::writeUnits).sum()));
-      fields.put("WriteUnitsMax", tenths(meter.allowed(Access.WRITE)));
-      fields.put("Partitions", rows);
       List<SplitHistory.Split> all = splits.of(map.tableId());
-      fields.put(
-          "Splits",
-          all.subList(Math.max(0, all.size() - SPLITS_MAX), all.size()).stream()
+      return new Heat.Resource(
+          tenths(partitions.stream().mapToDouble(PartitionHeat::readUnits).sum()),
+          tenths(meter.allowed(Access.READ)),
+          tenths(partitions.stream().mapToDouble(PartitionHeat::writeUnits).sum()),
+          tenths(meter.allowed(Access.WRITE)),
+          rows,
+          last(SPLITS_MAX, all).stream()
               .map(split ->
-                  Map.of(
-                      "Time",
-                      Instant.ofEpochMilli(split.wallMillis()),
-                      "Partitions",
-                      split.partitions()))
-              .toList());
-      if (window != null) {
-        fields.put(
-            "History", new HistoryAnswer(name, map, capacities.settings()).of(window, loads, all));
-      }
-      return fields;
-    }
-
-    private Map<String, Object> row(PartitionPlacement place, PartitionHeat heat) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("FirstHash", "%016x".formatted(place.firstHash()));
-      row.put("Group", place.group().value());
-      row.put("Items", heat.items());
-      row.put("ItemBytes", heat.itemBytes());
-      row.put("ReadUnits", tenths(heat.readUnits()));
-      row.put("WriteUnits", tenths(heat.writeUnits()));
-      Map<String, Object> refused = new LinkedHashMap<>();
-      heat.refused().forEach((reason, count) -> refused.put(reason, tenths(count)));
-      row.put("Throttled", refused);
-      row.put(
-          "HottestKeys",
-          heat.hotKeys().entrySet().stream()
-              .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-              .map(key -> Map.of("Key", key.getKey(), "Units", tenths(key.getValue())))
-              .toList());
-      return row;
+                  new Heat.Split(Instant.ofEpochMilli(split.wallMillis()), split.partitions()))
+              .toList(),
+          window == null
+              ? null
+              : new HistoryAnswer(name, map, capacities.settings()).of(window, loads, all));
     }
   }
 

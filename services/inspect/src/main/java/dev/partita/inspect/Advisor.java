@@ -1,6 +1,7 @@
 package dev.partita.inspect;
 
 import dev.partita.base.Clock;
+import dev.partita.inspect.advice.AdviceReport;
 import dev.partita.inspect.advice.Report;
 import dev.partita.inspect.capture.Inspector;
 import dev.partita.inspect.capture.InspectorPool;
@@ -10,7 +11,7 @@ import dev.partita.inspect.traffic.Traffic;
 import dev.partita.inspect.trial.Sandbox;
 import dev.partita.inspect.trial.StoredTables;
 import dev.partita.inspect.trial.Trials;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,8 @@ public final class Advisor implements Suite.Member, AutoCloseable {
   }
 
   /** The time for trials begins now, so that waiting reports do not add up. */
-  CompletableFuture<Map<String, Object>> report(Traffic own, double rate, boolean isSuite) {
+  CompletableFuture<AdviceReport> report(
+      Traffic own, List<String> silentNodes, double rate, boolean isSuite) {
     long deadline = clock.monotonicNanos() + Trials.TIME_MAX.toNanos();
     return CompletableFuture.supplyAsync(
         () -> {
@@ -58,9 +60,8 @@ public final class Advisor implements Suite.Member, AutoCloseable {
                   ? pool.suite.snapshot(this, own)
                   : new Suite.Snapshot(own, (_, name) -> items(name));
           Trials trials = new Trials(seen.tables(), sandboxes, pool.heapBytes, clock, deadline);
-          Map<String, Object> report = Report.of(seen.traffic(), rate, trials);
-          report.put("OtherAccounts", !isSuite && pool.suite.hasOthers(this));
-          return report;
+          boolean hasOthers = !isSuite && pool.suite.hasOthers(this);
+          return Report.of(seen.traffic(), rate, trials, silentNodes, hasOthers);
         },
         pool.reports);
   }

@@ -2,16 +2,18 @@ package dev.partita.inspect;
 
 import dev.partita.base.Transport;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.inspect.InspectorCalls.Request;
+import dev.partita.inspect.InspectorCalls.Responses;
 import dev.partita.inspect.capture.Inspector;
+import dev.partita.inspect.traffic.RequestPage;
 import dev.partita.inspect.traffic.Traffic;
 import dev.partita.json.JsonRecord;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -24,14 +26,14 @@ public final class Inspection {
   /** The position before all requests. */
   public static final String START = "start";
 
-  private static final String COMMAND = "Command";
   private static final String REQUESTS = "Requests";
-  private static final String SILENT = "SilentNodes";
   private static final Pattern POSITION = Pattern.compile("(.+):([0-9]{1,18})");
 
   private final Inspector inspector;
   private final Advisor advisor;
-  private final Nodes nodes;
+  private final InspectorCalls nodes;
+
+  private record Cleared(boolean isCleared) implements JsonRecord {}
 
   /** Answers other nodes from now on. {@code network} is null on a single server. */
   public Inspection(
@@ -42,26 +44,21 @@ public final class Inspection {
       @Nullable Transport network) {
     this.inspector = inspector;
     this.advisor = advisor;
-    this.nodes = new Nodes(catalog, node, network, Thread::startVirtualThread, this::answer);
+    this.nodes = new InspectorCalls(catalog, node, network, this::handle);
   }
 
-  private Map<String, Object> answer(Map<String, Object> question) {
-    return switch (String.valueOf(question.get(COMMAND))) {
+  private @Nullable JsonRecord handle(Request request) {
+    return switch (request.command()) {
       case REQUESTS ->
           inspector.requests(
-              question.containsKey("From") ? number(question, "From") : null,
-              (int) number(question, "Limit"));
-      case "Traffic" -> inspector.traffic().toTree();
+              request.from(), Objects.requireNonNullElse(request.limit(), 0L).intValue());
+      case "Traffic" -> inspector.traffic();
       case "Clear" -> {
         inspector.clear();
-        yield Map.of("Cleared", true);
+        yield new Cleared(true);
       }
-      default -> Map.of();
+      default -> null;
     };
-  }
-
-  private static long number(Map<String, Object> object, String name) {
-    return object.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
   /**
@@ -73,12 +70,14 @@ public final class Inspection {
   public CompletableFuture<Map<String, Object>> requests(@Nullable String after, int limit) {
     Map<String, Long> positions = positions(after);
     return nodes
-        .ask(node ->
-            after == null
-                ? Map.of(COMMAND, REQUESTS, "Limit", limit)
-                : Map.of(
-                    COMMAND, REQUESTS, "Limit", limit, "From", positions.getOrDefault(node, 0L)))
-        .thenApply(answers -> merge(answers, positions));
+        .call(
+            RequestPage.OfNode.class,
+            node ->
+                new Request(
+                    REQUESTS,
+                    (long) limit,
+                    after == null ? null : positions.getOrDefault(node, 0L)))
+        .thenApply(responses -> merge(responses, positions).toTree());
   }
 
   private static Map<String, Long> positions(@Nullable String after) {
@@ -95,33 +94,25 @@ public final class Inspection {
     return positions;
   }
 
-  private static Map<String, Object> merge(Nodes.Answers answers, Map<String, Long> positions) {
-    List<Map<Object, Object>> requests = new ArrayList<>();
-    answers
+  private static RequestPage merge(
+      Responses<RequestPage.OfNode> responses, Map<String, Long> positions) {
+    List<RequestPage.Located> requests = new ArrayList<>();
+    responses
         .byNode()
         .forEach((node, page) -> {
-          positions.put(node, number(page, "Next"));
-          for (Object request : page.get(REQUESTS) instanceof List<?> list ? list : List.of()) {
-            Map<Object, Object> located = new LinkedHashMap<>((Map<?, ?>) request);
-            located.put("Node", node);
-            requests.add(located);
-          }
+          positions.put(node, page.next());
+          page.requests().forEach(each -> requests.add(new RequestPage.Located(each, node)));
         });
-    requests.sort(
-        Comparator.comparingDouble(
-            each -> each.get("Time") instanceof Number time ? time.doubleValue() : 0));
-    Collection<Map<String, Object>> pages = answers.byNode().values();
-    Map<String, Object> result = new LinkedHashMap<>();
-    result.put(
-        "Next",
+    requests.sort(Comparator.comparingDouble(each -> each.request().time()));
+    Collection<RequestPage.OfNode> pages = responses.byNode().values();
+    return new RequestPage(
         positions.entrySet().stream()
             .map(each -> each.getKey() + ":" + each.getValue())
-            .collect(Collectors.joining(",")));
-    result.put("More", pages.stream().anyMatch(page -> Boolean.TRUE.equals(page.get("More"))));
-    result.put("Dropped", pages.stream().mapToLong(page -> number(page, "Dropped")).sum());
-    result.put(SILENT, answers.silent());
-    result.put(REQUESTS, requests);
-    return result;
+            .collect(Collectors.joining(",")),
+        pages.stream().anyMatch(RequestPage.OfNode::hasMore),
+        pages.stream().mapToLong(RequestPage.OfNode::dropped).sum(),
+        responses.unreachable(),
+        requests);
   }
 
   /**
@@ -131,24 +122,12 @@ public final class Inspection {
    */
   public CompletableFuture<Map<String, Object>> advice(double rate, boolean isSuite) {
     return nodes
-        .ask(_ -> Map.of(COMMAND, "Traffic"))
-        .thenCompose(answers -> {
-          Traffic all = Traffic.NONE;
-          for (Map.Entry<String, Map<String, Object>> node : answers.byNode().entrySet()) {
-            try {
-              all = all.plus(JsonRecord.fromTree(Traffic.class, node.getValue()));
-            } catch (IOException malformed) {
-              answers.silent().add(node.getKey());
-            }
-          }
-          Map<String, Object> report = new LinkedHashMap<>(Map.of(SILENT, answers.silent()));
-          return advisor
-              .report(all, rate, isSuite)
-              .thenApply(advice -> {
-                report.putAll(advice);
-                return report;
-              });
-        });
+        .call(Traffic.class, _ -> new Request("Traffic", null, null))
+        .thenCompose(responses -> {
+          Traffic all = responses.byNode().values().stream().reduce(Traffic.NONE, Traffic::plus);
+          return advisor.report(all, responses.unreachable(), rate, isSuite);
+        })
+        .thenApply(JsonRecord::toTree);
   }
 
   /** Makes all nodes forget their requests, and with {@code isSuite} all accounts. */
@@ -157,7 +136,7 @@ public final class Inspection {
       advisor.clearSuite();
     }
     return nodes
-        .ask(_ -> Map.of(COMMAND, "Clear"))
-        .thenApply(answers -> Map.of(SILENT, answers.silent()));
+        .call(Cleared.class, _ -> new Request("Clear", null, null))
+        .thenApply(responses -> Map.of("SilentNodes", responses.unreachable()));
   }
 }

@@ -152,7 +152,7 @@ class ArchitectureTest {
           .mayOnlyAccessLayers("http", "base")
           .whereLayer("cluster")
           .mayOnlyAccessLayers(
-              "engine", "peer", "protocol", "replication", "model", "storage", "base")
+              "engine", "peer", "protocol", "replication", "model", "storage", "json", "base")
           .whereLayer("cluster")
           .mayOnlyBeAccessedByLayers("server", "cli")
           .whereLayer("client")

@@ -3,9 +3,7 @@ package dev.partita.server.recovery;
 import dev.partita.server.recovery.ReplicaReport.Voter;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,17 +66,15 @@ record LostGroup(
     return 2 * voters.stream().filter(present::contains).count() > voters.size();
   }
 
-  Map<String, Object> toJson() {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("Group", group);
-    if (survivor != null) {
-      json.put("Survivor", survivor.self().node().text());
-      json.put("LastEntry", survivor.lastIndex());
-      json.put("LastWrite", Instant.ofEpochMilli(survivor.lastWriteMillis()));
-      json.put(
-          "MissingVoters", missing.stream().map(voter -> voter.node().text()).sorted().toList());
-      json.put("KnownLostEntries", knownLostEntries);
-    }
-    return json;
+  RecoveryPlan.Group describe() {
+    return survivor == null
+        ? new RecoveryPlan.Group(group, null, null, null, null, null)
+        : new RecoveryPlan.Group(
+            group,
+            survivor.self().node().text(),
+            survivor.lastIndex(),
+            Instant.ofEpochMilli(survivor.lastWriteMillis()),
+            missing.stream().map(voter -> voter.node().text()).sorted().toList(),
+            knownLostEntries);
   }
 }

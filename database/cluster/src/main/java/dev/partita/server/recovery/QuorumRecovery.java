@@ -10,7 +10,6 @@ import dev.partita.server.recovery.ReplicaReport.Voter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,11 +83,8 @@ public final class QuorumRecovery {
     } else {
       unreachable(lost).forEach(voter -> removed.add(voter.node().text()));
     }
-    Map<String, Object> report = new LinkedHashMap<>();
-    report.put("Applied", isApplied);
-    report.put("Groups", lost.stream().map(LostGroup::toJson).toList());
-    report.put("RemovedNodes", List.copyOf(removed));
-    return report;
+    List<RecoveryPlan.Group> groups = lost.stream().map(LostGroup::describe).toList();
+    return new RecoveryPlan(isApplied, groups, List.copyOf(removed)).toTree();
   }
 
   /**

@@ -8,4 +8,7 @@ public record GroupState(long group, String state) implements JsonRecord {
 
   /** {@code GET /_partita/cluster/groups}. */
   public record Listing(List<GroupState> groups) implements JsonRecord {}
+
+  /** The group that a command has added, retired or kept. */
+  public record Changed(long group) implements JsonRecord {}
 }

@@ -1,11 +1,15 @@
 package dev.partita.inspect.advice;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import dev.partita.inspect.advice.AdviceReport.Advice;
+import dev.partita.inspect.advice.AdviceReport.Details;
+import org.jspecify.annotations.Nullable;
 
-/** One piece of advice, as JSON. It is a suggestion until a trial says otherwise. */
+/** One piece of advice. It is a suggestion until a trial says otherwise. */
 final class Finding {
-  final Map<String, Object> tree = new LinkedHashMap<>();
+  final String subject;
+  String status = "suggestion";
+  @Nullable String trial;
+  @Nullable Details remedy;
 
   /** Orders the findings: the saving, or else the cost that is at stake. */
   double weight;
@@ -13,20 +17,26 @@ final class Finding {
   /** Whether its trial was not run for lack of time. */
   boolean isOutOfTime;
 
+  private final Rule rule;
+  private final String evidence;
   private final double rate;
+  private String change;
+  private @Nullable Double saving;
 
   Finding(Rule rule, String subject, String evidence, String change, double rate) {
     this.rate = rate;
-    tree.put("Rule", rule.label());
-    tree.put("Subject", subject);
-    tree.put("Evidence", evidence);
-    tree.put("Change", change);
-    tree.put("Status", "suggestion");
+    this.rule = rule;
+    this.subject = subject;
+    this.evidence = evidence;
+    this.change = change;
   }
 
-  /** Adds a sentence to one of its texts. */
-  void append(String member, String sentence) {
-    tree.merge(member, sentence, (before, _) -> before + " " + sentence);
+  void addToChange(String sentence) {
+    change += " " + sentence;
+  }
+
+  Advice describe() {
+    return new Advice(rule.label(), subject, evidence, change, status, trial, saving, remedy);
   }
 
   /** Ranks it by the monthly dollars that it might save at one request a second. */
@@ -37,6 +47,6 @@ final class Finding {
   /** Sets the monthly saving: dollars at one request a second, and dollars at any rate. */
   void saves(double perRequest, double fixed) {
     weight = perRequest * rate + fixed;
-    tree.put("MonthlySaving", Findings.rounded(weight));
+    saving = Findings.rounded(weight);
   }
 }

@@ -1,18 +1,17 @@
 package dev.partita.inspect.advice;
 
+import dev.partita.inspect.advice.AdviceReport.Undecided;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** The advice so far, and what could not be judged. */
 final class Findings {
   final List<Finding> advice = new ArrayList<>();
-  final List<Map<String, Object>> undecided = new ArrayList<>();
+  final List<Undecided> undecided = new ArrayList<>();
 
   /** Those of {@link #undecided} that more time would have decided. */
-  final List<Map<String, Object>> outOfTime = new ArrayList<>();
+  final List<Undecided> outOfTime = new ArrayList<>();
 
   private final double rate;
 
@@ -34,11 +33,7 @@ final class Findings {
   }
 
   void cannotJudge(Rule rule, String subject, String reason) {
-    Map<String, Object> entry = new LinkedHashMap<>();
-    entry.put("Rule", rule.label());
-    entry.put("Subject", subject);
-    entry.put("Reason", reason);
-    undecided.add(entry);
+    undecided.add(new Undecided(rule.label(), subject, reason));
   }
 
   void ranOutOfTime(Rule rule, String subject) {

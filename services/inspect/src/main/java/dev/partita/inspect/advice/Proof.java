@@ -2,6 +2,7 @@ package dev.partita.inspect.advice;
 
 import static dev.partita.inspect.advice.Findings.text;
 
+import dev.partita.inspect.advice.AdviceReport.Details;
 import dev.partita.inspect.code.IndexCode;
 import dev.partita.inspect.code.RequestCode;
 import dev.partita.inspect.remedy.Planner;
@@ -21,11 +22,10 @@ record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> prepar
     boolean isNew = remedy.target().kind() == Target.Kind.NEW;
     proposals.add(remedy, finding);
     Map<String, Object> details = new LinkedHashMap<>();
-    details.put("Preparations", preparations);
     if (verdict instanceof Verdict.Passed passed) {
       String status = passed.isSampled() ? "sampled" : "proven";
-      finding.tree.put("Status", preparations.isEmpty() ? status : "needs-preparation");
-      finding.tree.put("Trial", summary(passed));
+      finding.status = preparations.isEmpty() ? status : "needs-preparation";
+      finding.trial = summary(passed);
       double reads = dollars * (1 - passed.unitsAfter() / passed.unitsBefore());
       Finding payer = isNew ? proposals.charge(remedy.target(), finding) : null;
       if (payer == null) {
@@ -34,10 +34,9 @@ record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> prepar
             -Prices.storage(passed.addedBytes()));
       } else {
         finding.saves(reads, 0);
-        String other = String.valueOf(payer.tree.get("Subject"));
-        finding.append(
-            "Trial", "It shares the index with " + other + ", whose saving includes that cost.");
-        details.put("SharedWith", other);
+        finding.trial +=
+            " It shares the index with " + payer.subject + ", whose saving includes that cost.";
+        details.put("SharedWith", payer.subject);
       }
       details.put("Sampled", passed.isSampled());
       details.put("UnitsBefore", Findings.rounded(passed.unitsBefore()));
@@ -46,7 +45,7 @@ record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> prepar
       details.put("AddedStorageBytes", passed.addedBytes());
       details.put("Runs", passed.runs().stream().map(Proof::tree).toList());
     } else if (verdict instanceof Verdict.Untried untried) {
-      finding.tree.put("Trial", "Not tried: " + untried.reason() + ".");
+      finding.trial = "Not tried: " + untried.reason() + ".";
       finding.isOutOfTime = untried.isOutOfTime();
     }
     Map<String, String> code = new LinkedHashMap<>();
@@ -59,8 +58,7 @@ record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> prepar
     if (remedy.target().kind() != Target.Kind.REPLACEMENT) {
       code.putAll(RequestCode.of(first));
     }
-    details.put("Code", code);
-    finding.tree.put("Remedy", details);
+    finding.remedy = new Details(preparations, code, details);
   }
 
   /** A replacement exists beside its predecessor at first, so it needs another name. */

@@ -38,7 +38,7 @@ final class Proposals {
     return remedies.entrySet().stream()
         .filter(each -> each.getValue().target().index().equals(index))
         .filter(each -> condition.test(each.getValue()))
-        .map(each -> String.valueOf(each.getKey().tree.get("Subject")))
+        .map(each -> each.getKey().subject)
         .toList();
   }
 
@@ -65,7 +65,7 @@ final class Proposals {
                   : Headroom.ATTRIBUTES_MAX + " projected attributes");
       remedies.forEach((finding, remedy) -> {
         if (remedy.target().isMissing()) {
-          finding.append("Change", warning);
+          finding.addToChange(warning);
         }
       });
     }

@@ -1,5 +1,7 @@
 package dev.partita.inspect.advice;
 
+import dev.partita.inspect.advice.AdviceReport.OutOfTime;
+import dev.partita.inspect.advice.AdviceReport.PatternCost;
 import dev.partita.inspect.remedy.Read;
 import dev.partita.inspect.remedy.ReadParser;
 import dev.partita.inspect.traffic.AccessPattern;
@@ -22,11 +24,16 @@ public final class Report {
   private Report() {}
 
   /**
-   * The report as JSON, with the most expensive patterns and the largest savings first.
+   * The report, with the most expensive patterns and the largest savings first.
    *
    * @param rate the requests per second of each pattern, for its monthly cost
    */
-  public static Map<String, Object> of(Traffic traffic, double rate, Trials trials) {
+  public static AdviceReport of(
+      Traffic traffic,
+      double rate,
+      Trials trials,
+      List<String> silentNodes,
+      boolean hasOtherAccounts) {
     List<AccessPattern> patterns =
         traffic.patterns().stream()
             .sorted(
@@ -53,27 +60,19 @@ public final class Report {
     });
     patterns.forEach(pattern -> new PatternRules(pattern, findings).apply());
     findings.advice.sort(Comparator.comparingDouble(finding -> -finding.weight));
-    Map<String, Object> report = new LinkedHashMap<>();
-    report.put("Requests", traffic.requests());
-    report.put(
-        "Units",
-        patterns.stream()
-            .mapToDouble(
-                each -> each.units(Count.READ_HALF_UNITS) + each.units(Count.WRITE_HALF_UNITS))
-            .sum());
-    report.put("Untracked", traffic.untracked());
-    report.put("Rate", rate);
-    report.put("Patterns", patterns.stream().map(each -> row(each, rate)).toList());
-    report.put("Advice", findings.advice.stream().map(finding -> finding.tree).toList());
-    report.put("Undecided", findings.undecided);
-    report.put(
-        "OutOfTime",
-        Map.of(
-            "Remedies",
+    return new AdviceReport(
+        silentNodes,
+        traffic.requests(),
+        patterns.stream().mapToDouble(Report::units).sum(),
+        traffic.untracked(),
+        rate,
+        patterns.stream().map(each -> row(each, rate)).toList(),
+        findings.advice.stream().map(Finding::describe).toList(),
+        findings.undecided,
+        new OutOfTime(
             findings.advice.stream().filter(finding -> finding.isOutOfTime).count(),
-            "Checks",
-            findings.outOfTime));
-    return report;
+            findings.outOfTime),
+        hasOtherAccounts);
   }
 
   private static void judge(
@@ -103,31 +102,29 @@ public final class Report {
     return Prices.of(pattern) * (pattern.count(Count.EXECUTED) + pattern.count(Count.CACHE_HITS));
   }
 
-  private static Map<String, Object> row(AccessPattern pattern, double rate) {
+  private static double units(AccessPattern pattern) {
+    return pattern.units(Count.READ_HALF_UNITS) + pattern.units(Count.WRITE_HALF_UNITS);
+  }
+
+  private static PatternCost row(AccessPattern pattern, double rate) {
     long charged = Math.max(1, pattern.count(Count.EXECUTED) + pattern.count(Count.CACHE_HITS));
-    Map<String, Object> row = new LinkedHashMap<>(pattern.shape().toTree());
-    row.put("Example", pattern.example());
-    row.put("Requests", pattern.count(Count.REQUESTS));
-    row.put("CacheHits", pattern.count(Count.CACHE_HITS));
-    row.put("Errors", new TreeMap<>(pattern.errors()));
-    row.put("ItemsRead", pattern.count(Count.ITEMS_READ));
-    row.put("ItemsReturned", pattern.count(Count.ITEMS_RETURNED));
-    row.put("ReadUnits", pattern.units(Count.READ_HALF_UNITS));
-    row.put("WriteUnits", pattern.units(Count.WRITE_HALF_UNITS));
-    row.put(
-        "UnitsPerRequest",
-        Findings.rounded(
-            (pattern.units(Count.READ_HALF_UNITS) + pattern.units(Count.WRITE_HALF_UNITS))
-                / charged));
-    row.put("P50Milliseconds", Findings.rounded(pattern.percentileMillis(0.5)));
-    row.put("P99Milliseconds", Findings.rounded(pattern.percentileMillis(0.99)));
-    row.put("MonthlyDollars", Findings.rounded(Prices.of(pattern) * rate));
-    if (pattern.shape().operation().equals("SearchVectors")) {
-      long metered = pattern.count(Count.METERED_SEARCHES);
-      row.put(
-          "VectorSearchBytesPerRequest",
-          pattern.count(Count.SEARCHED_BYTES) / Math.max(1, metered));
-    }
-    return row;
+    long metered = Math.max(1, pattern.count(Count.METERED_SEARCHES));
+    return new PatternCost(
+        pattern.shape(),
+        pattern.example(),
+        pattern.count(Count.REQUESTS),
+        pattern.count(Count.CACHE_HITS),
+        new TreeMap<>(pattern.errors()),
+        pattern.count(Count.ITEMS_READ),
+        pattern.count(Count.ITEMS_RETURNED),
+        pattern.units(Count.READ_HALF_UNITS),
+        pattern.units(Count.WRITE_HALF_UNITS),
+        Findings.rounded(units(pattern) / charged),
+        Findings.rounded(pattern.percentileMillis(0.5)),
+        Findings.rounded(pattern.percentileMillis(0.99)),
+        Findings.rounded(Prices.of(pattern) * rate),
+        pattern.shape().operation().equals("SearchVectors")
+            ? pattern.count(Count.SEARCHED_BYTES) / metered
+            : null);
   }
 }

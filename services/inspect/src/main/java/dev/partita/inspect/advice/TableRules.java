@@ -92,7 +92,7 @@ record TableRules(
                   : "Delete the index, unless a program that did not run here reads it.");
       finding.concerns(Prices.onDemand(0, index.writeHalfUnits() / 2.0 / index.writes()));
       for (String reader : proposals.readers(index.index(), _ -> true)) {
-        finding.append("Change", "Keep it if you apply the remedy for " + reader + ".");
+        finding.addToChange("Keep it if you apply the remedy for " + reader + ".");
       }
     }
   }
@@ -157,7 +157,7 @@ record TableRules(
       if (proof != null) {
         proof.addTo(finding, dollars, proposals);
       } else {
-        conflicts(target).forEach(step -> finding.append("Change", step));
+        conflicts(target).forEach(finding::addToChange);
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.inspect.traffic.Count;
 import dev.partita.inspect.traffic.ReadPlan;
+import dev.partita.inspect.traffic.RequestPage;
 import dev.partita.inspect.traffic.TableUse;
 import dev.partita.inspect.traffic.Traffic;
 import dev.partita.model.AttributeValue;
@@ -21,7 +22,6 @@ import dev.partita.protocol.WireCallback;
 import dev.partita.protocol.WireHandler;
 import dev.partita.protocol.WireRequest;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -199,16 +199,16 @@ public final class Inspector implements RequestObserver, AutoCloseable {
    *
    * @param from the {@code Next} of an earlier result, or 0 for all; null for the newest
    */
-  public Map<String, Object> requests(@Nullable Long from, int limit) {
+  public RequestPage.OfNode requests(@Nullable Long from, int limit) {
     RecentRequests.Page page;
     synchronized (this) {
       page = from == null ? recent.newest(limit) : recent.from(from, limit);
     }
-    return Map.of(
-        "Requests", page.requests().stream().map(SeenRequest::toTree).toList(),
-        "Next", page.next(),
-        "Dropped", page.dropped(),
-        "More", page.hasMore());
+    return new RequestPage.OfNode(
+        page.requests().stream().map(SeenRequest::describe).toList(),
+        page.next(),
+        page.dropped(),
+        page.hasMore());
   }
 
   /** The sums of all requests. */

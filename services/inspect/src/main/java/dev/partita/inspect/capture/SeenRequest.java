@@ -1,9 +1,9 @@
 package dev.partita.inspect.capture;
 
+import dev.partita.inspect.traffic.RequestPage;
 import dev.partita.inspect.traffic.Shape;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -109,30 +109,24 @@ record SeenRequest(
     return new String(body, StandardCharsets.UTF_8);
   }
 
-  Map<String, Object> toTree() {
-    Map<String, Object> tree = new LinkedHashMap<>();
-    tree.put("Time", wallMillis / 1e3);
-    tree.putAll(shape.toTree());
-    tree.put("Expressions", expressions);
-    if (!key.isEmpty()) {
-      tree.put("Key", key);
-    }
-    if (searchedBytes > 0) {
-      tree.put("VectorSearchBytes", searchedBytes);
-    }
-    tree.put("Source", source);
-    tree.put("Scan", isScan);
-    tree.put("ItemsRead", itemsRead);
-    tree.put("ItemsReturned", itemsReturned);
-    tree.put("ReadUnits", readHalves / 2.0);
-    tree.put("WriteUnits", writeHalves / 2.0);
-    tree.put("Milliseconds", (double) Math.round(nanos / 1e3) / 1e3);
-    if (hasFailed()) {
-      tree.put("Error", error);
-      tree.put("Message", message);
-    }
-    tree.put("Body", bodyText());
-    tree.put("BodyBytes", bodyBytes);
-    return tree;
+  RequestPage.Request describe() {
+    return new RequestPage.Request(
+        wallMillis / 1e3,
+        shape,
+        expressions,
+        key.isEmpty() ? null : key,
+        searchedBytes > 0 ? searchedBytes : null,
+        source,
+        isScan,
+        itemsRead,
+        itemsReturned,
+        readHalves / 2.0,
+        writeHalves / 2.0,
+        (double) Math.round(nanos / 1e3) / 1e3,
+        hasFailed() ? error : null,
+        hasFailed() ? message : null,
+        bodyText(),
+        bodyBytes,
+        Map.of());
   }
 }

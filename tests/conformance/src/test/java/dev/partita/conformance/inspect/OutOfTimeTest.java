@@ -15,7 +15,7 @@ import dev.partita.json.JsonRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What {@code partita advise} says of a report whose trials had no time. */
@@ -50,7 +50,6 @@ class OutOfTimeTest {
        "Accesses":600,"Keys":{"1":200,"2":200,"3":200}}]}
       """;
 
-  @SuppressWarnings("unchecked")
   private static byte[] report(String patterns) throws IOException {
     String traffic = "{\"Patterns\":[%s],\"Tables\":[%s]}".formatted(patterns, TABLE);
     Trials late =
@@ -66,7 +65,7 @@ class OutOfTimeTest {
             Clock.SYSTEM,
             Clock.SYSTEM.monotonicNanos());
     return JSON.writeValueAsBytes(
-        Report.of(JsonRecord.fromTree(Traffic.class, JSON.readValue(traffic, Map.class)), 1, late));
+        Report.of(JsonRecord.parse(Traffic.class, traffic), 1, late, List.of(), false).toTree());
   }
 
   private static String advise(int exitCode, String patterns, String option) throws Exception {
