@@ -119,31 +119,49 @@ class BadInputTest {
   void manyLargeBodiesAtOnceAreBounded(@TempDir Path directory) throws Exception {
     int clients = 60;
     int bodyBytes = 15 << 20;
+    List<WireConnection> connections = new ArrayList<>();
     try (ServerProcess server = ServerProcess.start(directory.resolve("data"));
         RawClient client = new RawClient(server.address());
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       ready(client);
       byte[] body = ("{\"x\":\"" + "y".repeat(bodyBytes)).getBytes(StandardCharsets.UTF_8);
-      List<Future<Integer>> statuses = new ArrayList<>();
+      List<Future<Boolean>> uploads = new ArrayList<>();
       for (int i = 0; i < clients; i++) {
-        statuses.add(
+        WireConnection connection = new WireConnection(server.address());
+        connections.add(connection);
+        uploads.add(
             threads.submit(() -> {
-              try (WireConnection connection = new WireConnection(server.address())) {
+              try {
                 connection.send(
-                    WireConnection.head("PutItem", "Content-Length: " + (body.length + 100)));
+                    WireConnection.head("PutItem", "Content-Length: " + (body.length + 1)));
                 connection.send(body);
-                // The rest never arrives, but the server keeps what did.
-                Thread.sleep(500);
-                return 0;
+                return true;
               } catch (IOException refused) {
-                return 1;
+                return false;
               }
             }));
       }
-      for (Future<Integer> status : statuses) {
-        status.get(Patience.MAX.toSeconds(), TimeUnit.SECONDS);
+      for (Future<Boolean> upload : uploads) {
+        upload.get(Patience.MAX.toSeconds(), TimeUnit.SECONDS);
       }
+      // The server must now hold every body that it has not refused, because each lacks a byte.
       assertWell(server, client);
+      long held = connections.stream().filter(BadInputTest::parsesCompletedBody).count();
+      assertTrue(held < clients / 2, held + " bodies were held at once");
+      assertWell(server, client);
+    } finally {
+      for (WireConnection connection : connections) {
+        connection.close();
+      }
+    }
+  }
+
+  private static boolean parsesCompletedBody(WireConnection connection) {
+    try {
+      connection.send("y");
+      return connection.receive().status() == 400;
+    } catch (IOException refused) {
+      return false;
     }
   }
 
