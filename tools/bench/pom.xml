@@ -31,5 +31,11 @@
         <dependency><groupId>dev.partita</groupId><artifactId>partita-load</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
+    <!-- CI runs the slow tests of this module only when it or the load generator has changed. -->
+    <profile>
+      <id>unchanged</id>
+      <activation><property><name>bench.slow-tests</name><value>false</value></property></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
   </profiles>
 </project>
