@@ -191,9 +191,9 @@ final class Attendance {
       }
     } finally {
       changing.unlock();
-    }
-    if (wasHere && !isOver) {
-      node.background().execute(this::takeAgain);
+      if (wasHere && !isOver) {
+        node.background().execute(this::takeAgain);
+      }
     }
   }
 

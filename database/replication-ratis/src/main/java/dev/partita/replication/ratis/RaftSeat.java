@@ -31,6 +31,10 @@ final class RaftSeat {
   private final ClientId client = ClientId.randomId();
   private long calls;
   private @Nullable Thread eviction;
+
+  /** Null once the last log can no longer change its files. */
+  private @Nullable LogWorker worker;
+
   private volatile boolean isTaken;
 
   RaftSeat(NodeParts node, RaftServer server, int groupId, List<Member> founders, Replica replica) {
@@ -74,6 +78,7 @@ final class RaftSeat {
     if (isTaken) {
       return null;
     }
+    leave(); // An earlier stop may be incomplete.
     LogCheck check = check();
     if (check.fault() != null) {
       return check.fault();
@@ -90,6 +95,7 @@ final class RaftSeat {
       long lastClosed = SegmentCache.lastClosedIndex(node.logDirectory(groupId));
       send(GroupManagementRequest.newAdd(client, server.getId(), ++calls, group, false));
       RaftServer.Division division = server.getDivision(group.getGroupId());
+      worker = LogWorker.install(division);
       SegmentCache.allowEviction(division.getRaftLog(), lastClosed);
       eviction = SegmentCache.takeEvictionThread(division.getRaftLog());
       // Ratis forgets the commit index, and would apply nothing until a leader is elected.
@@ -102,16 +108,25 @@ final class RaftSeat {
     return null;
   }
 
-  /** Stops the group, if it is running. Its log stays on disk. */
+  /**
+   * Stops the group, if it is running. Its log stays on disk.
+   *
+   * @throws StorageException if the log may still be written; the caller must not touch its files
+   */
   void leave() {
-    if (isTaken) {
-      isTaken = false;
+    isTaken = false;
+    LogWorker last = worker;
+    if (last != null) {
       try {
-        remove();
+        if (isInServer()) {
+          remove();
+        }
+        last.requireEnded();
       } catch (IOException failed) {
         throw new StorageException(
             "failed to close the log of group " + groupId + ": " + failed.getMessage(), failed);
       }
+      worker = null;
     }
   }
 

@@ -37,6 +37,7 @@ final class Replacement {
   private volatile Path storeDirectory;
   private @Nullable WritableStore replaced;
   private Divergence.@Nullable State preservedFor;
+  private @Nullable Fault keptFor;
 
   Replacement(NodeParts node, int groupId, RaftSeat seat, RatisLog log, Path storeDirectory) {
     this.node = node;
@@ -68,13 +69,7 @@ final class Replacement {
     if (diverged != null) {
       preserveOnce(diverged);
     } else if (fault != null) {
-      Path kept =
-          Quarantine.keep(
-              node.path("quarantine", groupId),
-              node.path("groups", groupId),
-              logDirectory,
-              fault.reason());
-      LOGGER.info("group {}: the replica's previous files are kept in {}", groupId, kept);
+      keepOnce(fault);
     } else if (!snapshot.history().contains(applied)) {
       keepUnproven(applied);
     }
@@ -105,7 +100,22 @@ final class Replacement {
           new ReplicaRecord.Vote(last.getTerm(), snapshot.source().raftId().toString()));
     }
     preservedFor = null;
+    keptFor = null;
     LOGGER.info("group {}: installed the snapshot, at entry {}", groupId, last.getIndex());
+  }
+
+  /** Retries would otherwise push the original files out of the quarantine's rotation. */
+  private void keepOnce(Fault fault) throws IOException {
+    if (!fault.equals(keptFor)) {
+      Path kept =
+          Quarantine.keep(
+              node.path("quarantine", groupId),
+              node.path("groups", groupId),
+              logDirectory,
+              fault.reason());
+      LOGGER.info("group {}: the replica's previous files are kept in {}", groupId, kept);
+      keptFor = fault;
+    }
   }
 
   /** Retries of a failed installation would otherwise fill the quarantine. */

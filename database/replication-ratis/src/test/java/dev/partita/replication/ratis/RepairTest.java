@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -125,6 +127,31 @@ class RepairTest {
       assertNull(cluster.replica(node).log.scrub(), kind);
     }
     assertCountsInQuorum(node);
+  }
+
+  @Test
+  void retriedInstallationsKeepTheOriginalLog() throws IOException {
+    int node = follower();
+    AtomicInteger installations = new AtomicInteger();
+    cluster.node(node).decorator =
+        store -> {
+          if (isInstalling() && installations.incrementAndGet() <= 2) {
+            store.close();
+            throw new StorageException("an injected failure", null);
+          }
+          return store;
+        };
+    flip(largest(node, "raft/.*/log_.*"));
+    cluster.replica(node).log.scrub();
+
+    awaitRepaired(node);
+    assertTrue(installations.get() > 2);
+    assertTrue(Files.size(largest(node, "quarantine/.*/log_.*")) > 0);
+  }
+
+  private static boolean isInstalling() {
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("switchStore")));
   }
 
   @Test

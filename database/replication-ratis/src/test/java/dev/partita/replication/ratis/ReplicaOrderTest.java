@@ -39,6 +39,7 @@ class ReplicaOrderTest {
 
   @TempDir Path directory;
   private final List<Member> members = Ports.members(3);
+  private Member sender = members.get(1);
   private TestNode node;
   private RatisLog log;
   private RaftServer.Division division;
@@ -136,6 +137,17 @@ class ReplicaOrderTest {
     assertEquals(isOrdered ? 1 : 0, notifySnapshot(1, 1).getSnapshotIndex());
   }
 
+  /** A deposed leader of an older release can send its successor's term. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSecondSenderInOneTermDoesNotSetTheConfiguration(boolean isOrdered) throws IOException {
+    useOrder(isOrdered);
+    append(2, null, -1, configuration(2, 0)).join();
+    sender = members.get(2);
+    notifySnapshot(2, 7);
+    assertEquals(isOrdered ? 0 : 7, division.getRaftConf().getLogEntryIndex());
+  }
+
   @Test
   void aLeaderTakesOfficeWhileAVoterBecomesALearner() throws IOException {
     useOrder(true);
@@ -218,7 +230,7 @@ class ReplicaOrderTest {
 
   private RaftRpcRequestProto.Builder route() {
     return RaftRpcRequestProto.newBuilder()
-        .setRequestorId(members.get(1).raftId().toByteString())
+        .setRequestorId(sender.raftId().toByteString())
         .setReplyId(members.get(0).raftId().toByteString())
         .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(division.getMemberId().getGroupId()));
   }

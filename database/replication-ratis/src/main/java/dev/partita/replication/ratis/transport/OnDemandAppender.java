@@ -2,10 +2,13 @@ package dev.partita.replication.ratis.transport;
 
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ReplicaOrder;
 import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,11 @@ sealed class OnDemandAppender extends GrpcLogAppender permits DirectAppender {
   @Override
   public boolean onFollowerTerm(long followerTerm) {
     return ReplicationProgress.stepDownFor(this, followerTerm);
+  }
+
+  @Override
+  public InstallSnapshotRequestProto newInstallSnapshotNotificationRequest(TermIndex first) {
+    return ReplicaOrder.snapshotNotification(this, first);
   }
 
   @Override

@@ -8,17 +8,22 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto.LogEntryBodyCase;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
@@ -190,14 +195,44 @@ public final class ReplicaOrder {
   }
 
   /**
+   * Builds a sender's notification that its follower needs a snapshot. Ratis would take the
+   * monitor, under which a leader that steps down waits for its senders, and then use the
+   * successor's term.
+   *
+   * @throws IllegalStateException if the term is over, which ends the sender as it does in an
+   *     append
+   */
+  public static InstallSnapshotRequestProto snapshotNotification(
+      LogAppender sender, TermIndex firstAvailable) {
+    RaftServer.Division division = sender.getServer();
+    RaftConfiguration members = division.getRaftConf();
+    // Throws if the term has changed, so the configuration cannot be another leader's.
+    long term = ((LeaderStateImpl) sender.getLeaderState()).getCurrentTerm();
+    return InstallSnapshotRequestProto.newBuilder()
+        .setServerRequest(
+            ClientProtoUtils.toRaftRpcRequestProtoBuilder(
+                division.getMemberId(), sender.getFollowerId()))
+        .setLeaderTerm(term)
+        .setNotification(
+            NotificationProto.newBuilder().setFirstAvailableTermIndex(firstAvailable.toProto()))
+        .setLastRaftConfigurationLogEntryProto(
+            LogProtoUtils.toLogEntryProto(members, null, members.getLogEntryIndex()))
+        .build();
+  }
+
+  /**
    * Executes a leader's notification that the replica needs a snapshot. Ratis would adopt the
    * configuration in it even if that is outdated, or comes from a deposed leader.
    */
   public InstallSnapshotReplyProto notifySnapshot(InstallSnapshotRequestProto request)
       throws IOException {
+    RaftPeerId sender = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
     synchronized (server) {
       boolean adopts =
           follow(request.getLeaderTerm())
+              && server
+                  .getState()
+                  .recognizeLeader("a notification", sender, request.getLeaderTerm())
               && request.getLastRaftConfigurationLogEntryProto().getIndex()
                   > server.getRaftConf().getLogEntryIndex();
       if (adopts && server.getInfo().isListener()) {

@@ -1,0 +1,99 @@
+package dev.partita.replication.ratis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.storage.StorageException;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.server.RaftServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A replica stops while the thread that writes its log is stalled, as on a slow disk. */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
+class LogWorkerTest {
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
+  private final AtomicBoolean isStalled = new AtomicBoolean();
+  private TestCluster cluster;
+  private RatisLog log;
+  private RaftServer.Division division;
+  private Object worker;
+
+  @BeforeEach
+  void stallAFollower(@TempDir Path directory) throws ReflectiveOperationException {
+    cluster = new TestCluster(3, directory, TestNode.BUDGET, 3_000);
+    cluster.put("first", "1");
+    cluster.awaitEqualPositions();
+    log = cluster.replica((cluster.leaderIndex() + 1) % 3).log;
+    division = log.leadership().member().division;
+    worker = SegmentCache.read(division.getRaftLog(), "fileLogWorker");
+    Field afterFlush = worker.getClass().getDeclaredField("submitUpdateCommitEvent");
+    afterFlush.setAccessible(true);
+    Runnable stall =
+        () -> {
+          isStalled.set(true);
+          released.join();
+          isStalled.set(false);
+        };
+    afterFlush.set(worker, stall);
+    cluster.put("second", "2");
+    TestCluster.await(isStalled::get);
+  }
+
+  @AfterEach
+  void recover() {
+    released.complete(null);
+    try {
+      cluster.put("third", "3");
+      cluster.awaitEqualPositions();
+      assertEquals(
+          TestCluster.contents(cluster.leader().store()), TestCluster.contents(log.store()));
+    } finally {
+      cluster.close();
+    }
+  }
+
+  private boolean restart() throws IOException {
+    log.attendance().restart(() -> assertFalse(isStalled.get(), "the files are still in use"));
+    return true;
+  }
+
+  @Test
+  void aRestartWaitsForTheWorker() throws Exception {
+    FutureTask<Boolean> restart = new FutureTask<>(this::restart);
+    Thread thread = Thread.ofPlatform().start(restart);
+    TestCluster.await(() -> SegmentCache.read(worker, "running").equals(false));
+
+    // Ratis gives up after three seconds, and frees the worker's buffer.
+    assertFalse(thread.join(Duration.ofSeconds(7)), "the restart did not wait");
+
+    released.complete(null);
+    assertTrue(restart.get());
+  }
+
+  /** Ratis closes a removed leader under the monitor, and must not wait for ever there. */
+  @Test
+  void filesStayUntouchedIfTheLogClosesBeforeItsWorkerEnds() {
+    synchronized (division) {
+      division.close();
+    }
+    assertThrows(StorageException.class, this::restart);
+    assertThrows(StorageException.class, this::restart);
+    assertSame(division, log.leadership().member().division);
+  }
+}
