@@ -6,6 +6,7 @@ import dev.partita.replication.ratis.integrity.ReplicaRecord;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,6 +32,9 @@ final class RaftSeat {
   private final ClientId client = ClientId.randomId();
   private long calls;
   private @Nullable Thread eviction;
+
+  /** A start whose success was not seen. Ratis continues it after a timeout. */
+  private @Nullable CompletableFuture<RaftClientReply> start;
 
   /** Null once the last log can no longer change its files. */
   private @Nullable LogWorker worker;
@@ -78,7 +82,7 @@ final class RaftSeat {
     if (isTaken) {
       return null;
     }
-    leave(); // An earlier stop may be incomplete.
+    leave(); // An earlier start or stop may be incomplete.
     LogCheck check = check();
     if (check.fault() != null) {
       return check.fault();
@@ -86,18 +90,15 @@ final class RaftSeat {
     RaftGroup group =
         RaftGroup.valueOf(node.raftId(groupId), founders.stream().map(Member::toPeer).toList());
     try {
-      if (isInServer()) {
-        // An earlier request timed out and then succeeded.
-        remove();
-        throw new IOException("an earlier start was still running");
-      }
+
       check.prepare();
       long lastClosed = SegmentCache.lastClosedIndex(node.logDirectory(groupId));
-      send(GroupManagementRequest.newAdd(client, server.getId(), ++calls, group, false));
-      RaftServer.Division division = server.getDivision(group.getGroupId());
-      worker = LogWorker.install(division);
+      start =
+          server.groupManagementAsync(
+              GroupManagementRequest.newAdd(client, server.getId(), ++calls, group, false));
+      await(start);
+      RaftServer.Division division = takeThreads();
       SegmentCache.allowEviction(division.getRaftLog(), lastClosed);
-      eviction = SegmentCache.takeEvictionThread(division.getRaftLog());
       // Ratis forgets the commit index, and would apply nothing until a leader is elected.
       ReplicationProgress.restoreCommitIndex(division, record.committed());
     } catch (IOException failed) {
@@ -115,19 +116,35 @@ final class RaftSeat {
    */
   void leave() {
     isTaken = false;
-    LogWorker last = worker;
-    if (last != null) {
-      try {
+    try {
+      if (start != null) {
+        get(start.handle((_, _) -> true));
+        if (isInServer()) {
+          var _ = takeThreads();
+        }
+        start = null;
+      }
+      LogWorker last = worker;
+      if (last != null) {
         if (isInServer()) {
           remove();
         }
         last.requireEnded();
-      } catch (IOException failed) {
-        throw new StorageException(
-            "failed to close the log of group " + groupId + ": " + failed.getMessage(), failed);
+        worker = null;
       }
-      worker = null;
+    } catch (IOException failed) {
+      throw new StorageException(
+          "failed to close the log of group " + groupId + ": " + failed.getMessage(), failed);
     }
+  }
+
+  /** Takes charge of the log's threads once the group has started. */
+  private RaftServer.Division takeThreads() throws IOException {
+    RaftServer.Division division = server.getDivision(node.raftId(groupId));
+    worker = LogWorker.install(division);
+    eviction = SegmentCache.takeEvictionThread(division.getRaftLog());
+    start = null;
+    return division;
   }
 
   private boolean isInServer() {
@@ -140,18 +157,22 @@ final class RaftSeat {
       eviction.interrupt();
       eviction = null;
     }
-    send(
-        GroupManagementRequest.newRemove(
-            client, server.getId(), ++calls, node.raftId(groupId), false, false));
+    await(
+        server.groupManagementAsync(
+            GroupManagementRequest.newRemove(
+                client, server.getId(), ++calls, node.raftId(groupId), false, false)));
   }
 
-  private void send(GroupManagementRequest request) throws IOException {
+  private static void await(CompletableFuture<RaftClientReply> request) throws IOException {
+    RaftClientReply reply = get(request);
+    if (!reply.isSuccess()) {
+      throw new IOException(reply.getException());
+    }
+  }
+
+  private static <T> T get(CompletableFuture<T> result) throws IOException {
     try {
-      RaftClientReply reply =
-          server.groupManagementAsync(request).get(REQUEST_SECONDS_MAX, TimeUnit.SECONDS);
-      if (!reply.isSuccess()) {
-        throw new IOException(reply.getException());
-      }
+      return result.get(REQUEST_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
       throw new IOException(rootOf(failed).toString(), failed);
     } catch (InterruptedException interrupted) {

@@ -69,6 +69,7 @@ public final class RatisLog implements ReplicationLog {
   private final Runnable closing;
 
   private volatile boolean closed;
+  private volatile boolean hasCloseFailed;
 
   RatisLog(NodeParts node, int groupId, ReplicaStore store, RaftSeat seat, Runnable closing) {
     this.node = node;
@@ -212,25 +213,7 @@ public final class RatisLog implements ReplicationLog {
 
   /** Another replica asks for a copy of the store, or whether it still belongs to the group. */
   ByteString answer(ByteString request) throws IOException {
-    if (isFenced()) {
-      throw new IOException("the replica is fenced");
-    }
-    if (request.equals(Scrub.REQUEST)) {
-      scrub.makeDue();
-      return ByteString.EMPTY;
-    }
-    if (request.equals(TermHistory.REQUEST)) {
-      return ByteString.copyFrom(replica.history().encode());
-    }
-    if (request.equals(Divergence.DISPUTED)) {
-      return divergence().isDisputed() ? request : ByteString.EMPTY;
-    }
-    if (ReplicaComparison.is(request)) {
-      return comparison.answer(request);
-    }
-    return MembershipQuestion.is(request)
-        ? MembershipQuestion.answer(request, leadership)
-        : copies.answer(request);
+    return new ReplicaRequests(this, replica, scrub, copies).answer(request);
   }
 
   /** The leader's log may begin behind what this replica has; a new member is always told so. */
@@ -266,6 +249,7 @@ public final class RatisLog implements ReplicationLog {
       return before;
     } finally {
       replica.applying.unlock();
+      copies.close(); // They may hold data that was set aside.
     }
   }
 
@@ -473,9 +457,10 @@ public final class RatisLog implements ReplicationLog {
 
   @Override
   public void close() {
-    if (closed) {
+    if (closed && !hasCloseFailed) {
       return;
     }
+    hasCloseFailed = false;
     entries.drain();
     replica.applying.lock();
     try {
@@ -486,8 +471,14 @@ public final class RatisLog implements ReplicationLog {
       replica.applying.unlock();
     }
     comparison.close();
-    attendance.close();
-    repair.close();
+    try {
+      attendance.close();
+    } catch (StorageException failed) {
+      hasCloseFailed = true;
+      throw failed;
+    } finally {
+      repair.close();
+    }
     closing.run();
     copies.close();
     entries.abandon();

@@ -76,6 +76,7 @@ final class Repair {
   private long barrierIndex = NONE;
   private @Nullable Fault attempted;
   private boolean hasSource;
+  private boolean isStopPending;
   private long nextReportNanos;
   private final Set<Member> suspects = new HashSet<>();
 
@@ -283,7 +284,8 @@ final class Repair {
       return;
     }
     divergence.store();
-    if (found != null && seat.isTaken()) {
+    if (found != null && (seat.isTaken() || isStopPending)) {
+      isStopPending = true;
       log.newHandOver().abdicate();
       log.attendance()
           .restart(() -> {
@@ -292,6 +294,7 @@ final class Repair {
               seat.record().invalidate(found.reason());
             }
           });
+      isStopPending = false;
     }
     replacement.cleanUp();
     if (node.diskSpace().isLow()) {

@@ -154,7 +154,13 @@ final class StoreFetch implements AutoCloseable {
       files.link(file.getValue(), target.resolve(file.getKey()));
     }
     Directories.force(target);
-    return open(members, isSourceDisputed());
+    boolean isDisputed = isSourceDisputed();
+    // Fails if the source has replaced its store, to which that answer would then refer.
+    var _ =
+        read(
+            new Request.Read(copy.id(), 0, copy.files().getFirst().size()),
+            node.clock().monotonicNanos());
+    return open(members, isDisputed);
   }
 
   private boolean isSourceDisputed() throws IOException {

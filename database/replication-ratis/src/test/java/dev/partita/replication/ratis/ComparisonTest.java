@@ -204,6 +204,40 @@ class ComparisonTest {
   }
 
   @Test
+  void aSnapshotIsRejectedIfItsSourceWasRebuiltMeanwhile() throws Exception {
+    Tampering.changeItem(cluster, 1, "item", "wrong");
+    NodeParts parts = (NodeParts) SegmentCache.read(cluster.node(2).node, "parts");
+    SnapshotPasses.Need any =
+        new SnapshotPasses.Need() {
+          @Override
+          public void checkCancelled() {}
+
+          @Override
+          public long requiredIndex(long offeredIndex) {
+            return 0;
+          }
+
+          @Override
+          public void sourceFound() {}
+        };
+    try (PeerClient source = new PeerClient(parts, TestCluster.GROUP, cluster.members.get(1));
+        StoreFetch fetch =
+            new StoreFetch(
+                parts,
+                TestCluster.GROUP,
+                source,
+                new FetchedFiles(parts, TestCluster.GROUP),
+                any)) {
+      fetch.prepare();
+      log(1).divergence().setAside("it differs", List.of());
+      assertHealed(1, "wrong");
+
+      IOException rejected = assertThrows(IOException.class, () -> fetch.fetch(1));
+      assertTrue(rejected.toString().contains("the snapshot has expired"), rejected.toString());
+    }
+  }
+
+  @Test
   void aReplicaThatKeepsDivergingHaltsInsteadOfFillingTheDisk() throws Exception {
     for (int set = 1; set <= Divergence.PRESERVED_MAX; set++) {
       Files.createDirectories(Tampering.quarantine(cluster, 1).resolve("preserved-" + set));

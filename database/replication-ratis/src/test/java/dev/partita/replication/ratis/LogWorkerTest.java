@@ -89,8 +89,9 @@ class LogWorkerTest {
   /** Ratis closes a removed leader under the monitor, and must not wait for ever there. */
   @Test
   void filesStayUntouchedIfTheLogClosesBeforeItsWorkerEnds() {
-    synchronized (division) {
-      division.close();
+    RaftServer.Division closing = division;
+    synchronized (closing) {
+      closing.close();
     }
     assertThrows(StorageException.class, this::restart);
     assertThrows(StorageException.class, this::restart);

@@ -1,0 +1,29 @@
+package dev.partita.replication.ratis;
+
+import java.io.IOException;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+
+/** Dispatches the requests of other replicas that are not part of Raft. */
+record ReplicaRequests(RatisLog log, Replica replica, Scrub scrub, StoreCopies copies) {
+  ByteString answer(ByteString request) throws IOException {
+    if (log.isFenced()) {
+      throw new IOException("the replica is fenced");
+    }
+    if (request.equals(Scrub.REQUEST)) {
+      scrub.makeDue();
+      return ByteString.EMPTY;
+    }
+    if (request.equals(TermHistory.REQUEST)) {
+      return ByteString.copyFrom(replica.history().encode());
+    }
+    if (request.equals(Divergence.DISPUTED)) {
+      return log.divergence().isDisputed() ? request : ByteString.EMPTY;
+    }
+    if (ReplicaComparison.is(request)) {
+      return log.comparison().answer(request);
+    }
+    return MembershipQuestion.is(request)
+        ? MembershipQuestion.answer(request, log.leadership())
+        : copies.answer(request);
+  }
+}
