@@ -90,7 +90,6 @@ final class RaftSeat {
     RaftGroup group =
         RaftGroup.valueOf(node.raftId(groupId), founders.stream().map(Member::toPeer).toList());
     try {
-
       check.prepare();
       long lastClosed = SegmentCache.lastClosedIndex(node.logDirectory(groupId));
       start =

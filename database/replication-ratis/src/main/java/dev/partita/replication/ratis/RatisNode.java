@@ -230,6 +230,12 @@ public final class RatisNode implements AutoCloseable {
    */
   public RatisLog open(int groupId, List<Member> members) {
     RaftGroupId id = parts.raftId(groupId);
+    RatisLog earlier = groups.get(id);
+    if (earlier != null && earlier.isClosed()) {
+      // Its close failed, as it does while the disk is stalled.
+      earlier.close();
+      earlier.store().close();
+    }
     Invariant.check(!groups.containsKey(id), "group is open", "id", groupId);
     if (groups.size() >= parts.budget().groupsMax()) {
       throw new StorageException(

@@ -100,6 +100,16 @@ class RaftSeatTest {
   }
 
   @Test
+  void aGroupOpensAgainAfterAFailedClose() {
+    failingStops.set(1);
+    assertThrows(StorageException.class, log::close);
+
+    try (TestReplica again = new TestReplica(cluster.node(0), TestCluster.GROUP, cluster.members)) {
+      TestCluster.await(() -> "value".equals(Tampering.item(again.store(), "key")));
+    }
+  }
+
+  @Test
   void aLostLogIsRecordedAlthoughTheFirstStopFails() {
     failingStops.set(1);
     log.repair().fence(Fault.ofLog("a peer says so"));
