@@ -30,6 +30,13 @@ record Server(
 
   /** The nodes of a cluster behind one address. */
   private static Server of(ServerCluster cluster) {
+    // Until its group has a leader, a new table stays CREATING.
+    for (URI node : cluster.addresses()) {
+      try (RawClient probe = new RawClient(node)) {
+        Patience.await(
+            node + " is ready", () -> probe.getFromAdmin("health/ready").status() == 200);
+      }
+    }
     Balancer balancer = new Balancer(cluster::addresses);
     URI address = balancer.address();
     return new Server(
