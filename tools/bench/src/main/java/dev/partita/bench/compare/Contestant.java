@@ -6,10 +6,10 @@ import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
 import dev.partita.bench.Call;
 import dev.partita.bench.CallLoad;
-import dev.partita.bench.CallSource;
 import dev.partita.bench.KeyDistribution;
 import dev.partita.bench.Operation;
 import dev.partita.bench.OperationMix;
+import dev.partita.bench.harness.Items;
 import dev.partita.bench.mongo.MongoLoad;
 import dev.partita.bench.mongo.ReplicaSet;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class Contestant {
   private static final int DATA_PER_MEMORY = 10;
   private static final double ERROR_RATIO_MAX = 0.001;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final String ETCD_VALUE = Base64.getEncoder().encodeToString(new byte[ITEM_BYTES]);
+  private static final String TABLE = "bench";
 
   final Subject subject;
 
@@ -96,26 +96,30 @@ final class Contestant {
     } else if (subject == Subject.MONGODB) {
       return new CallLoad(settings(ReplicaSet.primary(running.nodes()), load), clock, silent)
           .measure(new MongoLoad(load.operation, keys, itemBytes, seed), settle, duration);
-    } else if (subject != Subject.ETCD) {
-      return send(running.nodes().getFirst(), load, settle, duration);
+    } else if (subject == Subject.ETCD) {
+      // Its best case: the leader forwards nothing.
+      return new CallLoad(settings(Probes.etcdLeader(running.nodes()), load), clock, silent)
+          .measure(load.label, random -> () -> etcdPut(random), settle, duration);
+    } else if (load.isIncompressible()) {
+      Items items = new Items(TABLE, keys, itemBytes);
+      return new CallLoad(settings(running.nodes().getFirst(), load), clock, silent)
+          .measure(load.label, random -> () -> items.put(random), settle, duration);
     }
-    // Its best case: the leader forwards nothing.
-    URI leader = Probes.etcdLeader(running.nodes());
-    return new CallLoad(settings(leader, load), clock, silent)
-        .measure(load.label, this::etcdPuts, settle, duration);
+    return send(running.nodes().getFirst(), load, settle, duration);
   }
 
-  private CallSource etcdPuts(SplittableRandom random) {
+  private Call etcdPut(SplittableRandom random) {
+    byte[] value = new byte[ITEM_BYTES];
+    random.nextBytes(value);
     // Twelve letters and digits are valid Base64.
-    return () ->
-        Call.post(
-            Operation.PUT,
-            "/v3/kv/put",
-            "{\"key\":\"use"
-                + (100_000_000 + random.nextLong(keys))
-                + "\",\"value\":\""
-                + ETCD_VALUE
-                + "\"}");
+    return Call.post(
+        Operation.PUT,
+        "/v3/kv/put",
+        "{\"key\":\"use"
+            + (100_000_000 + random.nextLong(keys))
+            + "\",\"value\":\""
+            + Base64.getEncoder().encodeToString(value)
+            + "\"}");
   }
 
   /** The CPU time of all its processes since they started. */
@@ -132,7 +136,7 @@ final class Contestant {
             "us-east-1",
             Optional.empty(),
             new BenchmarkSettings.Table(
-                load == Load.FLOOD ? "flooded" : "bench", 0, Optional.empty())),
+                load == Load.FLOOD ? "flooded" : TABLE, 0, Optional.empty())),
         new BenchmarkSettings.Workload(
             OperationMix.only(load.operation),
             itemBytes,

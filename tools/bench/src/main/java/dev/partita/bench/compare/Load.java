@@ -30,6 +30,11 @@ enum Load {
     this.rate = rate;
   }
 
+  /** Whether each put has a random payload, as those to etcd and MongoDB have. */
+  boolean isIncompressible() {
+    return this == PUT_8 || this == PUT_256;
+  }
+
   boolean isStrong() {
     return this == STRONG_GET_8 || this == STRONG_GET_256;
   }

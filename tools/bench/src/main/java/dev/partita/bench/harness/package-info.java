@@ -1,6 +1,6 @@
 /**
- * What the benchmarks of the laboratory share: child processes, their metrics, the statistics of
- * rounds, and the tables of reports.
+ * What the benchmarks of the laboratory share: child processes, their metrics, items, the
+ * statistics of rounds, and the tables of reports.
  *
  * <p>Invariant: the processes and their data end with the run, also after a signal.
  */

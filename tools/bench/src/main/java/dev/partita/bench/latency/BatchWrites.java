@@ -3,6 +3,7 @@ package dev.partita.bench.latency;
 import dev.partita.bench.Call;
 import dev.partita.bench.CheckedCalls;
 import dev.partita.bench.Operation;
+import dev.partita.bench.harness.Items;
 import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package dev.partita.bench.latency;
 
 import dev.partita.bench.compare.ComparisonSettings;
+import dev.partita.bench.harness.Items;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package dev.partita.bench.latency;
 
 import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.harness.Items;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

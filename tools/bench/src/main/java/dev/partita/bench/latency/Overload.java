@@ -2,6 +2,7 @@ package dev.partita.bench.latency;
 
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.CheckedCalls;
+import dev.partita.bench.harness.Items;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package dev.partita.bench.latency;
 
+import dev.partita.bench.harness.Items;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

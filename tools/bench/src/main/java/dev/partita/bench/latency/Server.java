@@ -8,6 +8,7 @@ import dev.partita.bench.CheckedCalls;
 import dev.partita.bench.KeyDistribution;
 import dev.partita.bench.Operation;
 import dev.partita.bench.OperationMix;
+import dev.partita.bench.harness.Items;
 import dev.partita.bench.harness.ServerPages;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;

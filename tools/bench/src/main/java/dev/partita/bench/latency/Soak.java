@@ -3,6 +3,7 @@ package dev.partita.bench.latency;
 import static dev.partita.bench.harness.ReportTables.number;
 
 import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.harness.Items;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.partita.bench.latency;
 
+import dev.partita.bench.harness.Items;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.ToLongFunction;

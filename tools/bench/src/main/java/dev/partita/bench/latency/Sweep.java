@@ -4,6 +4,7 @@ import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.Call;
 import dev.partita.bench.CheckedCalls;
 import dev.partita.bench.Operation;
+import dev.partita.bench.harness.Items;
 import dev.partita.bench.ycsb.UniformRecords;
 import dev.partita.bench.ycsb.YcsbWorkload;
 import java.io.IOException;

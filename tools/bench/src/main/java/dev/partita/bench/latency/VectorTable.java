@@ -2,6 +2,7 @@ package dev.partita.bench.latency;
 
 import dev.partita.bench.Call;
 import dev.partita.bench.Operation;
+import dev.partita.bench.harness.Items;
 import dev.partita.bench.harness.ServerPages;
 import java.io.IOException;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.partita.bench.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,6 +27,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,7 +107,26 @@ class ComparisonTest {
     JsonTree put = etcd.getLast().requests("/v3/kv/put").getFirst().body();
     assertEquals(200, Base64.getDecoder().decode(put.get("value").text()).length);
     assertEquals(9, Base64.getDecoder().decode(put.get("key").text()).length);
-    assertFalse(servers.nodes.get(Subject.CLUSTER).getFirst().requests("PutItem").isEmpty());
+    assertIncompressible(put.get("value"));
+    JsonTree item =
+        servers
+            .nodes
+            .get(Subject.CLUSTER)
+            .getFirst()
+            .requests("PutItem")
+            .getFirst()
+            .body()
+            .get("Item");
+    assertIncompressible(item.get("data").get("B"));
+  }
+
+  private static void assertIncompressible(JsonTree base64) {
+    byte[] payload = Base64.getDecoder().decode(base64.text());
+    try (Deflater deflater = new Deflater()) {
+      deflater.setInput(payload);
+      deflater.finish();
+      assertTrue(payload.length > 150 && deflater.deflate(new byte[1_000]) >= payload.length);
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.base.Clock;
 import dev.partita.bench.Call;
 import dev.partita.bench.RecordingServer;
+import dev.partita.bench.harness.Items;
 import dev.partita.client.JsonTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

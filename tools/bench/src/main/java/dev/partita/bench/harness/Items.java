@@ -1,4 +1,4 @@
-package dev.partita.bench.latency;
+package dev.partita.bench.harness;
 
 import dev.partita.bench.Call;
 import dev.partita.bench.CheckedCalls;
@@ -13,27 +13,27 @@ import org.jspecify.annotations.Nullable;
  * @param count of the keys
  * @param itemBytes by AWS's rules
  */
-record Items(String table, long count, int itemBytes) {
-  static final int USUAL_BYTES = 200;
-  static final long KEYS_MAX = 10_000_000_000L;
+public record Items(String table, long count, int itemBytes) {
+  public static final int USUAL_BYTES = 200;
+  public static final long KEYS_MAX = 10_000_000_000L;
 
   /** A random string that an index can have as its key. */
-  static final String INDEX_KEY = "g";
+  public static final String INDEX_KEY = "g";
 
   /** pk 2 + 11, sk 2 + 1, g 1 + 8, data 4. */
   private static final int FIXED_BYTES = 29;
 
-  static String partitionKey(long number) {
+  public static String partitionKey(long number) {
     return Long.toString(KEYS_MAX + number);
   }
 
   /** The members of a key, as JSON without braces. */
-  static String key(long number) {
+  public static String key(long number) {
     return "\"pk\":{\"S\":\"" + partitionKey(number) + "\"},\"sk\":{\"S\":\"0\"}";
   }
 
   /** An item with these key members, which must have the size of a {@link #key}. */
-  String item(String key, SplittableRandom random) {
+  public String item(String key, SplittableRandom random) {
     byte[] payload = new byte[itemBytes - FIXED_BYTES];
     random.nextBytes(payload);
     return "{"
@@ -46,16 +46,20 @@ record Items(String table, long count, int itemBytes) {
   }
 
   /** Endless PutItem of uniform keys. */
-  CheckedCalls puts(SplittableRandom random) {
-    return () ->
-        Call.of(
-            Operation.PUT,
-            "PutItem",
-            head() + "\"Item\":" + item(key(random.nextLong(count)), random) + "}");
+  public CheckedCalls puts(SplittableRandom random) {
+    return () -> put(random);
+  }
+
+  /** One PutItem of a uniform key. */
+  public Call put(SplittableRandom random) {
+    return Call.of(
+        Operation.PUT,
+        "PutItem",
+        head() + "\"Item\":" + item(key(random.nextLong(count)), random) + "}");
   }
 
   /** Endless GetItem of uniform keys. A missing item, which would be faster, is an error. */
-  CheckedCalls gets(SplittableRandom random) {
+  public CheckedCalls gets(SplittableRandom random) {
     return new CheckedCalls() {
       @Override
       public Call next() {
@@ -71,7 +75,7 @@ record Items(String table, long count, int itemBytes) {
   }
 
   /** The start of a request's body. */
-  String head() {
+  public String head() {
     return "{\"TableName\":\"" + table + "\",";
   }
 }
