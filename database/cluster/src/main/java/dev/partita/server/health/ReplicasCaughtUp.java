@@ -60,14 +60,6 @@ public final class ReplicasCaughtUp implements BooleanSupplier {
     if (metadata != null && metadata.divergence().isHalted()) {
       return NotReady.REPLICA_FENCED;
     }
-    // A new cluster has no placements yet, but its first groups are already electing leaders.
-    if (membership.placements().isEmpty()) {
-      for (int group = 0; group <= catalog.groupCount(); group++) {
-        if (!isReady(logs.get(group), /* shouldVote= */ false)) {
-          return reasonOf(logs.get(group));
-        }
-      }
-    }
     for (Map.Entry<Integer, Placement> placed : membership.placements().entrySet()) {
       int group = placed.getKey();
       boolean shouldVote = placed.getValue().nodes().contains(node);
