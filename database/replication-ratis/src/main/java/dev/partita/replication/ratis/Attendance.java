@@ -114,6 +114,16 @@ final class Attendance {
     }
   }
 
+  /** Waits for a start or stop in progress. Once it is false, a fenced replica stays stopped. */
+  boolean mayBeRunning() {
+    changing.lock();
+    try {
+      return seat.mayBeRunning();
+    } finally {
+      changing.unlock();
+    }
+  }
+
   /** Stops the replica. Afterwards no step of Raft touches its files. */
   private void leave() {
     seat.leave();

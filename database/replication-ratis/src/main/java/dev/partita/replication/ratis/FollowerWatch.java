@@ -142,7 +142,8 @@ final class FollowerWatch implements RequestGuard.Group {
   /**
    * The request's own commit field is capped at the entries it carries; the commit infos are not.
    */
-  private void readCommitIndexes(AppendEntriesRequestProto append, RaftMember member) {
+  private void readCommitIndexes(AppendEntriesRequestProto append, RaftMember member)
+      throws IOException {
     RaftRpcRequestProto route = append.getServerRequest();
     for (CommitInfoProto info : append.getCommitInfosList()) {
       ByteString id = info.getServer().getId();
@@ -154,11 +155,12 @@ final class FollowerWatch implements RequestGuard.Group {
         long last = ReplicationProgress.lastEntry(member.division).getIndex();
         // For a member that is being added, the index may be that of a deleted replica.
         if (!append.getInitializing() && info.getCommitIndex() > Math.max(0, last)) {
-          log.repair()
-              .fence(
-                  Fault.ofLog(
-                      "its files are outdated: the log ends at entry %d, but had reached %d"
-                          .formatted(last, info.getCommitIndex())));
+          String reason =
+              "its files are outdated: the log ends at entry %d, but had reached %d"
+                  .formatted(last, info.getCommitIndex());
+          log.repair().fence(Fault.ofLog(reason));
+          // Only a leader can show this, so it must survive a restart before the repair.
+          seat.record().invalidate(reason);
         }
         isConfirmed = true;
       }

@@ -36,6 +36,9 @@ final class RaftSeat {
   /** A start whose success was not seen. Ratis continues it after a timeout. */
   private @Nullable CompletableFuture<RaftClientReply> start;
 
+  /** The division of that start, once it has locked the log's directory. */
+  private volatile RaftServer.@Nullable Division starting;
+
   /** Null once the last log can no longer change its files. */
   private @Nullable LogWorker worker;
 
@@ -60,6 +63,16 @@ final class RaftSeat {
 
   boolean isTaken() {
     return isTaken;
+  }
+
+  /** Also true after a start or stop whose outcome is unknown. */
+  boolean mayBeRunning() {
+    return start != null || worker != null;
+  }
+
+  /** Called by Ratis during a start, before it opens the log. */
+  void begin(RaftServer.Division division) {
+    starting = division;
   }
 
   /** Whether there is room for what an election writes: Ratis does not survive a full disk then. */
@@ -120,6 +133,8 @@ final class RaftSeat {
         get(start.handle((_, _) -> true));
         if (isInServer()) {
           var _ = takeThreads();
+        } else {
+          closeFailedStart();
         }
         start = null;
       }
@@ -143,7 +158,18 @@ final class RaftSeat {
     worker = LogWorker.install(division);
     eviction = SegmentCache.takeEvictionThread(division.getRaftLog());
     start = null;
+    starting = null;
     return division;
+  }
+
+  /** Ratis forgets a division that failed to start, but leaves its directory locked. */
+  private void closeFailedStart() {
+    RaftServer.Division failed = starting;
+    if (failed != null) {
+      failed.close();
+      SegmentCache.endOrphanedEviction(failed.getMemberId());
+      starting = null;
+    }
   }
 
   private boolean isInServer() {

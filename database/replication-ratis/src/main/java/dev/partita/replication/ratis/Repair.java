@@ -284,13 +284,13 @@ final class Repair {
       return;
     }
     divergence.store();
-    if (found != null && (seat.isTaken() || isStopPending)) {
+    if (found != null && (isStopPending || log.attendance().mayBeRunning())) {
       isStopPending = true;
       log.newHandOver().abdicate();
       log.attendance()
           .restart(() -> {
             if (found.isLogLost()) {
-              // The evidence may have come from a peer, so a restart would not find it again.
+              // A restart may not find a fault that arose while the replica was running.
               seat.record().invalidate(found.reason());
             }
           });

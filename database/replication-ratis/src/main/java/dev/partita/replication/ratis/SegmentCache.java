@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,13 @@ final class SegmentCache {
   static @Nullable Thread takeEvictionThread(RaftLog log) {
     var thread = (AtomicReference<?>) read(read(log, "cacheEviction"), "daemon");
     return (Thread) thread.getAndSet(null);
+  }
+
+  /** Ends the thread of a log that failed to open. Only that thread still refers to the log. */
+  static void endOrphanedEviction(RaftGroupMemberId member) {
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith(member + "-cacheEviction"))
+        .forEach(Thread::interrupt);
   }
 
   static Object read(Object owner, String name) {

@@ -1,19 +1,28 @@
 package dev.partita.replication.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.ReplicaRecord;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.server.RaftServer;
@@ -32,6 +41,7 @@ class RaftSeatTest {
   private final AtomicInteger failingStops = new AtomicInteger();
   private final AtomicBoolean interruptsStart = new AtomicBoolean();
   private final CompletableFuture<Boolean> startReported = new CompletableFuture<>();
+  private volatile Callable<?> beforeStart = () -> null;
   private TestCluster cluster;
   private RatisLog log;
   private RaftSeat seat;
@@ -41,7 +51,11 @@ class RaftSeatTest {
   void start(@TempDir Path directory) throws ReflectiveOperationException {
     cluster = new TestCluster(1, directory);
     cluster.put("key", "value");
-    log = cluster.replica(0).log;
+    intercept(cluster.replica(0).log);
+  }
+
+  private void intercept(RatisLog chosen) throws ReflectiveOperationException {
+    log = chosen;
     seat = (RaftSeat) SegmentCache.read(log, "seat");
     Field server = RaftSeat.class.getDeclaredField("server");
     server.setAccessible(true);
@@ -57,7 +71,11 @@ class RaftSeatTest {
             getClass().getClassLoader(), new Class<?>[] {RaftServer.class}, handler));
   }
 
-  private CompletableFuture<RaftClientReply> manage(GroupManagementRequest request) {
+  private CompletableFuture<RaftClientReply> manage(GroupManagementRequest request)
+      throws Exception {
+    if (request.getAdd() != null) {
+      beforeStart.call();
+    }
     if (request.getRemove() != null && failingStops.getAndDecrement() > 0) {
       return CompletableFuture.failedFuture(new IOException("an injected failure"));
     }
@@ -89,6 +107,72 @@ class RaftSeatTest {
     log.attendance().restart(this::assertStopped);
 
     cluster.put("more", "value");
+  }
+
+  @Test
+  void aStartThatFailsInsideRatisIsRepeatedAndLeavesNoThread() throws Exception {
+    // No other test has this group, so the names of its threads are unique.
+    int group = 4_711;
+    try (TestReplica replica = new TestReplica(cluster.node(0), group, cluster.members)) {
+      intercept(replica.log);
+      TestCluster.await(log::leads);
+      String name = log.leadership().member().division.getMemberId() + "-cacheEviction";
+      Path unreadable =
+          ((NodeParts) SegmentCache.read(seat, "node"))
+              .logDirectory(group)
+              .resolve("current/log_100-200");
+      beforeStart = () -> Files.createDirectory(unreadable);
+      log.attendance()
+          .restart(() -> {
+            assertThrows(StorageException.class, log.attendance()::take);
+            beforeStart = () -> null;
+            Files.delete(unreadable);
+          });
+
+      assertTrue(log.health().votes());
+      TestCluster.await(log::leads);
+      TestCluster.await(() ->
+          Thread.getAllStackTraces().keySet().stream()
+                  .filter(thread -> thread.getName().startsWith(name))
+                  .count()
+              == 1);
+    }
+  }
+
+  @Test
+  void aReplicaThatIsFencedDuringItsStartStopsBeforeItsRepair() throws IOException {
+    ReentrantLock changing = (ReentrantLock) SegmentCache.read(log.attendance(), "changing");
+    beforeStart =
+        () -> {
+          log.repair().fence(Fault.ofStore("a read found damage"));
+          TestCluster.await(() -> changing.hasQueuedThreads() || log.repair().isBlocked());
+          return null;
+        };
+    log.attendance().restart(() -> {});
+
+    TestCluster.await(log.repair()::isBlocked);
+    assertStopped();
+  }
+
+  @Test
+  void outdatedFilesAreRecordedBeforeTheRepairBegins() throws IOException {
+    failingStops.set(Integer.MAX_VALUE);
+    RaftPeerProto self = cluster.members.getFirst().toPeer().getRaftPeerProto();
+    AppendEntriesRequestProto append =
+        AppendEntriesRequestProto.newBuilder()
+            .setServerRequest(RaftRpcRequestProto.newBuilder().setReplyId(self.getId()))
+            .setLeaderTerm(log.presentTerm() + 1)
+            .addCommitInfos(CommitInfoProto.newBuilder().setServer(self).setCommitIndex(1_000))
+            .build();
+
+    assertFalse(log.followerWatch().admits(append));
+
+    NodeParts parts = (NodeParts) SegmentCache.read(seat, "node");
+    try (ReplicaRecord stored =
+        new ReplicaRecord(
+            parts.path("replicas", TestCluster.GROUP), parts.logDirectory(TestCluster.GROUP))) {
+      assertNotNull(SegmentCache.read(stored, "problem"));
+    }
   }
 
   @Test
