@@ -54,7 +54,10 @@ final class VerifyCommand implements Callable<Integer> {
           "DIFFERS on %s; set aside, to be rebuilt from %s"
               .formatted(String.join(", ", group.differing()), equal);
       case "NO_MAJORITY" -> "DIFFERS without a majority; nothing was replaced";
-      default -> "not completely compared" + (equal.isEmpty() ? "" : "; equal on " + equal);
+      default ->
+          group.differing().isEmpty()
+              ? "not completely compared" + (equal.isEmpty() ? "" : "; equal on " + equal)
+              : "DIFFERED, and was not completely compared; check the status and verify again";
     };
   }
 }

@@ -33,11 +33,10 @@ final class DivergenceVerdict {
       return verdict;
     }
     String step =
-        "start all nodes and run 'partita cluster verify'; if a replica stays diverged, copy its"
-            + " data directory and run 'partita cluster rebuild NODE GROUP --from NODE'";
+        "start any stopped node and run 'partita cluster verify'; if a replica stays diverged, copy"
+            + " its data directory and run 'partita cluster rebuild NODE GROUP --from NODE'";
     return verdict.verdict().equals("unavailable")
-        ? new ClusterVerdict(
-            "unavailable", problems, verdict.nextStep() + ". Besides that: " + step)
+        ? new ClusterVerdict("unavailable", problems, step + ". After that: " + verdict.nextStep())
         : new ClusterVerdict("degraded", problems, step);
   }
 }

@@ -179,7 +179,7 @@ final class Survey {
     for (NodeId node : nodes) {
       Replica replica = replica(node, group);
       if (replica == null || !replica.isCaughtUp()) {
-        return "has a replica on " + node + " that is catching up";
+        return "has a replica on " + node + " that has not caught up";
       }
     }
     List<NodeId> voters = Objects.requireNonNull(replica(leader, group)).voters();

@@ -48,7 +48,7 @@ class DegradedBalancerTest {
       BalanceStatus status = cluster.balancer.status();
       assertEquals(State.BALANCING, status.state());
       String cause =
-          isDown ? "node n5 does not report" : "group 4 has a replica on n5 that is catching up";
+          isDown ? "node n5 does not report" : "group 4 has a replica on n5 that has not caught up";
       assertTrue(
           status.detail().endsWith(" (" + cause + "; 3 of 6 groups are excluded)"),
           status.detail());

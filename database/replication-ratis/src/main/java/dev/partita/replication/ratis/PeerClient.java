@@ -15,6 +15,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.slf4j.Logger;
@@ -108,7 +109,12 @@ final class PeerClient implements AutoCloseable {
       }
       return reply;
     } catch (ExecutionException failed) {
-      throw new IOException(RaftSeat.rootOf(failed).getMessage(), failed);
+
+      throw new IOException(
+          failed.getCause() instanceof GroupMismatchException
+              ? "its replica is absent, starting, fenced or halted"
+              : RaftSeat.rootOf(failed).getMessage(),
+          failed);
     } catch (TimeoutException late) {
       throw new IOException("no response in " + timeout.toSeconds() + " s", late);
     } catch (InterruptedException interrupted) {

@@ -142,6 +142,8 @@ class DivergenceTest {
     cluster.awaitText("a", "cluster", "partita cluster rebuild");
     String status = cluster.command("a", DEGRADED, "status --check");
     assertTrue(status.contains("does not follow batch"), status);
+    String verified = cluster.command("a", NOT_ALL_COMPARED, "verify");
+    assertTrue(verified.contains("fenced or halted"), verified);
     cluster.assertAllItemsAtOnce("b");
 
     cluster.command("a", 0, "rebuild b 1");

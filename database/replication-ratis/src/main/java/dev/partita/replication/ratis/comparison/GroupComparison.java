@@ -139,7 +139,11 @@ public final class GroupComparison {
       if (classes.size() == 1) {
         if (suspected != null) {
           LOGGER.warn(
-              "group {}: replicas {} differed in {} only temporarily", groupId, suspected, subject);
+              "group {}: replicas {} differed in {}; a second scan of {} did not confirm it",
+              groupId,
+              suspected,
+              subject,
+              digests.keySet());
         }
         return found;
       }
