@@ -109,7 +109,6 @@ final class PeerClient implements AutoCloseable {
       }
       return reply;
     } catch (ExecutionException failed) {
-
       throw new IOException(
           failed.getCause() instanceof GroupMismatchException
               ? "its replica is absent, starting, fenced or halted"
