@@ -23,7 +23,6 @@ import java.util.SplittableRandom;
 
 /** A running system, and how the generator loads it. All requests go to one of its nodes. */
 final class Contestant {
-  private static final int ITEM_BYTES = 200;
   private static final int DATA_PER_MEMORY = 10;
   private static final double ERROR_RATIO_MAX = 0.001;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -51,7 +50,7 @@ final class Contestant {
     long bytes =
         ((long) sizes.largeMemoryMebibytes() << 20)
             * (subject == Subject.LARGE ? DATA_PER_MEMORY : 1);
-    this.itemBytes = isSized ? sizes.largeItemBytes() : ITEM_BYTES;
+    this.itemBytes = isSized ? sizes.largeItemBytes() : Items.USUAL_BYTES;
     this.keys = isSized ? bytes / itemBytes : sizes.keys();
   }
 
@@ -109,7 +108,7 @@ final class Contestant {
   }
 
   private Call etcdPut(SplittableRandom random) {
-    byte[] value = new byte[ITEM_BYTES];
+    byte[] value = new byte[Items.USUAL_BYTES];
     random.nextBytes(value);
     // Twelve letters and digits are valid Base64.
     return Call.post(
