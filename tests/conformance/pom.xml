@@ -128,4 +128,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Its clusters have up to twelve nodes. Two at once would miss heartbeats on a small machine. -->
+    <profile>
+      <id>long</id>
+      <properties><test.forks>1</test.forks></properties>
+    </profile>
+  </profiles>
 </project>

@@ -25,7 +25,9 @@ final class KinesisStream implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Set<String> arrived = new HashSet<>();
-  private String iterator;
+
+  /** Not an iterator, which expires after five minutes. */
+  private String position = "'ShardIteratorType':'TRIM_HORIZON'";
 
   KinesisStream(Path directory) throws Exception {
     server = LoopbackServer.kinesalite(directory);
@@ -33,9 +35,6 @@ final class KinesisStream implements AutoCloseable {
     Patience.await(
         "the stream has a shard",
         () -> !call("ListShards", "{'StreamName':'changes'}").required("Shards").isEmpty());
-    String start =
-        "{'StreamName':'changes','ShardId':'shardId-000000000000','ShardIteratorType':'TRIM_HORIZON'}";
-    iterator = call("GetShardIterator", start).required("ShardIterator").asText();
   }
 
   URI endpoint() {
@@ -60,9 +59,13 @@ final class KinesisStream implements AutoCloseable {
   /** Reads one more page unless the change of an item has arrived. */
   boolean has(String table, String key) {
     if (!arrived.contains(table + " " + key)) {
+      String shard = "{'StreamName':'changes','ShardId':'shardId-000000000000'," + position + "}";
+      String iterator = call("GetShardIterator", shard).required("ShardIterator").asText();
       JsonNode page = call("GetRecords", "{'Limit':20,'ShardIterator':'" + iterator + "'}");
-      iterator = page.required("NextShardIterator").asText();
       for (JsonNode record : page.required("Records")) {
+        position =
+            "'ShardIteratorType':'AFTER_SEQUENCE_NUMBER','StartingSequenceNumber':"
+                + record.required("SequenceNumber");
         byte[] data = Base64.getDecoder().decode(record.required("Data").asText());
         JsonNode event = TestRegions.parse(new String(data, StandardCharsets.UTF_8));
         arrived.add(
