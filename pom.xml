@@ -93,6 +93,7 @@
     <build.java>java</build.java>
     <!-- Options of the JVM that runs the tests; a module adds its own with test.jvm.options. -->
     <test.jvm.options/>
+    <test.pages/>
     <!-- Only ends a test that hangs, with the stacks of all threads; even a busy machine is much faster. -->
     <test.timeout>30 m</test.timeout>
     <!-- How many JVMs of a module share its test classes. -->
@@ -228,7 +229,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC -Dpartita.class-archive=${test.class-archive} ${test.jit} ${test.jvm.options}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${test.pages} -Dpartita.class-archive=${test.class-archive} ${test.jit} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- The same on every file system, so that a long class is never left to run alone at the end. -->
           <runOrder>alphabetical</runOrder>
@@ -308,6 +309,12 @@
         <build.fork>false</build.fork>
         <build.java>${java.home}/bin/java</build.java>
       </properties>
+    </profile>
+    <!-- Page faults and TLB misses are expensive on virtual machines. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation><os><name>linux</name></os></activation>
+      <properties><test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages></properties>
     </profile>
     <!-- All test tiers. -->
     <profile>

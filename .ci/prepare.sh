@@ -46,6 +46,11 @@ fi
 echo "java:  $java_home"
 # Maven then compiles in its own process, which is much faster.
 export JAVA_HOME=$java_home
+# Not in .mvn/jvm.config, where they would conflict with a user's choice of a collector.
+if [[ -z ${MAVEN_OPTS:-} && $(uname -s) == Linux ]]; then
+  export MAVEN_OPTS="-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m"
+  MAVEN_OPTS+=" -XX:+UseTransparentHugePages -Xlog:pagesize=off"
+fi
 command -v mvn >/dev/null || install_packages maven || fail "no Maven"
 command -v gcc >/dev/null || install_packages gcc libc6-dev || fail "no C compiler"
 command -v shellcheck >/dev/null || install_packages shellcheck || fail "no shellcheck"

@@ -1,5 +1,6 @@
 package dev.partita.conformance;
 
+import static dev.partita.conformance.ProgramClasses.SMALL_PAGES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -89,7 +90,7 @@ class BadInputTest {
   @Test
   void idleAndHalfOpenConnectionsCostLittle(@TempDir Path directory) throws IOException {
     List<WireConnection> connections = new ArrayList<>();
-    try (ServerProcess server = ServerProcess.start(directory.resolve("data"));
+    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), SMALL_PAGES);
         RawClient client = new RawClient(server.address())) {
       ready(client);
       long before = server.residentBytes().orElse(0L);
@@ -120,7 +121,7 @@ class BadInputTest {
     int clients = 60;
     int bodyBytes = 15 << 20;
     List<WireConnection> connections = new ArrayList<>();
-    try (ServerProcess server = ServerProcess.start(directory.resolve("data"));
+    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), SMALL_PAGES);
         RawClient client = new RawClient(server.address());
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       ready(client);
@@ -168,7 +169,7 @@ class BadInputTest {
   @Test
   void clientsThatDoNotReadTheirAnswersAreHeldBack(@TempDir Path directory) throws IOException {
     List<WireConnection> connections = new ArrayList<>();
-    try (ServerProcess server = ServerProcess.start(directory.resolve("data"));
+    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), SMALL_PAGES);
         RawClient client = new RawClient(server.address())) {
       ready(client);
       String item = "b".repeat(390_000);
@@ -213,7 +214,7 @@ class BadInputTest {
 
   @Test
   void mutilatedJsonIsAnsweredAlways(@TempDir Path directory) throws IOException {
-    try (ServerProcess server = ServerProcess.start(directory.resolve("data"));
+    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), SMALL_PAGES);
         RawClient client = new RawClient(server.address())) {
       ready(client);
       for (int i = 0; i < FUZZ_REQUESTS; i++) {
@@ -266,7 +267,7 @@ class BadInputTest {
 
   @Test
   void deepJsonDoesNotOverflowTheStack(@TempDir Path directory) throws IOException {
-    try (ServerProcess server = ServerProcess.start(directory.resolve("data"));
+    try (ServerProcess server = ServerProcess.start(directory.resolve("data"), SMALL_PAGES);
         RawClient client = new RawClient(server.address())) {
       ready(client);
       int depth = 100_000;

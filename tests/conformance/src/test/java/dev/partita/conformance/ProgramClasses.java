@@ -19,6 +19,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * The JVM options with which child processes find the program. The tests start hundreds of JVMs, so
@@ -43,6 +44,16 @@ public final class ProgramClasses {
           "-XX:ReservedCodeCacheSize=240m",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
+
+  /** Page faults and TLB misses are expensive on virtual machines. */
+  private static final List<String> HUGE_PAGES =
+      OS.LINUX.isCurrentOs()
+          ? List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off")
+          : List.of();
+
+  /** The environment of a process whose resident memory is measured, which huge pages raise. */
+  public static final Map<String, String> SMALL_PAGES =
+      HUGE_PAGES.isEmpty() ? Map.of() : Map.of("_JAVA_OPTIONS", "-XX:-UseTransparentHugePages");
 
   private static @Nullable List<String> options;
 
@@ -83,7 +94,7 @@ public final class ProgramClasses {
   }
 
   private static List<String> jvm(String... more) {
-    return Stream.concat(JVM.stream(), Stream.of(more)).toList();
+    return Stream.of(JVM, HUGE_PAGES, List.of(more)).flatMap(List::stream).toList();
   }
 
   private static List<String> archived() throws IOException, InterruptedException {
@@ -206,19 +217,20 @@ public final class ProgramClasses {
 
   private static void dump(Path classes, String jars) throws IOException, InterruptedException {
     Path log = DIRECTORY.resolve("dump.log");
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(HUGE_PAGES);
+    command.addAll(
+        List.of(
+            "-Xshare:dump",
+            "-XX:+UseSerialGC",
+            "--enable-native-access=ALL-UNNAMED",
+            "-XX:SharedClassListFile=" + classes,
+            "-XX:SharedArchiveFile=" + ARCHIVE,
+            "-cp",
+            jars));
     Process dump =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xshare:dump",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "-XX:SharedClassListFile=" + classes,
-                "-XX:SharedArchiveFile=" + ARCHIVE,
-                "-cp",
-                jars)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     if (dump.waitFor() != 0) {
       throw new IOException("failed to build the class archive; see " + log);
     }

@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.condition.OS;
 
 /** A server started with {@code partita start} in a JVM of its own, on a free port of 127.0.0.1. */
 public final class ServerProcess implements AutoCloseable {
@@ -86,10 +85,6 @@ public final class ServerProcess implements AutoCloseable {
     }
     JvmPool.checkNotClosed(dataDirectory);
     List<String> host = java();
-    if (OS.LINUX.isCurrentOs()) {
-      // Only here, because huge pages raise the resident memory that other tests measure.
-      host.addAll(List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off"));
-    }
     host.add(ServerHost.class.getName());
     ServerJvm jvm = pool.take(() -> new ServerJvm(builder(host, Path.of("target"))));
     ServerProcess server = new ServerProcess(jvm, new Loan(pool, dataDirectory));
