@@ -176,6 +176,11 @@ final class DataFile implements AutoCloseable {
     return -1;
   }
 
+  /** Whether the file has range deletions, and an intact index that lists all its data blocks. */
+  boolean hasDeletionsAndIndex() {
+    return deletions != null && index != null;
+  }
+
   /** Adds the file's range deletions, if they can be read. */
   void addDeletions(RangeDeletions all) {
     byte[] content = deletions == null ? null : file.read(deletions.start(), deletions.length());

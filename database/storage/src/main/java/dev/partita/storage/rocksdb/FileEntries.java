@@ -56,6 +56,10 @@ final class FileEntries implements AutoCloseable {
   }
 
   private boolean isEndLost() {
+    if (file != null && file.hasDeletionsAndIndex()) {
+      // Its last key may be the end of a deleted range, and it may have no entries at all.
+      return file.isBehindDamage();
+    }
     boolean isLastKnown = stored.lastKey().size() > 0;
     return !hasBegun
         || (isLastKnown

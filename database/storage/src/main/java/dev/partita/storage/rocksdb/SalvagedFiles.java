@@ -65,12 +65,11 @@ public final class SalvagedFiles implements SalvagedStore {
       try (DataFile file = new DataFile(path)) {
         int family = file.family();
         DataBlock first = file.next();
-        if (family < 0 || first == null || !first.next()) {
-          unknownFiles.add(path.toString());
+        Bytes firstKey = first != null && first.next() ? Bytes.wrap(first.key()) : NOTHING;
+        if (family >= 0 && (firstKey.size() > 0 || file.hasDeletionsAndIndex())) {
+          found.add(new StoredFile(number(path), family, firstKey, NOTHING, Long.MAX_VALUE));
         } else {
-          found.add(
-              new StoredFile(
-                  number(path), family, Bytes.wrap(first.key()), NOTHING, Long.MAX_VALUE));
+          unknownFiles.add(path.toString());
         }
       }
     }

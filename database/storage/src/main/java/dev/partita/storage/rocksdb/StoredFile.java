@@ -7,7 +7,7 @@ import dev.partita.base.Bytes;
  *
  * @param number from its name; newer files have higher numbers
  * @param family the id of the column family
- * @param firstKey its lowest key
+ * @param firstKey its lowest key; empty if unknown
  * @param lastKey its highest key; empty if unknown
  * @param lastSequence the highest sequence number of its entries, or more
  */
