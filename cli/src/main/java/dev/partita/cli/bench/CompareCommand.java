@@ -50,9 +50,8 @@ public final class CompareCommand extends BenchSubcommand {
               + " mongodb, start (a new cluster), flood (needs --baseline) and restart. Latency"
               + " of one node: neighbours (or one of neighbour-batch, neighbour-scan,"
               + " neighbour-backfill, neighbour-backup), vector-backfill, vector-search,"
-              + " overload (overload-put,"
-              + " overload-indexed, overload-batch), queue, growth, soak, sweep. Of three nodes:"
-              + " cluster-verify.")
+              + " overload (overload-put, overload-indexed, overload-batch), query, queue, growth,"
+              + " soak, sweep. Of three nodes: cluster-verify, cluster-backfill.")
   private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")
@@ -139,7 +138,7 @@ public final class CompareCommand extends BenchSubcommand {
   @Option(
       names = "--busy-items",
       paramLabel = "N",
-      description = "Items of the busy table in the rows neighbours.")
+      description = "Items of the busy table in the rows neighbours; also scales cluster-backfill.")
   private long busyItems = 500_000;
 
   @Option(

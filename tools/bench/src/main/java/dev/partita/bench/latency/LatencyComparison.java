@@ -44,6 +44,8 @@ public final class LatencyComparison {
     run(LatencyRow.NEIGHBOURS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(LatencyRow.VECTORS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(Set.of(LatencyRow.CLUSTER_VERIFY), (rounds, rows) -> new Neighbours(rounds).run(rows));
+    run(Set.of(LatencyRow.CLUSTER_BACKFILL), (rounds, _) -> new IdleBackfill(rounds).run());
+    run(Set.of(LatencyRow.QUERY), (rounds, _) -> QueryPages.run(rounds));
     run(LatencyRow.OVERLOAD, (rounds, rows) -> new Overload(rounds).run(rows));
     run(Set.of(LatencyRow.QUEUE), (rounds, _) -> new DeletedHead(rounds).run());
     run(Set.of(LatencyRow.SWEEP), (rounds, _) -> new Sweep(rounds).run());
@@ -84,7 +86,7 @@ public final class LatencyComparison {
       boolean isLarge = LatencyRow.LARGE.containsAll(rows);
       for (Map.Entry<Build, String> launcher : launchers.entrySet()) {
         servers.add(
-            rows.contains(LatencyRow.CLUSTER_VERIFY)
+            LatencyRow.CLUSTERS.containsAll(rows)
                 ? startCluster(children, launcher.getKey(), launcher.getValue())
                 : start(children, launcher.getKey(), launcher.getValue(), isLarge));
         if (rows.contains(LatencyRow.GROWTH)) {

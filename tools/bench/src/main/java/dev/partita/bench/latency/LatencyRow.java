@@ -20,6 +20,10 @@ public enum LatencyRow {
   VECTOR_SEARCH,
   /** A quiet table on three nodes beside a comparison of replicas, against beside a backup. */
   CLUSTER_VERIFY,
+  /** The backfill of large items on three idle nodes, against writing them. */
+  CLUSTER_BACKFILL,
+  /** Query of 20 items in a closed loop. */
+  QUERY,
   /** PutItem at twice the capacity against half of it. */
   OVERLOAD_PUT,
   /** The same with local indexes, which make the writer the bottleneck. */
@@ -39,6 +43,7 @@ public enum LatencyRow {
       Set.of(NEIGHBOUR_BATCH, NEIGHBOUR_SCAN, NEIGHBOUR_BACKFILL, NEIGHBOUR_BACKUP);
   static final Set<LatencyRow> VECTORS = Set.of(VECTOR_BACKFILL, VECTOR_SEARCH);
   static final Set<LatencyRow> OVERLOAD = Set.of(OVERLOAD_PUT, OVERLOAD_INDEXED, OVERLOAD_BATCH);
+  static final Set<LatencyRow> CLUSTERS = Set.of(CLUSTER_VERIFY, CLUSTER_BACKFILL);
   static final Set<LatencyRow> LARGE = Set.of(GROWTH, SOAK);
 
   /** The rows that a word of the command line selects; empty if it is unknown. */

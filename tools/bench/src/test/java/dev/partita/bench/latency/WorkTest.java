@@ -158,6 +158,13 @@ class WorkTest {
   }
 
   @Test
+  void aShortPageOfAQueryIsAnError() {
+    var queries = QueryPages.queries(new SplittableRandom(1));
+    assertNull(queries.check(queries.next(), "],\"Count\":20,\"ScannedCount\":20}"));
+    assertEquals("missing item", queries.check(queries.next(), "\"ScannedCount\":2}"));
+  }
+
+  @Test
   void theEndOfALongResponseIsChecked() throws Exception {
     String page = "{\"Items\":[\"" + "x".repeat(100_000) + "\"],\"Count\":3,\"ScannedCount\":3}";
     try (RecordingServer mock = new RecordingServer(Map.of("Scan", page))) {
