@@ -2,7 +2,9 @@ package dev.partita.server.admin;
 
 import dev.partita.engine.controlplane.BackfillProgress;
 import dev.partita.engine.group.ReplicationGroup;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -14,6 +16,7 @@ final class TableMetrics {
   private final MetricsText text;
   private final List<TableFigures> tables;
   private final List<BackfillProgress> backfills;
+  private final Map<BackfillProgress, Duration> timesLeft;
 
   TableMetrics(MetricsText text, NodeParts parts) {
     this.text = text;
@@ -22,6 +25,7 @@ final class TableMetrics {
             .map(table -> TableFigures.of(table, parts, ReplicationGroup::isLeading))
             .toList();
     this.backfills = parts.controlPlane().backfillProgress();
+    this.timesLeft = parts.controlPlane().backfillTimesLeft();
   }
 
   void write() {
@@ -50,6 +54,9 @@ final class TableMetrics {
         "partita_backfill_done_items",
         "Existing items that are processed.",
         BackfillProgress::itemsDone);
+    String remaining = "partita_backfill_remaining_seconds";
+    text.gauge(remaining, "Estimated time until all existing items are processed.");
+    timesLeft.forEach((backfill, time) -> sample(remaining, backfill, time.toSeconds()));
   }
 
   private void gauge(String name, String help, Function<TableFigures, Number> values) {
@@ -63,9 +70,11 @@ final class TableMetrics {
 
   private void backfill(String name, String help, ToLongFunction<BackfillProgress> items) {
     text.gauge(name, help);
-    for (BackfillProgress backfill : backfills) {
-      String index = Objects.requireNonNullElse(backfill.indexName(), "");
-      text.sample(name, items.applyAsLong(backfill), "table", backfill.tableName(), "index", index);
-    }
+    backfills.forEach(backfill -> sample(name, backfill, items.applyAsLong(backfill)));
+  }
+
+  private void sample(String name, BackfillProgress backfill, long value) {
+    String index = Objects.requireNonNullElse(backfill.indexName(), "");
+    text.sample(name, value, "table", backfill.tableName(), "index", index);
   }
 }

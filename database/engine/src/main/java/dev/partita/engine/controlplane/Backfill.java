@@ -13,10 +13,12 @@ import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.format.DamagedValueException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,6 +54,7 @@ final class Backfill {
   private final BackfillPace pace;
   private final FatalErrorHandler fatalErrorHandler;
   private final Listener listener;
+  private final TimeLeft timeLeft;
   private final List<BackfillWalker> walkers = new ArrayList<>();
   private final Map<ReplicationGroupId, Queue<BackfillWalker>> waiting = new HashMap<>();
   private final AtomicInteger unfinished = new AtomicInteger();
@@ -97,6 +100,7 @@ final class Backfill {
         unfinished.incrementAndGet();
       }
     }
+    this.timeLeft = new TimeLeft(writer.monotonicNanos(), itemsDone.get());
   }
 
   private BackfillPosition storedPosition(PartitionPlacement placement) {
@@ -179,6 +183,10 @@ final class Backfill {
     long done = itemsDone.get();
     return new BackfillProgress(
         table.name(), index == null ? null : index.name(), done, Math.max(done, itemsTotal));
+  }
+
+  Optional<Duration> timeLeft() {
+    return timeLeft.estimate(writer.monotonicNanos(), itemsDone.get(), itemsTotal);
   }
 
   void advanced(int items) {

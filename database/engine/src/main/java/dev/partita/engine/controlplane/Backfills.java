@@ -10,7 +10,9 @@ import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TimeToLiveStatus;
 import dev.partita.replication.FatalErrorHandler;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +123,16 @@ final class Backfills {
       }
     }
     return progress;
+  }
+
+  Map<BackfillProgress, Duration> timesLeft() {
+    Map<BackfillProgress, Duration> times = new HashMap<>();
+    for (Backfill backfill : running.values()) {
+      if (!backfill.isCancelled()) {
+        backfill.timeLeft().ifPresent(time -> times.put(backfill.progress(), time));
+      }
+    }
+    return times;
   }
 
   void close() {

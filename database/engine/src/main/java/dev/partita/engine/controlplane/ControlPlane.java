@@ -16,9 +16,11 @@ import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.storage.StorageException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -99,6 +101,11 @@ public final class ControlPlane implements AutoCloseable {
   /** The backfills that run, in no order. */
   public List<BackfillProgress> backfillProgress() {
     return jobs.backfillProgress();
+  }
+
+  /** The estimated time left of each running backfill that has an estimate. */
+  public Map<BackfillProgress, Duration> backfillTimesLeft() {
+    return jobs.backfillTimesLeft();
   }
 
   /**

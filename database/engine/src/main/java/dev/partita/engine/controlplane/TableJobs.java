@@ -74,6 +74,10 @@ final class TableJobs implements Backfill.Listener {
     return backfills.progress();
   }
 
+  Map<BackfillProgress, Duration> backfillTimesLeft() {
+    return backfills.timesLeft();
+  }
+
   /** Backfills of a table begin again, at their stored positions, when its change is finished. */
   void endBackfills(TableDescriptor table) {
     backfills.endAll(table);

@@ -30,6 +30,11 @@ public final class CatalogWriter {
     return catalog.clock().expiryMillis();
   }
 
+  /** For measuring durations. */
+  public long monotonicNanos() {
+    return catalog.clock().monotonicNanos();
+  }
+
   /** Whether the leadership is over; it does not begin again. */
   public boolean isOver() {
     return leadership.isOver();

@@ -267,6 +267,7 @@ class GlobalIndexLifeTest {
     BackfillProgress progress = node.controlPlane.backfillProgress().getFirst();
     // A few thousand records of one partition of each group: far from where writes are throttled.
     assertTrue(progress.itemsDone() >= 12_000 && progress.itemsDone() < 14_000, "" + progress);
+    assertTrue(List.copyOf(node.controlPlane.backfillTimesLeft().values()).getFirst().isPositive());
     put(20_000, 20_100);
     node.delay = PropagationDelay.NONE;
     node.await(() -> isActive("byX"));
