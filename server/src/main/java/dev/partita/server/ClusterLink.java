@@ -26,6 +26,7 @@ import dev.partita.server.admin.ClusterVerification;
 import dev.partita.server.admin.ReplicaAdmin;
 import dev.partita.server.cluster.AddressChange;
 import dev.partita.server.cluster.ClusterAccess;
+import dev.partita.server.cluster.ClusterActivity;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterEntry;
 import dev.partita.server.cluster.ClusterIdentity;
@@ -137,6 +138,19 @@ final class ClusterLink {
     new SharedUse(
             cluster.node(), groups.catalog(), basics.capacities(), network, basics.scheduler())
         .start();
+  }
+
+  /** Called once. */
+  ClusterActivity shareActivity(TableCatalog catalog, RegionReads reads) {
+    return new ClusterActivity(
+        reads::expectsShort,
+        () ->
+            catalog.membership().members().stream()
+                .map(ClusterNode::id)
+                .filter(node -> !node.equals(cluster.node()))
+                .toList(),
+        network,
+        basics.clock());
   }
 
   /** Wraps {@code engine}: requests for tables that this node does not know yet are retried. */

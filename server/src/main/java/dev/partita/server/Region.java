@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,9 @@ record Region(
       link.serveGroups(groups, reads);
     }
     groups.startChanges(basics, link, background);
-    ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation, reads);
+    BooleanSupplier isBusy =
+        link == null ? reads::expectsShort : link.shareActivity(groups.catalog(), reads)::isBusy;
+    ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation, isBusy);
     SideFlows flows =
         SideFlows.start(basics, groups, controlPlane, reads, link == null ? null : link.network());
     parts.open(flows.recovery());
@@ -102,14 +105,10 @@ record Region(
       NodeBasics basics,
       DataGroups groups,
       IndexPropagation indexPropagation,
-      RegionReads reads) {
+      BooleanSupplier isBusy) {
     NodeConfiguration configuration = basics.configuration();
     TestControls controls = basics.controls();
-    // The node that runs a backfill does not see the requests of other nodes.
-    BackfillPace pace =
-        new BackfillPace(
-            configuration.cluster() == null ? reads::expectsShort : () -> true,
-            Runtime.getRuntime().availableProcessors());
+    BackfillPace pace = new BackfillPace(isBusy, Runtime.getRuntime().availableProcessors());
     Duration least = configuration.transitionDelay();
     ControlPlane controlPlane =
         parts.open(

@@ -39,7 +39,9 @@ final class RegionReads implements ReadPool, AutoCloseable {
             WAITING_MAX / regionCount,
             clock,
             ReadFlow::tableId,
-            flow -> flow.kind() == ReadFlow.Kind.SCAN);
+            flow -> flow.kind() == ReadFlow.Kind.SCAN,
+            // A client that polls DescribeTable must not slow the backfill for which it waits.
+            flow -> flow.kind() != ReadFlow.Kind.SCAN && flow.kind() != ReadFlow.Kind.FIGURES);
   }
 
   @Override

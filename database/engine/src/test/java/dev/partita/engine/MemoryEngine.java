@@ -6,6 +6,7 @@ import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.ControlPlaneSettings;
 import dev.partita.engine.controlplane.TransitionDelay;
 import dev.partita.engine.metadata.MemoryNode;
+import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.stream.Streams;
 import dev.partita.engine.transaction.TransactionCoordinator;
@@ -44,9 +45,13 @@ public final class MemoryEngine implements AutoCloseable {
 
   /** An engine that knows the tables that the node has now. */
   public Engine engine() {
+    return engine(node.router());
+  }
+
+  public Engine engine(RequestRouter router) {
     return new Engine(
         node.catalog(),
-        node.router(),
+        router,
         controlPlane,
         new TransactionCoordinator(
             TransactionGroups.of(node.groups()),

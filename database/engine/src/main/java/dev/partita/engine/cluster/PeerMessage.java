@@ -40,7 +40,8 @@ public enum PeerMessage {
   INSPECTION(75),
   LINK_REPORT(76),
   STATUS_RELAY(77),
-  LEADER_TRANSFER(78);
+  LEADER_TRANSFER(78),
+  ACTIVITY(79);
 
   private final int kind;
 

@@ -36,6 +36,7 @@ public final class ReadThreads<K> {
   private final Clock clock;
   private final ToIntFunction<K> tableOf;
   private final Predicate<K> isScan;
+  private final Predicate<K> isShort;
   private final Runnable runNext = this::runNext;
   private final ReentrantLock lock = new ReentrantLock();
   private final TurnQueue<K, Runnable> scans = new TurnQueue<>();
@@ -58,6 +59,7 @@ public final class ReadThreads<K> {
    * A pool over {@code threads}, which has {@code threadCount} threads and an unbounded queue.
    *
    * @param waitingMax how many reads of all flows together may wait for a thread
+   * @param isShort whether a flow's reads count as {@linkplain #shortRequested short requests}
    */
   public ReadThreads(
       Executor threads,
@@ -66,7 +68,8 @@ public final class ReadThreads<K> {
       int waitingMax,
       Clock clock,
       ToIntFunction<K> tableOf,
-      Predicate<K> isScan) {
+      Predicate<K> isScan,
+      Predicate<K> isShort) {
     this.threads = threads;
     this.threadCount = threadCount;
     this.scansBesideShortMax = Math.clamp(processors - 1, 1, Math.ceilDiv(threadCount, 2));
@@ -74,6 +77,7 @@ public final class ReadThreads<K> {
     this.clock = clock;
     this.tableOf = tableOf;
     this.isScan = isScan;
+    this.isShort = isShort;
     this.shortExpectedUntilNanos = clock.monotonicNanos();
   }
 
@@ -101,10 +105,8 @@ public final class ReadThreads<K> {
       if (!callThread()) {
         return false;
       }
-      if (isScan.test(flow)) {
-        scans.add(flow, read);
-      } else {
-        others.add(flow, read);
+      (isScan.test(flow) ? scans : others).add(flow, read);
+      if (isShort.test(flow)) {
         shortRequested();
       }
       waiting++;

@@ -7,6 +7,6 @@ public interface ReadPool {
   /** Runs {@code read} when it is the turn of its flow; false if there is no room. */
   boolean tryExecute(ReadFlow flow, Runnable read);
 
-  /** Notes a read or write of one item outside the pool, for which scans should leave room. */
+  /** Notes a short request outside the pool: a read or write of one item, or a transaction. */
   default void itemRequested() {}
 }

@@ -17,8 +17,13 @@ class ReadThreadsTest {
   private static final Flow SCAN = new Flow(1, true);
   private static final Flow BUSY = new Flow(1, false);
   private static final Flow QUIET = new Flow(2, false);
+  private static final Flow DESCRIPTIONS = new Flow(0, false);
 
-  private record Flow(int table, boolean isScan) {}
+  private record Flow(int table, boolean isScan) {
+    boolean isShort() {
+      return !isScan && !equals(DESCRIPTIONS);
+    }
+  }
 
   private final NanoClock clock = new NanoClock();
   private final ArrayDeque<Runnable> calls = new ArrayDeque<>();
@@ -29,7 +34,7 @@ class ReadThreadsTest {
 
   private ReadThreads<Flow> pool(int processors) {
     return new ReadThreads<>(
-        calls::add, 4, processors, WAITING_MAX, clock, Flow::table, Flow::isScan);
+        calls::add, 4, processors, WAITING_MAX, clock, Flow::table, Flow::isScan, Flow::isShort);
   }
 
   private void runAll() {
@@ -73,6 +78,8 @@ class ReadThreadsTest {
     pool.shortRequested();
     assertEquals(2, scanConcurrently());
     clock.advance(Duration.ofSeconds(3));
+    assertEquals(4, scanConcurrently());
+    pool.tryExecute(DESCRIPTIONS, () -> {});
     assertEquals(4, scanConcurrently());
     pool.tryExecute(QUIET, () -> {});
     assertEquals(2, scanConcurrently());

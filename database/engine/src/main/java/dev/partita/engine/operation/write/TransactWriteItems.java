@@ -165,6 +165,7 @@ public final class TransactWriteItems {
       callback.failed(refused.error());
       return;
     }
+    router.readPool().itemRequested();
     coordinator.write(
         transaction(placed, settings),
         OutcomeCallback.of(

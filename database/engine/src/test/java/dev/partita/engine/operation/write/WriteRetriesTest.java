@@ -9,6 +9,9 @@ import dev.partita.engine.MemoryEngine;
 import dev.partita.engine.group.MemoryLog;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.operation.Retries;
+import dev.partita.engine.router.ReadFlow;
+import dev.partita.engine.router.ReadPool;
+import dev.partita.engine.router.RequestRouter;
 import dev.partita.model.AttributeValue.NumberValue;
 import dev.partita.model.AttributeValue.StringValue;
 import dev.partita.model.DecimalNumber;
@@ -28,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +97,28 @@ class WriteRetriesTest {
 
   private void pass(long millis) {
     memory.node.scheduler.advance(Duration.ofMillis(millis));
+  }
+
+  @Test
+  void backgroundWorkLeavesRoomForAllWritesButBatches() {
+    for (ApiRequest request : writes()) {
+      AtomicBoolean isShort = new AtomicBoolean();
+      ReadPool pool =
+          new ReadPool() {
+            @Override
+            public boolean tryExecute(ReadFlow flow, Runnable read) {
+              return false;
+            }
+
+            @Override
+            public void itemRequested() {
+              isShort.set(true);
+            }
+          };
+      RequestRouter router = new RequestRouter(memory.node.catalog(), memory.node.groups(), pool);
+      memory.engine(router).execute(request, new Client());
+      assertEquals(!(request instanceof BatchWriteItemRequest), isShort.get(), request::toString);
+    }
   }
 
   @Test
