@@ -104,6 +104,10 @@ class SpreadWorkTest {
 
   @Test
   void theMetadataLeaderCarriesNoItemsAndItsLossStopsNothing() {
+    // Until then, the placement may still move the metadata leader.
+    Patience.await(
+        () -> "the leaders are spread: " + operator.groups(),
+        () -> IntStream.rangeClosed(0, NODES).map(operator::leader).distinct().count() == NODES);
     operator.command(0, "cluster add-group --leader node" + operator.leader(0));
     int leader = awaitStableLeaders();
     operator.avoid(Set.of(leader));
