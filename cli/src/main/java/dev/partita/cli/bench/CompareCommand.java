@@ -51,7 +51,7 @@ public final class CompareCommand extends BenchSubcommand {
               + " of one node: neighbours (or one of neighbour-batch, neighbour-scan,"
               + " neighbour-backfill, neighbour-backup), vector-backfill, vector-search,"
               + " overload (overload-put, overload-indexed, overload-batch), query, queue, growth,"
-              + " soak, sweep. Of three nodes: cluster-verify, cluster-backfill.")
+              + " soak, sweep. Of three nodes: cluster-verify, cluster-backfill, cluster-delay.")
   private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")

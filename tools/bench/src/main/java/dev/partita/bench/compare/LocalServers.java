@@ -9,8 +9,6 @@ import dev.partita.bench.harness.Ports;
 import dev.partita.bench.mongo.ReplicaSet;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class LocalServers implements Servers {
   private static final int NODES = 3;
   private static final String LOOPBACK = "127.0.0.1";
-
-  /** Where the delaying proxy listens, at the port of each node. */
-  private static final String DELAYED = "127.0.0.2";
 
   private static final int STOP_SECONDS_MAX = 60;
 
@@ -102,17 +97,8 @@ final class LocalServers implements Servers {
         ChildProcesses.nodeOption(home, node, Objects.requireNonNull(members.get(subject))));
     sizes.groups().ifPresent(groups -> options.add("--replication-groups=" + groups));
     String launcher = subject == Subject.BASELINE_CLUSTER ? baseline() : programs.launcher();
-    String names = proxy == null ? "" : "-Djdk.net.hosts.file=" + hostsFile(home, node);
+    String names = proxy == null ? "" : DelayProxy.javaOption(home, node, NODES);
     return children.partita(launcher, home, sizes.memoryMebibytes(), options, names);
-  }
-
-  /** A node listens at the address of its own name, and reaches the others through the proxy. */
-  private static Path hostsFile(Path home, int self) throws IOException {
-    List<String> lines = new ArrayList<>(List.of(LOOPBACK + " localhost"));
-    for (int node = 0; node < NODES; node++) {
-      lines.add((node == self ? LOOPBACK : DELAYED) + " n" + node);
-    }
-    return Files.write(Path.of(home + ".hosts"), lines);
   }
 
   @Override
@@ -160,7 +146,7 @@ final class LocalServers implements Servers {
               "--data-dir=" + home,
               "--listen-client-urls=" + clients.get(node),
               "--advertise-client-urls=" + clients.get(node),
-              "--listen-peer-urls=" + peers.get(node).replace(DELAYED, LOOPBACK),
+              "--listen-peer-urls=" + peers.get(node).replace(DelayProxy.HOST, LOOPBACK),
               "--initial-advertise-peer-urls=" + peers.get(node),
               "--initial-cluster=" + all,
               // It keeps every revision, and stops writing at 2 GiB by default.
@@ -204,19 +190,13 @@ final class LocalServers implements Servers {
   }
 
   private String peerHost() {
-    return proxy == null ? LOOPBACK : DELAYED;
+    return proxy == null ? LOOPBACK : DelayProxy.HOST;
   }
 
   /** The next port, which other nodes reach at {@link #peerHost}. */
   private int takePeerPort() throws IOException {
     int port = ports.take();
-    if (proxy != null) {
-      var _ =
-          proxy.forward(
-              new InetSocketAddress(InetAddress.ofLiteral(DELAYED), port),
-              new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port));
-    }
-    return port;
+    return proxy == null ? port : proxy.forward(port);
   }
 
   private Running bare() throws IOException {

@@ -22,17 +22,28 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /** Forwards TCP connections, and delays their bytes in both directions. */
 // A failed write or connection closes both channels.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class DelayProxy implements AutoCloseable {
+  /** Where the proxy of a cluster listens, at the port of each node. */
+  public static final String HOST = "127.0.0.2";
+
+  private static final String LOOPBACK = "127.0.0.1";
   private static final int DELAYED_BYTES_MAX = 4 << 20;
 
-  private final long delayNanos;
+  private volatile long delayNanos;
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(
           1,
@@ -42,6 +53,31 @@ public final class DelayProxy implements AutoCloseable {
   /** A proxy without addresses, which holds bytes for {@code delay} each way. */
   public DelayProxy(Duration delay) {
     this.delayNanos = delay.toNanos();
+  }
+
+  /** Changes the delay of all connections. */
+  public void setDelay(Duration delay) {
+    delayNanos = delay.toNanos();
+  }
+
+  /**
+   * The option with which node {@code self} listens at its own name, and reaches the other nodes,
+   * named n0, n1 and so on, through the proxy.
+   */
+  public static String javaOption(Path home, int self, int nodes) throws IOException {
+    List<String> lines = new ArrayList<>(List.of(LOOPBACK + " localhost"));
+    for (int node = 0; node < nodes; node++) {
+      lines.add((node == self ? LOOPBACK : HOST) + " n" + node);
+    }
+    return "-Djdk.net.hosts.file=" + Files.write(Path.of(home + ".hosts"), lines);
+  }
+
+  /** Forwards a port of {@link #HOST} to the same port on loopback, and returns it. */
+  public int forward(int port) throws IOException {
+    return forward(
+            new InetSocketAddress(InetAddress.ofLiteral(HOST), port),
+            new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port))
+        .getPort();
   }
 
   /** Forwards the connections to {@code from} to {@code to}; returns the bound address. */
@@ -89,6 +125,7 @@ public final class DelayProxy implements AutoCloseable {
 
   private final class Direction extends ChannelInboundHandlerAdapter {
     private final Channel out;
+    private final Queue<Runnable> steps = new ArrayDeque<>();
     private long delayedBytes;
 
     Direction(Channel out) {
@@ -107,9 +144,10 @@ public final class DelayProxy implements AutoCloseable {
       in.channel().config().setAutoRead(delayedBytes < DELAYED_BYTES_MAX);
     }
 
-    /** One event loop runs steps with equal delays in order. */
+    /** The steps keep their order, even if the delay shrinks. */
     private void later(ChannelHandlerContext in, Runnable step) {
-      in.executor().schedule(step, delayNanos, TimeUnit.NANOSECONDS);
+      steps.add(step);
+      in.executor().schedule(() -> steps.remove().run(), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -2,17 +2,20 @@ package dev.partita.bench.latency;
 
 import dev.partita.base.Clock;
 import dev.partita.bench.harness.ChildProcesses;
+import dev.partita.bench.harness.DelayProxy;
 import dev.partita.bench.harness.Ports;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the selected rows. Each family of rows gets new servers. */
 public final class LatencyComparison {
@@ -45,6 +48,14 @@ public final class LatencyComparison {
     run(LatencyRow.VECTORS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(Set.of(LatencyRow.CLUSTER_VERIFY), (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(Set.of(LatencyRow.CLUSTER_BACKFILL), (rounds, _) -> new IdleBackfill(rounds).run());
+    if (settings.rows().contains(LatencyRow.CLUSTER_DELAY)) {
+      try (DelayProxy proxy = new DelayProxy(Duration.ZERO)) {
+        run(
+            Set.of(LatencyRow.CLUSTER_DELAY),
+            proxy,
+            (rounds, _) -> new RoundTrips(rounds, proxy).run());
+      }
+    }
     run(Set.of(LatencyRow.QUERY), (rounds, _) -> QueryPages.run(rounds));
     run(LatencyRow.OVERLOAD, (rounds, rows) -> new Overload(rounds).run(rows));
     run(Set.of(LatencyRow.QUEUE), (rounds, _) -> new DeletedHead(rounds).run());
@@ -69,6 +80,12 @@ public final class LatencyComparison {
 
   private void run(Set<LatencyRow> members, Family family)
       throws IOException, InterruptedException {
+    run(members, null, family);
+  }
+
+  /** The nodes of clusters reach each other through {@code proxy}, if there is one. */
+  private void run(Set<LatencyRow> members, @Nullable DelayProxy proxy, Family family)
+      throws IOException, InterruptedException {
     List<LatencyRow> rows = settings.rows().stream().filter(members::contains).sorted().toList();
     if (rows.isEmpty()) {
       return;
@@ -87,7 +104,7 @@ public final class LatencyComparison {
       for (Map.Entry<Build, String> launcher : launchers.entrySet()) {
         servers.add(
             LatencyRow.CLUSTERS.containsAll(rows)
-                ? startCluster(children, launcher.getKey(), launcher.getValue())
+                ? startCluster(children, launcher.getKey(), launcher.getValue(), proxy)
                 : start(children, launcher.getKey(), launcher.getValue(), isLarge));
         if (rows.contains(LatencyRow.GROWTH)) {
           companions.add(start(children, launcher.getKey(), launcher.getValue(), isLarge));
@@ -117,19 +134,30 @@ public final class LatencyComparison {
   }
 
   /** Returns the first node of three. */
-  private Server startCluster(ChildProcesses children, Build build, String launcher)
+  private Server startCluster(
+      ChildProcesses children, Build build, String launcher, @Nullable DelayProxy proxy)
       throws IOException, InterruptedException {
-    String members = ChildProcesses.members(NODES, _ -> "127.0.0.1", ports::take);
+    String members =
+        proxy == null
+            ? ChildProcesses.members(NODES, _ -> "127.0.0.1", ports::take)
+            : ChildProcesses.members(NODES, node -> "n" + node, () -> proxy.forward(ports.take()));
     Path objects = Files.createDirectory(children.directory().resolve("objects" + started));
     String store = "--object-store=" + objects;
     List<ChildProcesses.Child> nodes = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
       Path home = children.directory().resolve("server" + started++);
       List<String> options = List.of(ChildProcesses.nodeOption(home, node, members), store);
-      nodes.add(children.partita(launcher, home, settings.sizes().memoryMebibytes(), options));
+      String names = proxy == null ? "" : DelayProxy.javaOption(home, node, NODES);
+      nodes.add(
+          children.partita(launcher, home, settings.sizes().memoryMebibytes(), options, names));
     }
-    URI address = children.awaitReady(nodes).getFirst();
-    ProcessUse use = new ProcessUse(nodes.getFirst().process().toHandle());
-    return new Server(build, address, use, clock);
+    List<URI> addresses = children.awaitReady(nodes);
+    List<Server> all = new ArrayList<>();
+    for (int node = 0; node < NODES; node++) {
+      ProcessUse use = new ProcessUse(nodes.get(node).process().toHandle());
+      all.add(new Server(build, addresses.get(node), use, clock));
+    }
+    all.getFirst().nodes.addAll(all);
+    return all.getFirst();
   }
 }

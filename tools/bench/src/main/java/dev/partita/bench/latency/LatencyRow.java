@@ -22,6 +22,8 @@ public enum LatencyRow {
   CLUSTER_VERIFY,
   /** The backfill of large items on three idle nodes, against writing them. */
   CLUSTER_BACKFILL,
+  /** The latency that a delay between three nodes adds to PutItem, in round trips. */
+  CLUSTER_DELAY,
   /** Query of 20 items in a closed loop. */
   QUERY,
   /** PutItem at twice the capacity against half of it. */
@@ -43,7 +45,7 @@ public enum LatencyRow {
       Set.of(NEIGHBOUR_BATCH, NEIGHBOUR_SCAN, NEIGHBOUR_BACKFILL, NEIGHBOUR_BACKUP);
   static final Set<LatencyRow> VECTORS = Set.of(VECTOR_BACKFILL, VECTOR_SEARCH);
   static final Set<LatencyRow> OVERLOAD = Set.of(OVERLOAD_PUT, OVERLOAD_INDEXED, OVERLOAD_BATCH);
-  static final Set<LatencyRow> CLUSTERS = Set.of(CLUSTER_VERIFY, CLUSTER_BACKFILL);
+  static final Set<LatencyRow> CLUSTERS = Set.of(CLUSTER_VERIFY, CLUSTER_BACKFILL, CLUSTER_DELAY);
   static final Set<LatencyRow> LARGE = Set.of(GROWTH, SOAK);
 
   /** The rows that a word of the command line selects; empty if it is unknown. */

@@ -18,6 +18,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
@@ -37,6 +39,10 @@ final class Server {
   final URI address;
   final ProcessUse use;
   final Clock clock;
+
+  /** On the first node of a cluster: all its nodes. */
+  final List<Server> nodes = new ArrayList<>();
+
   private final ApiClient client;
 
   /** Equal for all builds, and new for each load, which would otherwise find its keys cached. */
