@@ -7,7 +7,7 @@ import dev.partita.storage.WriteSet;
  * caller must not change it before.
  *
  * @param groupEpoch epoch of the group, never smaller than in the entry before
- * @param batchNumber the last applied batch number plus one
+ * @param batchNumber that of the entry before, plus one
  * @param batchId a new random id
  * @param hybridTime group time, greater than in the entry before
  * @param writeSet the changes; may be empty

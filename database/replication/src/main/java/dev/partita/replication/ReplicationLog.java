@@ -1,5 +1,6 @@
 package dev.partita.replication;
 
+import dev.partita.base.Internal;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -7,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The log of one replication group. It makes entries durable, in order, and applies them to the
  * group's store.
  *
- * <p>Only the group's writer uses it: it appends one entry, waits for the callback, then appends
- * the next. {@link #position()} may be called from any thread.
+ * <p>Only the group's writer uses it: it appends one entry and waits for the callback, or continues
+ * with {@link #appendAfter}. {@link #position()} may be called from any thread.
  */
 public interface ReplicationLog extends AutoCloseable {
 
@@ -67,6 +68,25 @@ public interface ReplicationLog extends AutoCloseable {
   void append(LogEntry entry, AppendCallback callback);
 
   /**
+   * As {@link #append}, for an entry that was evaluated on top of the latest one, which may still
+   * be in flight. It is applied only if that one is, and only after that one's callback has
+   * returned. Other outcomes may be reported in any order. A log that ever has a positive {@link
+   * #networkNanos} must implement this.
+   *
+   * @param previous the position of the entry that it follows
+   */
+  @Internal
+  default void appendAfter(LogPosition previous, LogEntry entry, AppendCallback callback) {
+    throw new UnsupportedOperationException("this log takes one entry at a time");
+  }
+
+  /** The network's round-trip time to a quorum, in nanoseconds; 0 if there is none. Cheap. */
+  @Internal
+  default long networkNanos() {
+    return 0;
+  }
+
+  /**
    * The longest time that a writer with concurrent callers may wait to fill its next entry, in
    * nanoseconds. Positive only if an entry has a high fixed cost.
    */
@@ -93,7 +113,7 @@ public interface ReplicationLog extends AutoCloseable {
   /** The maximum size of an entry's encoded write set, in bytes. */
   int entryBytesMax();
 
-  /** Waits for the entry in flight. Does not close the store. Closing twice has no effect. */
+  /** Waits for the entries in flight. Does not close the store. Closing twice has no effect. */
   @Override
   void close();
 }

@@ -1,5 +1,7 @@
 package dev.partita.peer;
 
+import java.util.OptionalLong;
+
 /**
  * How far the clock of another node is ahead, from what it shows when it answers pings. The answer
  * that took least time is the most exact, so of the last few it is the one that counts.
@@ -12,6 +14,7 @@ final class ClockSkew {
   private final long[] tripNanos = new long[SAMPLES];
   private int count;
   private volatile Estimate best = new Estimate(0, Long.MAX_VALUE);
+  private volatile OptionalLong shortestTripNanos = OptionalLong.empty();
 
   /**
    * What is known.
@@ -39,9 +42,15 @@ final class ClockSkew {
         least = sample;
       }
     }
+    shortestTripNanos = OptionalLong.of(tripNanos[least]);
     // Both clocks are read in whole milliseconds.
     long tripMillis = tripNanos[least] / NANOS_PER_MILLI;
     best = new Estimate(aheadMillis[least], tripMillis - tripMillis / 2 + 1);
+  }
+
+  /** Any thread. */
+  OptionalLong shortestTripNanos() {
+    return shortestTripNanos;
   }
 
   /** Any thread. */

@@ -333,6 +333,13 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     return peer != null && peer.isSilent();
   }
 
+  /** The shortest round trip of the recent pings to a node; empty if it is silent. */
+  @Internal
+  public OptionalLong roundTripNanos(NodeId node) {
+    Peer peer = peers.get(node);
+    return peer == null || peer.isSilent() ? OptionalLong.empty() : peer.skew().shortestTripNanos();
+  }
+
   private static PeerState state(Peer peer) {
     ClockSkew.Estimate skew = peer.skew().best();
     return new PeerState(

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -68,6 +69,12 @@ public final class KnownPeers implements Peers {
   @Override
   public boolean isWorseConnected(String node) {
     return links.map().isBetterConnected(here, new NodeId(node));
+  }
+
+  @Internal
+  @Override
+  public OptionalLong roundTripNanos(String node) {
+    return network.roundTripNanos(new NodeId(node));
   }
 
   @Override

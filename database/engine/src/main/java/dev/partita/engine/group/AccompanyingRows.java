@@ -50,11 +50,14 @@ final class AccompanyingRows {
   }
 
   private void write(PartitionState partition, Batch batch) {
-    List<LoggedChange> changes = missing(partition);
+    Batch.Unindexed unindexed = batch.unindexed(partition);
+    List<LoggedChange> changes = unindexed.isComplete() ? new ArrayList<>() : missing(partition);
     if (changes == null) {
       return;
     }
-    changes.addAll(batch.changesForIndexes(partition));
+    // Batches in flight may have reached the store meanwhile.
+    changes.removeIf(stored -> stored.sequence() >= unindexed.changes().getFirst().sequence());
+    changes.addAll(unindexed.changes());
     List<ApplyIndexRows> rows = changeListener.indexRows(partition.descriptor, changes);
     if (rows == null) {
       return;

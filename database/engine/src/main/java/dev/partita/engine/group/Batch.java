@@ -12,11 +12,18 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A batch of commands that is being evaluated: one write set, its changes so far as an overlay over
  * the stored state, and an answer for each command once the write set is durable.
+ *
+ * <p>The overlay includes the batches in flight. Another thread may apply those during the
+ * evaluation, so whatever a data command can change must be read through this class.
  */
 final class Batch {
 
@@ -59,13 +66,24 @@ final class Batch {
   private final TransactionState transactionState;
   private @Nullable TransactionDraft transactions;
 
-  /** The versions that the batch has written; null until it changes a replicated table. */
-  private @Nullable Map<Bytes, Version> versions;
+  /** The versions that the batch has written to replicated tables. */
+  private final Map<Bytes, Version> versions = new HashMap<>();
 
   /** Partitions in which the command that is being evaluated has changed what indexes hold. */
   private List<PartitionState> recordedByCommand = List.of();
 
-  Batch(KeyValueStore store, TransactionState transactionState, WriteSet writeSet) {
+  /** The batches in flight, newest first. Dropped after the evaluation, to free their memory. */
+  private List<Batch> earlier;
+
+  /** See {@link #deletes}. */
+  private final Queue<PartitionState> deletingNext = new ConcurrentLinkedQueue<>();
+
+  Batch(
+      KeyValueStore store,
+      TransactionState transactionState,
+      WriteSet writeSet,
+      List<Batch> earlier) {
+    this.earlier = earlier;
     this.store = store;
     this.transactionState = transactionState;
     this.writeSet = writeSet;
@@ -80,14 +98,37 @@ final class Batch {
     return answers;
   }
 
+  /** What this batch has for a key, or else the newest batch in flight that has something. */
+  private <K, V> @Nullable V newest(K key, Function<Batch, Map<K, V>> changes) {
+    V found = changes.apply(this).get(key);
+    for (int index = 0; found == null && index < earlier.size(); index++) {
+      found = changes.apply(earlier.get(index)).get(key);
+    }
+    return found;
+  }
+
   /** The item as the batch has left it so far; {@code stored} is what lies in the store. */
   @Nullable StoredItem item(byte[] key, byte @Nullable [] stored) {
-    Overlaid overlaid = items.get(Bytes.wrap(key));
+    Overlaid overlaid = newest(Bytes.wrap(key), batch -> batch.items);
     return overlaid == null ? StoredItem.read(key, stored) : overlaid.item();
   }
 
   void setItem(byte[] key, @Nullable StoredItem item) {
     items.put(Bytes.wrap(key), new Overlaid(item));
+  }
+
+  /**
+   * Counts a deletion in {@link PartitionState#deletions}. The count must grow while the item is in
+   * the store, so for an item that is still in flight it grows again when that batch is applied.
+   */
+  void deletes(PartitionState partition, byte[] key) {
+    for (Batch batch : earlier) {
+      if (batch.items.containsKey(Bytes.wrap(key))) {
+        batch.deletingNext.add(partition);
+        break;
+      }
+    }
+    partition.deletions.incrementAndGet();
   }
 
   /**
@@ -97,7 +138,7 @@ final class Batch {
    * @param stored the item's value in the store
    */
   @Nullable Version version(byte[] key, byte @Nullable [] stored) {
-    Version changed = versions == null ? null : versions.get(Bytes.wrap(key));
+    Version changed = newest(Bytes.wrap(key), batch -> batch.versions);
     if (changed != null) {
       return changed;
     }
@@ -106,19 +147,24 @@ final class Batch {
   }
 
   void setVersion(byte[] key, Version version) {
-    if (versions == null) {
-      versions = new HashMap<>();
-    }
     versions.put(Bytes.wrap(key), version);
   }
 
   CountersDraft counters(PartitionState partition) {
-    return counters.computeIfAbsent(partition, CountersDraft::new);
+    CountersDraft own = counters.get(partition);
+    if (own == null) {
+      CountersDraft inFlight = newest(partition, batch -> batch.counters);
+      own =
+          new CountersDraft(
+              inFlight == null ? partition.counters : inFlight.counters(), partition.upper);
+      counters.put(partition, own);
+    }
+    return own;
   }
 
   /** The bytes of an item collection as the batch has left it so far. */
   long collectionBytes(byte[] collectionKey) {
-    Long changed = collectionBytes.get(Bytes.wrap(collectionKey));
+    Long changed = newest(Bytes.wrap(collectionKey), batch -> batch.collectionBytes);
     if (changed != null) {
       return changed;
     }
@@ -132,7 +178,7 @@ final class Batch {
 
   /** How far {@code source} has come in a partition of a global index, this batch included. */
   IndexMark indexMark(PartitionState partition, PartitionId source) {
-    IndexMark changed = indexMarks.getOrDefault(partition, Map.of()).get(source);
+    IndexMark changed = newest(source, batch -> batch.indexMarks.getOrDefault(partition, Map.of()));
     return changed == null ? partition.indexMarks.getOrDefault(source, IndexMark.NONE) : changed;
   }
 
@@ -144,7 +190,10 @@ final class Batch {
   TransactionDraft transactions() {
     TransactionDraft draft = transactions;
     if (draft == null) {
-      draft = new TransactionDraft(transactionState);
+      draft =
+          new TransactionDraft(
+              transactionState,
+              earlier.stream().flatMap(batch -> Stream.ofNullable(batch.transactions)).toList());
       transactions = draft;
     }
     return draft;
@@ -152,7 +201,11 @@ final class Batch {
 
   /** Whether a transaction that is under way holds the item. */
   boolean isLocked(byte[] key) {
-    return transactions == null ? transactionState.isLocked(key) : transactions.isLocked(key);
+    TransactionDraft draft = transactions;
+    for (int index = 0; draft == null && index < earlier.size(); index++) {
+      draft = earlier.get(index).transactions;
+    }
+    return draft == null ? transactionState.isLocked(key) : draft.isLocked(key);
   }
 
   /** Adds a change record, of which the followers of the change log are notified. */
@@ -168,10 +221,25 @@ final class Batch {
     }
   }
 
-  /** The changes so far that the global indexes of a partition have to apply. */
-  List<LoggedChange> changesForIndexes(PartitionState partition) {
-    Recorded log = recorded.get(partition);
-    return log == null ? List.of() : log.forIndexes;
+  /**
+   * The changes of a partition, in this batch and in flight, that its global indexes lack.
+   *
+   * @param isComplete false if the indexes may also lack changes before these
+   */
+  record Unindexed(List<LoggedChange> changes, boolean isComplete) {}
+
+  Unindexed unindexed(PartitionState partition) {
+    List<LoggedChange> changes = new ArrayList<>();
+    for (int index = -1; index < earlier.size(); index++) {
+      Recorded log = (index < 0 ? this : earlier.get(index)).recorded.get(partition);
+      if (log != null && log.isIndexed) {
+        return new Unindexed(changes, true);
+      }
+      if (log != null) {
+        changes.addAll(0, log.forIndexes);
+      }
+    }
+    return new Unindexed(changes, false);
   }
 
   /** Notes that the batch holds all rows that the global indexes of a partition lack. */
@@ -207,6 +275,7 @@ final class Batch {
 
   /** Adds what the batch has counted to its write set; the last step of an evaluation. */
   void finish() {
+    earlier = List.of();
     counters.forEach((partition, draft) ->
         writeSet.put(
             ColumnFamily.META,
@@ -230,6 +299,7 @@ final class Batch {
 
   /** Updates the group's state in memory after the write set was applied. */
   void apply() {
+    deletingNext.forEach(partition -> partition.deletions.incrementAndGet());
     counters.forEach((partition, draft) -> {
       partition.counters = draft.counters();
       draft.applied();

@@ -82,39 +82,43 @@ final class BatchEvaluator {
   /**
    * Takes the commands of one batch from the head of {@code pending}, at least one.
    *
+   * @param inFlight the batches that are not yet applied, newest first; none for a control command
    * @param addLatecomers may add data commands to {@code pending}; called once if that has become
    *     empty and the batch has room for more
    */
-  Batch evaluate(ArrayDeque<Taken> pending, Runnable addLatecomers) {
-    Batch batch = evaluateNext(pending, addLatecomers);
+  Batch evaluate(ArrayDeque<Taken> pending, List<Batch> inFlight, Runnable addLatecomers) {
+    Batch batch = evaluateNext(pending, inFlight, addLatecomers);
     if (!state.moves.sessions.isEmpty()) {
       batch.whenApplied(() -> state.moves.applied(batch.writeSet));
     }
     return batch;
   }
 
-  private Batch evaluateNext(ArrayDeque<Taken> pending, Runnable addLatecomers) {
+  private Batch evaluateNext(
+      ArrayDeque<Taken> pending, List<Batch> inFlight, Runnable addLatecomers) {
     if (pending.getFirst().command() instanceof ControlCommand command) {
+      Invariant.check(inFlight.isEmpty(), "a control command follows a batch in flight");
       long began = time.monotonicNanos();
       Taken taken = pending.removeFirst();
-      Batch batch = new Batch(store, state.transactions, new WriteSet());
+      Batch batch = new Batch(store, state.transactions, new WriteSet(), List.of());
       try {
         batch.answer(command, control.evaluate(command, batch));
       } catch (DamagedFileException | DamagedValueException damage) {
-        batch = new Batch(store, state.transactions, new WriteSet());
+        batch = new Batch(store, state.transactions, new WriteSet(), List.of());
         batch.answer(command, new Outcome.Damaged(damage));
       }
       batch.finish();
       queue.ended(List.of(taken), new long[] {time.monotonicNanos() - began});
       return batch;
     }
-    return evaluateData(pending, addLatecomers);
+    return evaluateData(pending, inFlight, addLatecomers);
   }
 
-  private Batch evaluateData(ArrayDeque<Taken> pending, Runnable addLatecomers) {
+  private Batch evaluateData(
+      ArrayDeque<Taken> pending, List<Batch> inFlight, Runnable addLatecomers) {
     int expectedBytes = BYTES_PER_WRITE_EXPECTED * (pending.size() + 1);
     WriteSet writeSet = new WriteSet(Math.min(writeSetBytesMax, expectedBytes));
-    Batch batch = new Batch(store, state.transactions, writeSet);
+    Batch batch = new Batch(store, state.transactions, writeSet, inFlight);
     if (evaluateSlices(pending, batch) && pending.isEmpty()) {
       addLatecomers.run();
       evaluateSlices(pending, batch);

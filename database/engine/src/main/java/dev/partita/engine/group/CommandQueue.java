@@ -55,8 +55,9 @@ final class CommandQueue {
   /** The number of commands that ends {@link #await}; 0 if nobody waits. */
   private int awaited;
 
-  // Used by the writer's steps only.
   private final EntryBudget entryBudget = new EntryBudget();
+
+  // Used by the writer's steps only.
   private long takenNanos;
   private long takenUnits;
   private boolean isBacklogged;
@@ -286,9 +287,15 @@ final class CommandQueue {
     return isBacklogged;
   }
 
-  /** Notes that the commands of the last {@link #take} were logged as one entry and answered. */
-  void logged() {
-    entryBudget.logged(takenUnits, clock.monotonicNanos() - takenNanos);
+  /** Notes that the commands of one {@link #take} were logged as one entry and answered. */
+  void logged(long loggedUnits, long takenAtNanos) {
+    long nanos = clock.monotonicNanos() - takenAtNanos;
+    lock.lock();
+    try {
+      entryBudget.logged(loggedUnits, nanos);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Notes how long the commands took, each at the same place of {@code nanos}. */

@@ -24,7 +24,7 @@ final class CountersDraft {
     this(counters, null);
   }
 
-  private CountersDraft(PartitionCounters counters, @Nullable UpperPart upper) {
+  CountersDraft(PartitionCounters counters, @Nullable UpperPart upper) {
     this.upper = upper;
     this.itemCount = counters.itemCount();
     this.itemBytes = counters.itemBytes();

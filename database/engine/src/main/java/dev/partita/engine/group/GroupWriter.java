@@ -4,11 +4,13 @@ import dev.partita.base.Clock;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.fairness.Prefetcher;
+import dev.partita.engine.pipeline.Pacer;
+import dev.partita.engine.pipeline.Pipeline;
+import dev.partita.replication.AppendCallback;
 import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.BatchId;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.LogEntry;
-import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreClosedException;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * The only writer of a group while this replica leads. It runs as steps, one after another, on the
  * group's executor: take the waiting commands, evaluate them, append one entry, answer, repeat.
  * While an entry is being made durable the next batch gathers in the queue; that is the group
- * commit.
+ * commit. If the replicas are far apart, several batches are in the {@link Pipeline} at once.
  *
  * <p>When the outcome of an entry is unknown the leadership is over: the group's state in memory
  * lacks the entry, and the store may hold it, now or later. Commands that wait then or come later
@@ -45,12 +47,11 @@ final class GroupWriter {
   /** What evaluating a batch is expected to take at most; a new command waits that long. */
   private static final long BATCH_NANOS_MAX = 10_000_000;
 
-  /** With fewer concurrent callers, a larger batch saves too little to justify a delay. */
-  private static final int GATHERED_CALLERS_MIN = 3;
-
   private static final int WRITE_SET_BYTES_MAX = 4 << 20;
 
   private final ReplicationLog log;
+  private final Pipeline<Batch> pipeline;
+  private final Pacer pacer;
   private final Leadership leadership;
   private final BatchEvaluator evaluator;
   private final HybridLogicalClock clock;
@@ -76,8 +77,14 @@ final class GroupWriter {
    */
   private final ArrayList<CommandQueue.Taken> evaluating = new ArrayList<>();
 
+  /** Whether nothing of the last take is evaluated yet. Used by the writer's steps only. */
+  private boolean isNewTake;
+
   /** Whether a step is running or will run. */
   private final AtomicBoolean scheduled = new AtomicBoolean();
+
+  /** When the last entry completed. Used by the pipeline's callbacks only. */
+  private long completedNanos;
 
   private volatile Outcome.NotLeader notLeader = new Outcome.NotLeader(null);
 
@@ -96,9 +103,12 @@ final class GroupWriter {
       BiConsumer<GroupCommand, Outcome> turnedAway,
       Runnable endLeadership) {
     this.log = parts.log();
+    this.pipeline = new Pipeline<>(log);
+    this.pacer = new Pacer(log);
     this.leadership = leadership;
     this.clock = new HybridLogicalClock(parts.clock(), log.position().hybridTime());
     this.systemClock = parts.clock();
+    this.completedNanos = systemClock.monotonicNanos();
     this.counts = parts.counts();
     this.random = parts.random();
     this.executor = parts.executor();
@@ -154,7 +164,7 @@ final class GroupWriter {
 
   /** Whether nothing waits and nothing is being written. */
   boolean isIdle() {
-    return !scheduled.get() && queue.isEmpty();
+    return !scheduled.get() && queue.isEmpty() && pipeline.size() == 0;
   }
 
   /** The bytes of the commands that wait. */
@@ -164,8 +174,13 @@ final class GroupWriter {
 
   private void step() {
     try {
-      boolean isNewBatch = pending.isEmpty();
-      if (isNewBatch) {
+      if (mustWait()) {
+        scheduleStep();
+        return;
+      }
+      pace();
+      if (pending.isEmpty()) {
+        isNewTake = true;
         queue.take(pending, BATCH_COMMANDS_MAX, BATCH_NANOS_MAX);
       }
       if (pending.isEmpty()) {
@@ -181,29 +196,12 @@ final class GroupWriter {
       } else if (isShortOfSpace) {
         refuse(command -> !command.isUrgent(), Outcome.Unavailable.DISK_FULL);
       }
-      if (pending.isEmpty()) {
-        executor.execute(this::step);
+      if (pending.isEmpty() || mustWait()) {
+        scheduleStep();
         return;
       }
-      evaluating.addAll(pending);
-      long beganNanos = systemClock.monotonicNanos();
-      Batch batch = evaluator.evaluate(pending, isShortOfSpace ? () -> {} : this::addLatecomers);
-      long endedNanos = systemClock.monotonicNanos();
-      counts.wasBusy(endedNanos - beganNanos);
-      evaluating.clear();
-      boolean isWholeTake = isNewBatch && pending.isEmpty();
-      if (isWholeTake) {
-        prefetcher.evaluated(queue.takenUnits(), endedNanos - queue.takenNanos());
-      }
-      // What changes nothing tells the state that was met: only the leader knows that it is so.
-      if (batch.writeSet.isEmpty() && !batch.needsEntry && (log.holdsLease() || isSweep(batch))) {
-        batch.apply();
-        answer(batch);
-        reportChanges(batch);
-        executor.execute(this::step);
-      } else {
-        append(batch, isShortOfSpace, isWholeTake);
-      }
+      evaluate(isShortOfSpace);
+      scheduleStep();
     } catch (RuntimeException broken) {
       if (!evaluating.isEmpty() && (broken instanceof StoreClosedException || !log.holdsLease())) {
         // Another leader has changed the store while its state here stood still, or this replica
@@ -215,6 +213,63 @@ final class GroupWriter {
       }
       // Stored state cannot be read or an invariant is broken: continuing could spread the damage.
       fatalErrorHandler.fatal("the writer of a replication group failed", broken);
+    }
+  }
+
+  /** Whether the next batch has to wait for one in flight. A control command reads no overlay. */
+  private boolean mustWait() {
+    return pipeline.size() > 0
+        && (!pacer.overlaps() || !pipeline.hasRoom() || leadership.isOver() || isControlNext());
+  }
+
+  private boolean isControlNext() {
+    return !pending.isEmpty()
+        && pending.getFirst().command() instanceof GroupCommand.ControlCommand;
+  }
+
+  private void scheduleStep() {
+    if (mustWait()) {
+      pipeline.afterOldest(() -> executor.execute(this::step));
+    } else {
+      executor.execute(this::step);
+    }
+  }
+
+  /** Lets the next batch fill, unless commands are left over from the last. */
+  private void pace() {
+    boolean mayWait = pending.isEmpty() && !queue.isBacklogged();
+    if (mayWait && pipeline.size() > 0) {
+      pipeline.awaitEmpty(pacer.delayNanos(systemClock.monotonicNanos()));
+    }
+    Pacer.Gathering gathering = pacer.takeGathering(systemClock.monotonicNanos());
+    if (mayWait && gathering != null) {
+      queue.await(Math.min(gathering.callers(), BATCH_COMMANDS_MAX), gathering.nanos());
+    }
+  }
+
+  private void evaluate(boolean isShortOfSpace) {
+    boolean isControl = isControlNext();
+    evaluating.addAll(pending);
+    long beganNanos = systemClock.monotonicNanos();
+    Batch batch =
+        evaluator.evaluate(
+            pending, pipeline.begin(), isShortOfSpace ? () -> {} : this::addLatecomers);
+    long endedNanos = systemClock.monotonicNanos();
+    counts.wasBusy(endedNanos - beganNanos);
+    evaluating.clear();
+    boolean isWholeTake = isNewTake && pending.isEmpty();
+    isNewTake = false;
+    if (isWholeTake) {
+      prefetcher.evaluated(queue.takenUnits(), endedNanos - queue.takenNanos());
+    }
+    // The changes of a control command are in no overlay, so it fills the pipeline.
+    long bytes = isControl ? Pipeline.BYTES_MAX : batch.writeSet.byteSize() + batch.readBytes;
+    // What changes nothing tells the state that was met: only the leader knows that it is so.
+    if (batch.writeSet.isEmpty() && !batch.needsEntry && (log.holdsLease() || isSweep(batch))) {
+      pipeline.appendNothing(batch, bytes, outcome -> complete(batch, outcome));
+    } else {
+      pacer.started(beganNanos);
+      pipeline.append(batch, bytes, entry(batch, isShortOfSpace), whenLogged(batch, isWholeTake));
     }
   }
 
@@ -262,66 +317,62 @@ final class GroupWriter {
     }
   }
 
-  private void append(Batch batch, boolean isUrgent, boolean isWholeTake) {
-    LogPosition last = log.position();
-    LogEntry entry =
-        new LogEntry(
-            leadership.term(),
-            last.batchNumber() + 1,
-            new BatchId(random.nextLong(), random.nextLong()),
-            clock.next(),
-            batch.writeSet,
-            isUrgent);
-    long startedNanos = systemClock.monotonicNanos();
-    int bytes = batch.writeSet.byteSize();
-    log.append(
-        entry,
-        outcome -> {
-          long roundNanos = systemClock.monotonicNanos() - startedNanos;
-          int callers = batch.answers().size() + queue.size();
-          switch (outcome) {
-            case AppendOutcome.Applied _ -> {
-              counts.logged(batch.answers().size(), bytes, roundNanos);
-              counts.wasBusy(queue.isBacklogged() || !isWholeTake ? roundNanos : 0);
-              observers.accept(batch.writeSet);
-              batch.apply();
-              answer(batch);
-              reportChanges(batch);
-              if (isWholeTake) {
-                queue.logged();
-              }
-            }
-            case AppendOutcome.NotAppended notAppended ->
-                answerAll(
-                    batch,
-                    notAppended.reason() == AppendOutcome.Reason.NOT_LEADER
-                        ? notLeader
-                        : new Outcome.Unavailable(notAppended.reason().text()));
-            case AppendOutcome.Unknown _ -> {
-              endLeadership.run();
-              answerAll(batch, new Outcome.Unknown());
-            }
-          }
-          scheduleNextBatch(callers, roundNanos);
-        });
+  private LogEntry entry(Batch batch, boolean isUrgent) {
+    return new LogEntry(
+        leadership.term(),
+        pipeline.basePosition().batchNumber() + 1,
+        new BatchId(random.nextLong(), random.nextLong()),
+        clock.next(),
+        batch.writeSet,
+        isUrgent);
   }
 
-  /**
-   * Concurrent callers would otherwise split into two batches that alternate: one in flight, one
-   * queued. Waiting for the callers that were just answered merges them and saves a round.
-   */
-  private void scheduleNextBatch(int callers, long roundNanos) {
-    long nanos = Math.min(roundNanos / 2, log.gatheringNanos());
-    if (callers < GATHERED_CALLERS_MIN
-        || nanos <= 0
-        || !pending.isEmpty()
-        || queue.isBacklogged()) {
-      executor.execute(this::step);
-    } else {
-      executor.execute(() -> {
-        queue.await(Math.min(callers, BATCH_COMMANDS_MAX), nanos);
-        step();
-      });
+  /** Measures the round that begins now, and completes its batch. */
+  private AppendCallback whenLogged(Batch batch, boolean isWholeTake) {
+    long startedNanos = systemClock.monotonicNanos();
+    int bytes = batch.writeSet.byteSize();
+    boolean isFull = queue.isBacklogged() || !isWholeTake;
+    long takenUnits = queue.takenUnits();
+    long takenNanos = queue.takenNanos();
+    return outcome -> {
+      long nowNanos = systemClock.monotonicNanos();
+      long roundNanos = nowNanos - startedNanos;
+      boolean isApplied = outcome instanceof AppendOutcome.Applied;
+      if (pipeline.size() == 1) {
+        pacer.drained(batch.answers().size() + queue.size(), roundNanos, nowNanos);
+      }
+      if (isApplied) {
+        pacer.completed(roundNanos);
+        counts.logged(batch.answers().size(), bytes, roundNanos);
+        // Rounds that overlap count once.
+        counts.wasBusy(isFull ? Math.min(roundNanos, nowNanos - completedNanos) : 0);
+        completedNanos = nowNanos;
+        observers.accept(batch.writeSet);
+      }
+      complete(batch, outcome);
+      if (isApplied && isWholeTake) {
+        queue.logged(takenUnits, takenNanos);
+      }
+    };
+  }
+
+  private void complete(Batch batch, AppendOutcome outcome) {
+    switch (outcome) {
+      case AppendOutcome.Applied _ -> {
+        batch.apply();
+        answer(batch);
+        reportChanges(batch);
+      }
+      case AppendOutcome.NotAppended notAppended ->
+          answerAll(
+              batch,
+              notAppended.reason() == AppendOutcome.Reason.NOT_LEADER
+                  ? notLeader
+                  : new Outcome.Unavailable(notAppended.reason().text()));
+      case AppendOutcome.Unknown _ -> {
+        endLeadership.run();
+        answerAll(batch, new Outcome.Unknown());
+      }
     }
   }
 

@@ -194,7 +194,7 @@ final class ItemEffects {
       return;
     }
     if (change.before != null) {
-      change.partition.deletions.incrementAndGet();
+      batch.deletes(change.partition, change.key);
       batch.writeSet.delete(ColumnFamily.ITEMS, change.key);
     }
     if (version != null) {

@@ -1,9 +1,12 @@
 package dev.partita.engine.group;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +16,24 @@ final class MapDraft<K, V> {
   private final Map<K, V> base;
   private final Map<K, Optional<V>> changes = new HashMap<>();
 
-  MapDraft(Map<K, V> base) {
+  /** The changes of this batch and of those in flight, newest first. */
+  private final List<Map<K, Optional<V>>> layers = new ArrayList<>();
+
+  /** A draft on top of one part of each of the {@code earlier} drafts, newest first. */
+  <D> MapDraft(Map<K, V> base, List<D> earlier, Function<D, MapDraft<K, V>> part) {
     this.base = base;
+    layers.add(changes);
+    earlier.forEach(draft -> layers.add(part.apply(draft).changes));
   }
 
   @Nullable V get(K key) {
-    Optional<V> changed = changes.get(key);
-    return changed == null ? base.get(key) : changed.orElse(null);
+    for (Map<K, Optional<V>> layer : layers) {
+      Optional<V> changed = layer.get(key);
+      if (changed != null) {
+        return changed.orElse(null);
+      }
+    }
+    return base.get(key);
   }
 
   void put(K key, V value) {
@@ -32,12 +46,14 @@ final class MapDraft<K, V> {
 
   /** Each key with its value, changes included. */
   void forEach(BiConsumer<K, V> action) {
+    Map<K, Optional<V>> all = new HashMap<>();
+    layers.reversed().forEach(all::putAll);
     base.forEach((key, value) -> {
-      if (!changes.containsKey(key)) {
+      if (!all.containsKey(key)) {
         action.accept(key, value);
       }
     });
-    changes.forEach((key, value) -> value.ifPresent(changed -> action.accept(key, changed)));
+    all.forEach((key, value) -> value.ifPresent(changed -> action.accept(key, changed)));
   }
 
   void apply() {

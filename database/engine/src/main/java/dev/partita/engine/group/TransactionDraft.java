@@ -3,7 +3,6 @@ package dev.partita.engine.group;
 import dev.partita.base.Bytes;
 import dev.partita.base.HybridLogicalClock;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,16 +14,18 @@ final class TransactionDraft {
   private final MapDraft<Bytes, TransactionId> locks;
   private final MapDraft<Bytes, TransactionId> claims;
   private final MapDraft<TransactionId, LedgerDecision> decisions;
-  private final Map<Bytes, TokenRecord> tokens = new HashMap<>();
+  private final MapDraft<Bytes, TokenRecord> tokens;
   private long heldBytes;
 
-  TransactionDraft(TransactionState state) {
+  /** A draft on top of those of the batches in flight, newest first. */
+  TransactionDraft(TransactionState state, List<TransactionDraft> earlier) {
     this.state = state;
-    this.heldBytes = state.heldBytes;
-    this.held = new MapDraft<>(state.held);
-    this.locks = new MapDraft<>(state.locks);
-    this.claims = new MapDraft<>(state.claims);
-    this.decisions = new MapDraft<>(state.decisions);
+    this.heldBytes = earlier.isEmpty() ? state.heldBytes : earlier.getFirst().heldBytes;
+    this.held = new MapDraft<>(state.held, earlier, draft -> draft.held);
+    this.locks = new MapDraft<>(state.locks, earlier, draft -> draft.locks);
+    this.claims = new MapDraft<>(state.claims, earlier, draft -> draft.claims);
+    this.decisions = new MapDraft<>(state.decisions, earlier, draft -> draft.decisions);
+    this.tokens = new MapDraft<>(Map.of(), earlier, draft -> draft.tokens);
   }
 
   @Nullable PreparedTransaction held(TransactionId id) {
@@ -57,7 +58,7 @@ final class TransactionDraft {
     return unfinished;
   }
 
-  /** A token that this batch has stored; null if it has not. */
+  /** A token that this batch or one in flight has stored; null if none has. */
   @Nullable TokenRecord token(Bytes name) {
     return tokens.get(name);
   }

@@ -63,7 +63,7 @@ class CommandQueueTest {
     queue.ended(List.copyOf(taken), nanos);
     if (!taken.isEmpty()) {
       clock.advance(Duration.ofNanos(fixedNanos + 2 * Arrays.stream(nanos).sum()));
-      queue.logged();
+      queue.logged(queue.takenUnits(), queue.takenNanos());
     }
     return taken.stream().map(CommandQueue.Taken::command).toList();
   }

@@ -7,8 +7,10 @@ import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -19,8 +21,8 @@ public final class MemoryLog implements ReplicationLog {
   private MemoryStore store;
   private final List<MemoryLog> followers = new ArrayList<>();
   private LogPosition position = LogPosition.START;
-  private @Nullable LogEntry inFlight;
-  private @Nullable AppendCallback callback;
+  private final ArrayDeque<Map.Entry<LogEntry, AppendCallback>> inFlight = new ArrayDeque<>();
+  private long networkNanos;
   private boolean held;
   private @Nullable LeadershipListener listener;
   private long term = 1;
@@ -87,6 +89,11 @@ public final class MemoryLog implements ReplicationLog {
     refuses = asked;
   }
 
+  /** How many entries wait for {@link #release}. */
+  public int inFlight() {
+    return inFlight.size();
+  }
+
   /** How many entries were appended. */
   public int entries() {
     return entries;
@@ -122,15 +129,10 @@ public final class MemoryLog implements ReplicationLog {
     held = false;
   }
 
-  /** Ends the entry in flight with {@code outcome}; null applies it. */
+  /** Ends the oldest entry in flight with {@code outcome}; null applies it. */
   public void release(@Nullable AppendOutcome outcome) {
-    LogEntry entry = inFlight;
-    AppendCallback told = callback;
-    if (entry == null || told == null) {
-      throw new IllegalStateException("no entry is in flight");
-    }
-    inFlight = null;
-    callback = null;
+    LogEntry entry = inFlight.element().getKey();
+    AppendCallback told = inFlight.remove().getValue();
     if (outcome == null) {
       apply(entry);
       applied.run();
@@ -146,7 +148,7 @@ public final class MemoryLog implements ReplicationLog {
    * @param isApplied what did, as the store shows
    */
   public void lose(boolean isApplied) {
-    LogEntry entry = Objects.requireNonNull(inFlight);
+    LogEntry entry = inFlight.element().getKey();
     if (isApplied) {
       apply(entry);
     }
@@ -218,7 +220,26 @@ public final class MemoryLog implements ReplicationLog {
 
   @Override
   public void append(LogEntry entry, AppendCallback toTell) {
-    if (inFlight != null || entry.batchNumber() != position.batchNumber() + 1) {
+    if (!inFlight.isEmpty()) {
+      throw new IllegalStateException("an entry is in flight");
+    }
+    appendAfter(position, entry, toTell);
+  }
+
+  /** From now on writers should keep several entries in flight. */
+  public void setRoundTrip(Duration time) {
+    networkNanos = time.toNanos();
+  }
+
+  @Override
+  public long networkNanos() {
+    return networkNanos;
+  }
+
+  @Override
+  public void appendAfter(LogPosition previous, LogEntry entry, AppendCallback toTell) {
+    LogPosition last = inFlight.isEmpty() ? position : inFlight.getLast().getKey().position();
+    if (!previous.equals(last) || entry.batchNumber() != last.batchNumber() + 1) {
       throw new IllegalStateException("not the next entry");
     }
     if (!leased || entry.groupEpoch() < term) {
@@ -231,8 +252,7 @@ public final class MemoryLog implements ReplicationLog {
     }
     entries++;
     lastEntryBytes = entry.writeSet().byteSize();
-    inFlight = entry;
-    callback = toTell;
+    inFlight.add(Map.entry(entry, toTell));
     if (!held) {
       release(null);
     }

@@ -14,6 +14,10 @@ final class FaultCounts {
   /** Replicas that went to other nodes. */
   int replicasMoved;
 
+  /** Entries that were evaluated on top of another in flight, and those that failed with it. */
+  int overlapped;
+
+  int failedWithPrevious;
   int unknown;
   int duplicated;
   int crashes;
@@ -26,6 +30,8 @@ final class FaultCounts {
     leadersMoved += other.leadersMoved;
     fallenInFlight += other.fallenInFlight;
     replicasMoved += other.replicasMoved;
+    overlapped += other.overlapped;
+    failedWithPrevious += other.failedWithPrevious;
     unknown += other.unknown;
     duplicated += other.duplicated;
     crashes += other.crashes;
@@ -36,7 +42,7 @@ final class FaultCounts {
   public String toString() {
     return """
     %d crashes, %d refused, %d leaders lost, %d moved, %d entries fallen with them, \
-    %d replicas moved, %d unknown, \
+    %d replicas moved, %d overlapped, %d failed with the previous, %d unknown, \
     %d duplicated, %s\
     """
         .formatted(
@@ -46,6 +52,8 @@ final class FaultCounts {
             leadersMoved,
             fallenInFlight,
             replicasMoved,
+            overlapped,
+            failedWithPrevious,
             unknown,
             duplicated,
             moves);

@@ -208,6 +208,12 @@ class PlantedDefectsTest {
     @Override
     void tellThatItFollows() {}
 
+    /** It changes the positions of entries, so none could follow another in flight. */
+    @Override
+    public long networkNanos() {
+      return 0;
+    }
+
     @Override
     public void append(LogEntry entry, AppendCallback callback) {
       LogEntry ofPresentTerm =

@@ -8,7 +8,9 @@ import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
+import java.util.ArrayDeque;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +41,11 @@ class SimulatedLog implements ReplicationLog {
 
   private Supplier<@Nullable NodeId> hint = () -> null;
 
-  private @Nullable Entry inFlight;
+  /** Entries that may still be applied, and those whose callbacks have not run; oldest first. */
+  private final ArrayDeque<Entry> inFlight = new ArrayDeque<>();
+
+  private final ArrayDeque<Entry> unreported = new ArrayDeque<>();
+  private @Nullable Entry latest;
 
   /** An entry of which nobody knows whether it is applied, and which still may be. */
   private @Nullable Entry late;
@@ -64,6 +70,9 @@ class SimulatedLog implements ReplicationLog {
     final LogEntry entry;
     boolean isDecided;
     boolean isApplied;
+    @Nullable Entry previous;
+    @Nullable AppendCallback callback;
+    @Nullable AppendOutcome reported;
 
     Entry(LogEntry entry) {
       this.entry = entry;
@@ -100,7 +109,7 @@ class SimulatedLog implements ReplicationLog {
   }
 
   boolean isIdle() {
-    return inFlight == null;
+    return inFlight.isEmpty();
   }
 
   /** The node loses its memory: what is under way becomes durable, or not. */
@@ -140,14 +149,14 @@ class SimulatedLog implements ReplicationLog {
 
   /** What is under way is applied now or never will be, as a new term begins. */
   void decide(String occasion) {
-    for (Entry entry : new Entry[] {inFlight, late}) {
-      if (entry != null && !entry.isDecided) {
+    for (Entry entry : Stream.concat(Stream.ofNullable(late), inFlight.stream()).toList()) {
+      if (!entry.isDecided) {
         entry.isDecided = true;
         entry.isApplied = dice.percent(50) && disk.apply(entry.entry);
         note(entry.entry, (entry.isApplied ? "is found after " : "is gone after ") + occasion);
       }
     }
-    inFlight = null;
+    inFlight.clear();
     late = null;
   }
 
@@ -202,11 +211,32 @@ class SimulatedLog implements ReplicationLog {
 
   @Override
   public void append(LogEntry entry, AppendCallback callback) {
+    send(null, entry, callback);
+  }
+
+  @Override
+  public void appendAfter(LogPosition previous, LogEntry entry, AppendCallback callback) {
+    if (latest != null && latest.entry.position().equals(previous)) {
+      counts.overlapped++;
+      send(latest, entry, callback);
+    } else {
+      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
+    }
+  }
+
+  /** Three of four leaders keep several entries in flight. */
+  @Override
+  public long networkNanos() {
+    return (term + faults.delayMicrosMax()) % 4 == 0 ? 0 : 1_000L * faults.delayMicrosMax();
+  }
+
+  private void send(@Nullable Entry previous, LogEntry entry, AppendCallback callback) {
     if (!leads || (listener != null && entry.groupEpoch() < term)) {
       callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
       return;
     }
-    checkFollows(entry);
+    Invariant.check(previous != null || inFlight.isEmpty(), "an entry is in flight");
+    checkFollows(entry, previous == null ? disk.position() : previous.entry.position());
     AppendOutcome.@Nullable Reason refusal = refusal();
     if (refusal != null) {
       callback.appended(new AppendOutcome.NotAppended(refusal));
@@ -215,28 +245,35 @@ class SimulatedLog implements ReplicationLog {
       callback.appended(new AppendOutcome.Applied(entry.position()));
     } else {
       Entry sent = new Entry(entry);
-      inFlight = sent;
+      sent.previous = previous;
+      sent.callback = callback;
+      latest = sent;
+      inFlight.add(sent);
+      unreported.add(sent);
       long delayNanos = 1_000L * (1 + dice.below(faults.delayMicrosMax()));
-      timeline.add(
-          life,
-          name + " entry " + entry.batchNumber(),
-          delayNanos,
-          () -> {
-            if (!leads && !sent.isDecided) {
-              decide("its leader fell");
-            }
-            if (inFlight == sent) {
-              inFlight = null;
-            }
-            callback.appended(
-                sent.isDecided ? finishOfFallen(entry, sent.isApplied) : finish(entry));
-          });
+      timeline.add(life, name + " completes an entry", delayNanos, this::reportOldest);
     }
   }
 
-  private void checkFollows(LogEntry entry) {
-    LogPosition last = disk.position();
-    Invariant.check(inFlight == null, "an entry is in flight");
+  private void reportOldest() {
+    Entry sent = unreported.remove();
+    if (!leads && !sent.isDecided) {
+      decide("its leader fell");
+    }
+    inFlight.remove(sent);
+    if (sent.previous == null || sent.previous.reported instanceof AppendOutcome.Applied) {
+      sent.reported =
+          sent.isDecided ? finishOfFallen(sent.entry, sent.isApplied) : finish(sent.entry);
+    } else {
+      counts.failedWithPrevious++;
+      note(sent.entry, "fails with the one before");
+      sent.reported = sent.previous.reported;
+    }
+    sent.previous = null;
+    sent.callback.appended(sent.reported);
+  }
+
+  private static void checkFollows(LogEntry entry, LogPosition last) {
     Invariant.check(
         entry.batchNumber() == last.batchNumber() + 1, "entry does not follow the last batch");
     Invariant.check(entry.groupEpoch() >= last.groupEpoch(), "epoch goes back");

@@ -79,6 +79,8 @@ class SimulationTest {
     assertTrue(counts.leadersLost >= 5 * seeds, counts.toString());
     assertTrue(counts.leadersMoved >= 2 * seeds, counts.toString());
     assertTrue(counts.fallenInFlight >= seeds / 2, counts.toString());
+    assertTrue(counts.overlapped >= 50 * seeds, counts.toString());
+    assertTrue(counts.failedWithPrevious >= seeds, counts.toString());
     assertTrue(counts.replicasMoved >= 2 * seeds, counts.toString());
     assertTrue(counts.moves.ofTables >= 2 * seeds, counts.toString());
     assertTrue(counts.moves.ofIndexes >= seeds, counts.toString());

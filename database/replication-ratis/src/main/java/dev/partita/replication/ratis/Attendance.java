@@ -5,9 +5,12 @@ import dev.partita.storage.NoSpaceException;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreClosedException;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -216,5 +219,20 @@ final class Attendance {
     } finally {
       changing.unlock();
     }
+  }
+
+  /** Other nodes that may have a replica: {@code named}, the leader, members, then all others. */
+  List<Member> otherNodes(List<Member> named) {
+    RaftMember member = log.leadership().member();
+    List<Member> leader =
+        Stream.ofNullable(member == null ? null : member.otherLeader()).map(Member::of).toList();
+    Set<String> seen = new HashSet<>(Set.of(node.self().id()));
+    Members own = log.members();
+    return Stream.of(
+            named, leader, own.voters(), own.learners(), seat.founders(), node.peers().all())
+        .flatMap(List::stream)
+        .filter(other -> seen.add(other.id()))
+        .map(node.peers()::resolve)
+        .toList();
   }
 }

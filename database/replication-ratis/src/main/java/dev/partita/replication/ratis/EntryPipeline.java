@@ -9,15 +9,15 @@ import dev.partita.storage.NoSpaceException;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.WriteSet;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Proposes the entry in flight, applies committed messages, and reports each entry's outcome. */
+/** Proposes entries, applies committed messages, and reports each entry's outcome. */
 final class EntryPipeline {
   private static final Logger LOGGER = LoggerFactory.getLogger(EntryPipeline.class);
 
@@ -32,7 +32,7 @@ final class EntryPipeline {
   private final Replica replica;
   private final RatisLog log;
   private final Leadership leadership;
-  private final AtomicReference<@Nullable PendingEntry> inFlight = new AtomicReference<>();
+  private final PendingEntries inFlight = new PendingEntries();
 
   /** The last message with which a leader gave up its lease. Guarded by the replica's lock. */
   private @Nullable TermIndex lastFarewell;
@@ -51,9 +51,8 @@ final class EntryPipeline {
     this.progressAtNanos = node.clock().monotonicNanos();
   }
 
-  /** As {@link RatisLog#append}. */
-  void append(LogEntry entry, AppendCallback callback) {
-    Invariant.check(inFlight.get() == null, "an entry is in flight");
+  /** As {@link RatisLog#appendAfter}, or {@link RatisLog#append} if {@code previous} is null. */
+  void append(@Nullable LogPosition previous, LogEntry entry, AppendCallback callback) {
     Invariant.check(entry.groupEpoch() >= 0, "epoch is negative", "is", entry.groupEpoch());
     long term = leadership.term();
     RaftMember present = leadership.member();
@@ -65,7 +64,7 @@ final class EntryPipeline {
       callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
       return;
     }
-    LogPosition last = replica.position();
+    LogPosition last = previous == null ? replica.position() : previous;
     if (entry.batchNumber() != last.batchNumber() + 1 && leadership.term() != term) {
       // Another leader has logged something since the term was looked at.
       callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
@@ -81,8 +80,9 @@ final class EntryPipeline {
       return;
     }
     PendingEntry pending = new PendingEntry(entry, callback, term, node.clock().monotonicNanos());
-    Invariant.check(inFlight.compareAndSet(null, pending), "an entry is in flight");
-    if (replica.applying.isHeldByCurrentThread()) {
+    if (!inFlight.add(pending, previous)) {
+      callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
+    } else if (replica.applying.isHeldByCurrentThread()) {
       // Ratis may hold its locks while it waits for the thread that applies.
       node.scheduler().execute(() -> propose(present, pending));
     } else {
@@ -92,7 +92,7 @@ final class EntryPipeline {
 
   private void propose(RaftMember present, PendingEntry pending) {
     for (Proposal proposal : pending.proposals()) {
-      if (inFlight.get() != pending) {
+      if (!inFlight.contains(pending)) {
         return;
       }
       present.propose(proposal, () -> failed(pending));
@@ -103,15 +103,13 @@ final class EntryPipeline {
   private void failed(PendingEntry pending) {
     if (pending.isCertainlyNotLogged()) {
       // Ratis may hold its locks.
-      node.scheduler()
-          .execute(() ->
-              finish(pending, new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER)));
+      node.scheduler().execute(() -> refuse(pending::equals));
     }
   }
 
-  private void finish(PendingEntry pending, AppendOutcome outcome) {
-    if (inFlight.compareAndSet(pending, null)) {
-      pending.callback().appended(outcome);
+  private void refuse(Predicate<PendingEntry> which) {
+    for (PendingEntry next = inFlight.remove(which); next != null; next = inFlight.remove(which)) {
+      next.callback().appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
     }
   }
 
@@ -184,14 +182,9 @@ final class EntryPipeline {
       abandon();
       return;
     }
-    PendingEntry pending = inFlight.get();
     // From here on nobody else answers it, and its write set stays as it is.
     PendingEntry own =
-        pending != null
-                && pending.is(at.getTerm(), entry.position().batchId())
-                && inFlight.compareAndSet(pending, null)
-            ? pending
-            : null;
+        inFlight.remove(pending -> pending.is(at.getTerm(), entry.position().batchId()));
     WriteSet known = own == null ? null : own.entry().writeSet();
     WriteSet applied;
     try {
@@ -200,6 +193,7 @@ final class EntryPipeline {
       if (own != null) {
         leadership.end(own.term(), "it failed to apply an entry");
         own.callback().appended(new AppendOutcome.Unknown());
+        abandon();
       }
       throw e;
     }
@@ -232,10 +226,7 @@ final class EntryPipeline {
    * Something of {@code term} is being applied: what was proposed before and is not, never will.
    */
   private void settleBefore(long term) {
-    PendingEntry pending = inFlight.get();
-    if (pending != null && pending.term() < term) {
-      finish(pending, new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
-    }
+    refuse(pending -> pending.term() < term);
   }
 
   /** Everything that was logged before {@code term}, in which this node leads, is applied. */
@@ -250,22 +241,23 @@ final class EntryPipeline {
   }
 
   boolean hasEntryInFlight() {
-    return inFlight.get() != null;
+    return inFlight.oldest() != null;
   }
 
-  /** Times out the entry in flight. */
+  /** Times out the entries in flight. */
   void tick(long nowNanos) {
-    PendingEntry pending = inFlight.get();
-    if (pending != null
-        && nowNanos - pending.sentAtNanos() > UNKNOWN_NANOS
-        && nowNanos - progressAtNanos > UNKNOWN_NANOS
-        && inFlight.compareAndSet(pending, null)) {
-      leadership.end(pending.term(), "an entry was not committed within 5 s");
-      pending.callback().appended(new AppendOutcome.Unknown());
+    PendingEntry oldest = inFlight.oldest();
+    if (oldest != null
+        && nowNanos - oldest.sentAtNanos() > UNKNOWN_NANOS
+        && nowNanos - progressAtNanos > UNKNOWN_NANOS) {
+      for (PendingEntry pending : inFlight.removeAllWith(oldest)) {
+        leadership.end(pending.term(), "an entry was not committed within 5 s");
+        pending.callback().appended(new AppendOutcome.Unknown());
+      }
     }
   }
 
-  /** Waits a limited time for the outcome of the entry in flight. */
+  /** Waits a limited time for the outcomes of the entries in flight. */
   void drain() {
     long start = node.clock().monotonicNanos();
     while (hasEntryInFlight() && node.clock().monotonicNanos() - start < UNKNOWN_NANOS) {
@@ -273,11 +265,10 @@ final class EntryPipeline {
     }
   }
 
-  /** Reports the outcome of the entry in flight as unknown. */
+  /** Reports the outcomes of the entries in flight as unknown. */
   void abandon() {
-    PendingEntry pending = inFlight.get();
-    if (pending != null) {
-      finish(pending, new AppendOutcome.Unknown());
-    }
+    inFlight
+        .removeAll()
+        .forEach(pending -> pending.callback().appended(new AppendOutcome.Unknown()));
   }
 }

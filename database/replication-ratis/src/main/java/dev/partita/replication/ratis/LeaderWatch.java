@@ -1,7 +1,10 @@
 package dev.partita.replication.ratis;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -9,10 +12,15 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /** Periodic work of a leader: tracks its contact with a quorum, and hands over if it is slow. */
 final class LeaderWatch {
+  /** Lets tests on one machine keep several entries in flight. */
+  private static final long ROUND_TRIP_NANOS_MIN =
+      TimeUnit.MILLISECONDS.toNanos(Long.getLong("partita.test.round-trip-millis", 0));
+
   private final NodeParts node;
   private final RatisLog log;
   private final Freshness freshness;
   private final SlowMembers slow = new SlowMembers();
+  private volatile long quorumRoundTripNanos;
 
   LeaderWatch(NodeParts node, RatisLog log, Freshness freshness) {
     this.node = node;
@@ -24,11 +32,32 @@ final class LeaderWatch {
     return slow.isSlow(member.raftId());
   }
 
+  /** The round-trip time to the farthest voter of the nearest quorum; 0 if it is unknown. */
+  long quorumRoundTripNanos() {
+    return Math.max(ROUND_TRIP_NANOS_MIN, quorumRoundTripNanos);
+  }
+
+  static long quorumRoundTripNanos(List<Member> voters, Member self, Peers peers) {
+    return voters.stream()
+        .flatMapToLong(voter ->
+            voter.id().equals(self.id())
+                ? LongStream.of(0)
+                : peers.roundTripNanos(voter.id()).stream())
+        .sorted()
+        .skip(voters.size() / 2)
+        .findFirst()
+        .orElse(0);
+  }
+
   void tick(RaftMember member, long nowNanos, boolean isCareDue) {
     if (!log.leads()) {
       freshness.follows(nowNanos);
       slow.reset();
       return;
+    }
+    if (isCareDue) {
+      quorumRoundTripNanos =
+          quorumRoundTripNanos(member.members().voters(), node.self(), node.peers());
     }
     long ageMillis = member.quorumContactAgeMillis();
     if (ageMillis >= 0) {

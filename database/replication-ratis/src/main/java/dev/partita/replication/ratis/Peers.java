@@ -1,6 +1,8 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.base.Internal;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,12 @@ public interface Peers {
   /** Whether a node is known to have more broken links than this one. */
   default boolean isWorseConnected(String node) {
     return false;
+  }
+
+  /** The network's round-trip time to a node; empty if it is unknown or the node is silent. */
+  @Internal
+  default OptionalLong roundTripNanos(String node) {
+    return OptionalLong.empty();
   }
 
   /** Asked once at the start; null if all messages use gRPC. */

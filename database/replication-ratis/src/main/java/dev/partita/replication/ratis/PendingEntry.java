@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** The entry in flight. */
+/** An entry in flight. */
 final class PendingEntry {
   private final LogEntry entry;
   private final AppendCallback callback;
@@ -26,7 +26,11 @@ final class PendingEntry {
     this.term = term;
     this.sentAtNanos = nowNanos;
     for (ByteString message : LogMessage.of(entry)) {
-      proposals.add(new Proposal(term, message));
+      Proposal proposal = new Proposal(term, message);
+      if (!proposals.isEmpty()) {
+        proposal.follow(proposals.getLast().state());
+      }
+      proposals.add(proposal);
     }
   }
 

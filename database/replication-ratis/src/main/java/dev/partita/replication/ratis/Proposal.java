@@ -3,6 +3,7 @@ package dev.partita.replication.ratis;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message on its way into the Raft log, which is logged at most once and only under the
@@ -13,12 +14,20 @@ final class Proposal implements Message {
   private enum Stage {
     SENT,
     LOGGED,
+    /** Ratis has taken it and then reported a failure. */
+    IN_DOUBT,
     GIVEN_UP
+  }
+
+  /** The stage of a proposal, which a successor can keep without keeping its content. */
+  static final class State {
+    private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.SENT);
   }
 
   private final long term;
   private final ByteString content;
-  private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.SENT);
+  private final State state = new State();
+  private volatile @Nullable State predecessor;
 
   /**
    * A message to be logged in one term.
@@ -28,6 +37,15 @@ final class Proposal implements Message {
   Proposal(long term, ByteString content) {
     this.term = term;
     this.content = content;
+  }
+
+  State state() {
+    return state;
+  }
+
+  /** Has this message logged only after another one. A gap would halt every replica. */
+  void follow(State previous) {
+    predecessor = previous;
   }
 
   @Override
@@ -41,11 +59,19 @@ final class Proposal implements Message {
    * @return false if it must not be logged
    */
   boolean admit(long presentTerm) {
-    return presentTerm == term && stage.compareAndSet(Stage.SENT, Stage.LOGGED);
+    State previous = predecessor;
+    return presentTerm == term
+        && (previous == null || previous.stage.get() == Stage.LOGGED)
+        && state.stage.compareAndSet(Stage.SENT, Stage.LOGGED);
   }
 
   /** Whether it is certain that the message was not logged and never will be. */
   boolean giveUp() {
-    return stage.compareAndSet(Stage.SENT, Stage.GIVEN_UP) || stage.get() == Stage.GIVEN_UP;
+    return state.stage.updateAndGet(stage ->
+        switch (stage) {
+          case SENT, GIVEN_UP -> Stage.GIVEN_UP;
+          case LOGGED, IN_DOUBT -> Stage.IN_DOUBT;
+        })
+        == Stage.GIVEN_UP;
   }
 }

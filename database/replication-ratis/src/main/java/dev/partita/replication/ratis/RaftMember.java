@@ -41,8 +41,8 @@ final class RaftMember {
   /** Who has not answered for so long may be down. */
   private static final long SILENT_MILLIS_MAX = 1000;
 
-  /** One that keeps up lacks what is on its way: one entry, or the pieces of a large one. */
-  private static final long ENTRIES_BEHIND_MAX = 16;
+  /** One that keeps up lacks what is on its way: the entries of one round trip to it. */
+  private static final long ENTRIES_BEHIND_MAX = 64;
 
   final RaftServer.Division division;
   final ReplicaOrder order;

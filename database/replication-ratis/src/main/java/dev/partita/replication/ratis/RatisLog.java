@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.base.Internal;
 import dev.partita.replication.AppendCallback;
 import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.LogEntry;
@@ -13,12 +14,10 @@ import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.WritableStore;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -179,7 +178,19 @@ public final class RatisLog implements ReplicationLog {
 
   @Override
   public void append(LogEntry entry, AppendCallback callback) {
-    entries.append(entry, callback);
+    entries.append(null, entry, callback);
+  }
+
+  @Internal
+  @Override
+  public void appendAfter(LogPosition previous, LogEntry entry, AppendCallback callback) {
+    entries.append(previous, entry, callback);
+  }
+
+  @Internal
+  @Override
+  public long networkNanos() {
+    return leaderWatch.quorumRoundTripNanos();
   }
 
   /** Creates the callbacks for one run of the group in Ratis. */
@@ -313,21 +324,6 @@ public final class RatisLog implements ReplicationLog {
     }
   }
 
-  /** Other nodes that may have a replica: {@code named}, the leader, members, then all others. */
-  List<Member> otherNodes(List<Member> named) {
-    RaftMember member = leadership.member();
-    List<Member> leader =
-        Stream.ofNullable(member == null ? null : member.otherLeader()).map(Member::of).toList();
-    Set<String> seen = new HashSet<>(Set.of(node.self().id()));
-    Members own = members();
-    return Stream.of(
-            named, leader, own.voters(), own.learners(), seat.founders(), node.peers().all())
-        .flatMap(List::stream)
-        .filter(other -> seen.add(other.id()))
-        .map(node.peers()::resolve)
-        .toList();
-  }
-
   /** Verifies all files now. Returns the damage found, whose repair has started; null if none. */
   public @Nullable String scrub() {
     return scrub.run(_ -> {});
@@ -437,7 +433,7 @@ public final class RatisLog implements ReplicationLog {
    * @return false also if nobody knows
    */
   public boolean isRemoved(List<Member> others) {
-    return attendance.isRemoved(otherNodes(others));
+    return attendance.isRemoved(attendance.otherNodes(others));
   }
 
   /**

@@ -322,7 +322,7 @@ final class Repair {
   }
 
   private StoreFetch.Snapshot fetch(@Nullable Fault found) throws IOException {
-    List<Member> sources = log.otherNodes(List.of());
+    List<Member> sources = log.attendance().otherNodes(List.of());
     if (found != null && found.isLogLost() && barrierIndex == NONE) {
       // A format 2 leader responds under its lease, which must postdate the fence.
       LockSupport.parkNanos(Lease.TAKEOVER_NANOS);

@@ -199,8 +199,8 @@ final class Replica {
 
   /**
    * Why applying the log past {@code entry} would skip a batch; null if it would not. A leader has
-   * applied everything before its term and has one entry in flight, so in a correct run every entry
-   * of the term's epoch follows the last batch.
+   * applied everything before its term and logs an entry only after its predecessor, so in a
+   * correct run every entry of the term's epoch follows the last batch.
    */
   @Nullable String gapBefore(TermIndex at, LogMessage.Entry entry) {
     LogPosition last = position;

@@ -69,7 +69,8 @@ final class ReplicaComparison implements ComparisonService.Subject {
     List<Member> candidates =
         log == null
             ? node.peers().all()
-            : Stream.concat(Stream.of(node.self()), log.otherNodes(List.of()).stream()).toList();
+            : Stream.concat(Stream.of(node.self()), log.attendance().otherNodes(List.of()).stream())
+                .toList();
     ComparisonResult result =
         newComparison(node, groupId).runThrough(participants(candidates, true).toList());
     report(groupId, result);

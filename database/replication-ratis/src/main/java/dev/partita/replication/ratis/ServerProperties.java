@@ -94,7 +94,7 @@ final class ServerProperties {
     RaftServerConfigKeys.Log.setWriteBufferSize(
         properties, SizeInBytes.valueOf(LogBudget.WRITE_BUFFER_BYTES));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, message);
-    // One entry is in flight: waiting for more to send with it only costs time.
+    // The writer forms the batches: waiting for more entries here only costs time.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
     // By default a follower that returns waits up to 7.5 s for the next attempt.
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 300ms,2000000000");

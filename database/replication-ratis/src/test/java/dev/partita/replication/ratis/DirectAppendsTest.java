@@ -3,10 +3,15 @@ package dev.partita.replication.ratis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.partita.base.Transport;
+import dev.partita.replication.AppendOutcome;
+import dev.partita.replication.LogEntry;
+import dev.partita.replication.LogPosition;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -60,6 +65,52 @@ class DirectAppendsTest {
     putUntilAccepted(20);
 
     assertEqualReplicas();
+  }
+
+  /** Retried, because a starved machine can time a request out, or elect another leader. */
+  @Test
+  void requestsFollowEachOtherWithoutWaitingForReplies() {
+    TestCluster.await(() -> {
+      putUntilAccepted(4);
+      int leader = cluster.leaderIndex();
+      String id = cluster.members.get(leader).id();
+      cluster.members.forEach(other -> appends.stalledLinks.add(List.of(id, other.id())));
+      int before = appends.sent.get();
+      List<CompletableFuture<AppendOutcome>> outcomes = sendChain(cluster.replica(leader), 1, 1, 1);
+      int requests = appends.sent.get() - before;
+      appends.stalledLinks.clear();
+      return areApplied(outcomes) && requests == 2 * 3;
+    });
+    assertEqualReplicas();
+  }
+
+  @Test
+  void entriesInFlightKeepTheirOrderAcrossSizesAndTransports() {
+    appends.unanswered = 100;
+    TestCluster.await(
+        () -> areApplied(sendChain(cluster.leader(), 1, 40_000, 1, 400_000, 1, 3 << 20, 1)));
+    assertEqualReplicas();
+  }
+
+  private static List<CompletableFuture<AppendOutcome>> sendChain(
+      TestReplica leader, int... sizes) {
+    List<CompletableFuture<AppendOutcome>> outcomes = new ArrayList<>();
+    long epoch = leader.epoch();
+    LogPosition last = leader.log.position();
+    for (int size : sizes) {
+      LogEntry entry = TestCluster.after(last, epoch, new byte[] {1}, new byte[size]);
+      outcomes.add(
+          outcomes.isEmpty()
+              ? TestCluster.send(leader, entry)
+              : TestCluster.sendAfter(leader, last, entry));
+      last = entry.position();
+    }
+    return outcomes;
+  }
+
+  private static boolean areApplied(List<CompletableFuture<AppendOutcome>> outcomes) {
+    outcomes.forEach(CompletableFuture::join);
+    return outcomes.stream().allMatch(outcome -> outcome.join() instanceof AppendOutcome.Applied);
   }
 
   @Test

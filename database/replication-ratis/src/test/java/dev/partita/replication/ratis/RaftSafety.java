@@ -2,12 +2,14 @@ package dev.partita.replication.ratis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.partita.replication.AppendOutcome;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.KeyValueStore;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -42,6 +44,7 @@ final class RaftSafety {
   private final Map<Property, String> violations = new ConcurrentSkipListMap<>();
   private final Map<Long, Integer> leaders = new ConcurrentHashMap<>();
   private final Map<Long, String> values = new ConcurrentHashMap<>();
+  private final Set<String> refused = ConcurrentHashMap.newKeySet();
   private final AtomicLong lastAcknowledged = new AtomicLong();
 
   // Confined to the thread that calls checkLog and checkStore.
@@ -67,9 +70,25 @@ final class RaftSafety {
     return ("batch" + batch).getBytes(UTF_8);
   }
 
-  void acknowledged(long batch, String value) {
-    applied(batch, value, "was acknowledged");
-    lastAcknowledged.accumulateAndGet(batch, Math::max);
+  /** Notes the outcome of a write with a unique value. Returns whether it was acknowledged. */
+  boolean reported(long batch, String value, AppendOutcome outcome) {
+    if (outcome instanceof AppendOutcome.NotAppended) {
+      refused.add(value);
+      checkNotRefused(batch);
+    } else if (outcome instanceof AppendOutcome.Applied) {
+      applied(batch, value, "was acknowledged");
+      lastAcknowledged.accumulateAndGet(batch, Math::max);
+      return true;
+    }
+    return false;
+  }
+
+  private void checkNotRefused(long batch) {
+    require(
+        !refused.contains(values.getOrDefault(batch, "")),
+        Property.STATE_MACHINE_SAFETY,
+        "batch %d was applied, but reported as not appended",
+        batch);
   }
 
   long lastAcknowledged() {
@@ -78,6 +97,7 @@ final class RaftSafety {
 
   private void applied(long batch, String value, String where) {
     String before = values.putIfAbsent(batch, value);
+    checkNotRefused(batch);
     require(
         before == null || before.equals(value),
         Property.STATE_MACHINE_SAFETY,

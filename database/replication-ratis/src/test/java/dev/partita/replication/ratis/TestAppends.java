@@ -8,6 +8,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +24,7 @@ final class TestAppends {
   static final int KIND = 1;
 
   final AtomicInteger accepted = new AtomicInteger();
+  final AtomicInteger sent = new AtomicInteger();
   final Set<String> cut = ConcurrentHashMap.newKeySet();
 
   /** Pairs of sender and receiver whose requests are lost, and whose requests are held back. */
@@ -35,6 +39,7 @@ final class TestAppends {
   volatile Delivery last;
 
   private final Map<String, Transport.Receiver> receivers = new ConcurrentHashMap<>();
+  private final Map<List<String>, Executor> links = new ConcurrentHashMap<>();
   private final Random random = new Random(1);
 
   record Delivery(String from, String to, Transport.Request request) {}
@@ -58,6 +63,7 @@ final class TestAppends {
 
   private CompletableFuture<Transport.Reply> exchange(Delivery delivery) {
     CompletableFuture<Transport.Reply> reply = new CompletableFuture<>();
+    sent.incrementAndGet();
     Transport.Reply lost = new Transport.Reply.Lost(Transport.Reason.TIMEOUT);
     if (!receivers.containsKey(delivery.to) || happens(refused)) {
       reply.complete(new Transport.Reply.NotReached(Transport.Reason.BUSY));
@@ -76,7 +82,12 @@ final class TestAppends {
   /** Completes with the response, unless a cut swallows it or the request. */
   CompletableFuture<byte[]> deliver(Delivery delivery, int delayMillis) {
     CompletableFuture<byte[]> response = new CompletableFuture<>();
-    Thread.startVirtualThread(() -> {
+    // As on a connection, requests keep their order, unless they are delayed.
+    Executor link =
+        delayMillis > 0
+            ? Thread::startVirtualThread
+            : links.computeIfAbsent(List.of(delivery.from, delivery.to), _ -> newLink());
+    link.execute(() -> {
       LockSupport.parkNanos(delayMillis * 1_000_000L);
       TestCluster.await(() -> !stalledLinks.contains(List.of(delivery.from, delivery.to)));
       if (isOpen(delivery)) {
@@ -97,6 +108,11 @@ final class TestAppends {
       }
     });
     return response;
+  }
+
+  private static Executor newLink() {
+    return new ThreadPoolExecutor(
+        0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Thread.ofVirtual().factory());
   }
 
   private boolean isOpen(Delivery delivery) {

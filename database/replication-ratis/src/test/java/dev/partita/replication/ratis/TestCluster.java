@@ -2,6 +2,7 @@ package dev.partita.replication.ratis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.partita.replication.AppendCallback;
 import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.BatchId;
 import dev.partita.replication.LogEntry;
@@ -256,26 +257,36 @@ final class TestCluster implements AutoCloseable {
 
   /** The entry that follows what {@code replica} has applied, in its own epoch. */
   static LogEntry next(TestReplica replica, byte[] key, byte[] value) {
-    LogPosition last = replica.log.position();
+    return after(replica.log.position(), replica.epoch(), key, value);
+  }
+
+  static LogEntry after(LogPosition last, long epoch, byte[] key, byte[] value) {
     WriteSet writeSet = new WriteSet();
     writeSet.put(ColumnFamily.ITEMS, key, value);
     return new LogEntry(
-        replica.epoch(),
+        epoch,
         last.batchNumber() + 1,
-        new BatchId(replica.epoch(), last.batchNumber() + 1),
+        new BatchId(epoch, last.batchNumber() + 1),
         last.hybridTime() + 1,
         writeSet);
   }
 
   static CompletableFuture<AppendOutcome> send(TestReplica replica, LogEntry entry) {
+    return once(callback -> replica.log.append(entry, callback));
+  }
+
+  static CompletableFuture<AppendOutcome> sendAfter(
+      TestReplica replica, LogPosition previous, LogEntry entry) {
+    return once(callback -> replica.log.appendAfter(previous, entry, callback));
+  }
+
+  private static CompletableFuture<AppendOutcome> once(Consumer<AppendCallback> append) {
     CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
-    replica.log.append(
-        entry,
-        answer -> {
-          if (!outcome.complete(answer)) {
-            throw new AssertionError("a second answer: " + answer);
-          }
-        });
+    append.accept(answer -> {
+      if (!outcome.complete(answer)) {
+        throw new AssertionError("a second answer: " + answer);
+      }
+    });
     return outcome;
   }
 

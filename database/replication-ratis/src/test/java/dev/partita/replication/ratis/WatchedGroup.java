@@ -2,14 +2,10 @@ package dev.partita.replication.ratis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.partita.replication.AppendOutcome;
-import dev.partita.replication.BatchId;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ratis.RaftSafety.Property;
-import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.StoreClosedException;
-import dev.partita.storage.WriteSet;
 import dev.partita.testing.schedule.PausePoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,15 +14,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -53,6 +53,8 @@ final class WatchedGroup {
   final RaftSafety safety = new RaftSafety();
   final int size;
   private final List<TestReplica> replicas = new ArrayList<>();
+
+  private final AtomicLong attempts = new AtomicLong();
 
   /** Checks take the replicas' locks, and so can be caught in a deadlock. */
   private final ExecutorService checker = Executors.newSingleThreadExecutor();
@@ -95,7 +97,8 @@ final class WatchedGroup {
   void startClients() {
     nodes()
         .forEach(node -> {
-          repeat("writer", 8, () -> write(node));
+          Random counts = new Random(node);
+          repeat("writer", 8, () -> write(node, 1 + counts.nextInt(4)));
           repeat("reader", 5, () -> safety.read(node, log(node)));
         });
   }
@@ -129,23 +132,39 @@ final class WatchedGroup {
 
   /** Writes through a node that believes that it leads. Returns whether that was acknowledged. */
   boolean write(int node) {
+    return write(node, 1);
+  }
+
+  /** The same with {@code count} entries, which do not wait for each other. */
+  private boolean write(int node, int count) {
     TestReplica replica = replicas.get(node);
     long epoch = replica.epoch();
     if (!replica.isLeading()) {
       return false;
     }
     LogPosition last = replica.log.position();
-    long batch = last.batchNumber() + 1;
-    String value = "of node " + node + " in epoch " + epoch;
-    WriteSet writeSet = new WriteSet();
-    writeSet.put(ColumnFamily.ITEMS, RaftSafety.key(batch), value.getBytes(UTF_8));
-    LogEntry entry =
-        new LogEntry(epoch, batch, new BatchId(epoch, batch), last.hybridTime() + 1, writeSet);
-    if (TestCluster.send(replica, entry).join() instanceof AppendOutcome.Applied) {
-      safety.acknowledged(batch, value);
-      return true;
+    List<CompletableFuture<Boolean>> outcomes = new ArrayList<>();
+    for (int index = 0; index < count; index++) {
+      long batch = last.batchNumber() + 1;
+      String value =
+          "attempt %d of node %d in epoch %d".formatted(attempts.incrementAndGet(), node, epoch);
+      LogEntry entry = TestCluster.after(last, epoch, RaftSafety.key(batch), value.getBytes(UTF_8));
+      var sent =
+          index == 0
+              ? TestCluster.send(replica, entry)
+              : TestCluster.sendAfter(replica, last, entry);
+      outcomes.add(sent.thenApply(outcome -> safety.reported(batch, value, outcome)));
+      last = entry.position();
+      sleep(index);
     }
-    return false;
+    List<Boolean> applied = outcomes.stream().map(CompletableFuture::join).toList();
+    safety.require(
+        Collections.indexOfSubList(applied, List.of(false, true)) < 0,
+        Property.STATE_MACHINE_SAFETY,
+        "node %d acknowledged an entry without its predecessor, before %s",
+        node,
+        last);
+    return applied.getLast();
   }
 
   /** The node that serves the latest term; -1 if none does. */

@@ -101,7 +101,10 @@ final class NemesisRun {
     List<Host> hosts = new ArrayList<>();
     for (Host plain : surroundings.hosts()) {
       Host host = withMemory(HAS_DEFAULTS ? plain : plain.with(QuickBalancer.SETTINGS));
-      host = host.with(new ThreadPauses(directory).environment(hosts.size()));
+      String options = new ThreadPauses(directory).javaOption(hosts.size());
+      // Every second node leads as if the others were far away, with several entries in flight.
+      options += hosts.size() % 2 == 0 ? "" : " -Dpartita.test.round-trip-millis=100";
+      host = host.with(Map.of("JAVA_TOOL_OPTIONS", options));
       hosts.add(other == null ? host : other.linked(host, hosts.size()));
     }
     return hosts;

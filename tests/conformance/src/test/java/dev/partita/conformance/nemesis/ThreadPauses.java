@@ -7,17 +7,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /** Pauses single threads of running nodes, at the lock boundaries and hand-offs of replication. */
 record ThreadPauses(Path directory) implements Fault {
   static final String NAME = "thread pauses";
 
-  /** The environment variables that a node needs. */
-  Map<String, String> environment(int node) throws IOException {
-    return Map.of(
-        "JAVA_TOOL_OPTIONS", Agents.option(PauseAgent.class, file(node).toString(), directory));
+  /** The option that the JVM of a node needs. */
+  String javaOption(int node) throws IOException {
+    return Agents.option(PauseAgent.class, file(node).toString(), directory);
   }
 
   @Override

@@ -1,0 +1,85 @@
+package dev.partita.engine.pipeline;
+
+import dev.partita.replication.ReplicationLog;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a writer starts its next entry. An entry has a high fixed cost, so entries overlap
+ * only if they spend much of their time on the network, and are then spread evenly over a round.
+ */
+public final class Pacer {
+  /** Entries overlap if a round takes at most this many network round trips. */
+  private static final int ROUND_TO_NETWORK_MAX = 5;
+
+  /** Fewer than the pipeline holds, so that a slow round does not fill it. */
+  private static final int ENTRIES_PER_ROUND = 6;
+
+  /** With fewer concurrent callers, a larger batch saves too little to justify a delay. */
+  private static final int GATHERED_CALLERS_MIN = 3;
+
+  private static final int SMOOTHING = 8;
+
+  private final ReplicationLog log;
+  private final AtomicReference<@Nullable Gathering> gathering = new AtomicReference<>();
+
+  /** The moving average of the time from an append to its outcome. */
+  private volatile long averageRoundNanos;
+
+  /** Used by the writer only. */
+  private long startedAtNanos;
+
+  /** The writer should wait for {@code callers} commands, for at most {@code nanos}. */
+  public record Gathering(int callers, long nanos, long expiresAtNanos) {}
+
+  public Pacer(ReplicationLog log) {
+    this.log = log;
+  }
+
+  /** Whether an entry should start while others are in flight. */
+  public boolean overlaps() {
+    long network = log.networkNanos();
+    return network > 0 && averageRoundNanos <= ROUND_TO_NETWORK_MAX * network;
+  }
+
+  /** Notes when the evaluation of the latest entry began. */
+  public void started(long nanos) {
+    startedAtNanos = nanos;
+  }
+
+  /** How long the next entry should wait while others are in flight; not positive if it is due. */
+  public long delayNanos(long nowNanos) {
+    return startedAtNanos + limited(averageRoundNanos / ENTRIES_PER_ROUND) - nowNanos;
+  }
+
+  private long limited(long nanos) {
+    return Math.min(nanos, log.gatheringNanos());
+  }
+
+  /** Notes the duration of a round. Called by one thread at a time. */
+  public void completed(long roundNanos) {
+    long average = averageRoundNanos;
+    // One long pause should hardly change it.
+    averageRoundNanos =
+        average == 0 ? roundNanos : average + Math.min(roundNanos - average, average) / SMOOTHING;
+  }
+
+  /**
+   * Notes that the last entry in flight has completed. Concurrent callers would split into two
+   * batches that alternate; waiting for those that are answered now merges them and saves a round.
+   */
+  public void drained(int callers, long roundNanos, long nowNanos) {
+    long nanos = limited((roundNanos - log.networkNanos()) / 2);
+    // Callers on other nodes also return within a round.
+    gathering.set(
+        callers >= GATHERED_CALLERS_MIN && nanos > 0
+            ? new Gathering(callers, nanos, nowNanos + roundNanos)
+            : null);
+  }
+
+  /** What the next batch should wait for; null for nothing. Returns each wait once. */
+  public @Nullable Gathering takeGathering(long nowNanos) {
+    Gathering taken = gathering.getAndSet(null);
+    return taken == null || nowNanos - taken.expiresAtNanos > 0 ? null : taken;
+  }
+}
