@@ -51,7 +51,8 @@ public final class CompareCommand extends BenchSubcommand {
               + " of one node: neighbours (or one of neighbour-batch, neighbour-scan,"
               + " neighbour-backfill, neighbour-backup), vector-backfill, vector-search,"
               + " overload (overload-put, overload-indexed, overload-batch), query, queue, growth,"
-              + " soak, sweep. Of three nodes: cluster-verify, cluster-backfill, cluster-delay.")
+              + " soak, sweep, neighbour-restore, neighbour-import."
+              + " Of three nodes: cluster-verify, cluster-backfill, cluster-delay.")
   private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")
@@ -142,6 +143,12 @@ public final class CompareCommand extends BenchSubcommand {
   private long busyItems = 500_000;
 
   @Option(
+      names = "--busy-item-size",
+      paramLabel = "BYTES",
+      description = "Size of each of the busy items, except vectors.")
+  private int busyItemBytes = 200;
+
+  @Option(
       names = "--by-thread",
       description = "Also prints CPU time and context switches by thread (Linux).")
   private boolean profile;
@@ -204,6 +211,7 @@ public final class CompareCommand extends BenchSubcommand {
             timing,
             sizes,
             busyItems,
+            busyItemBytes,
             new LatencySettings.Queue(queueDeletes, seconds(queuePauseSeconds)),
             large(),
             Optional.ofNullable(chart));

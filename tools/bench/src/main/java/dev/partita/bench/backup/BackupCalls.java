@@ -1,6 +1,7 @@
 package dev.partita.bench.backup;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.client.ApiAnswer;
 import dev.partita.client.ApiClient;
 import dev.partita.client.JsonTree;
@@ -14,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /** Runs jobs to their end. Closing deletes the tables and backups that were created. */
-final class BackupCalls implements Closeable {
+@Internal
+public final class BackupCalls implements Closeable {
   private static final long POLL_MILLIS = 50;
   private static final long JOB_NANOS_MAX = TimeUnit.HOURS.toNanos(12);
 
@@ -23,7 +25,7 @@ final class BackupCalls implements Closeable {
   private final List<String> tables = new ArrayList<>();
   private final List<String> backups = new ArrayList<>();
 
-  BackupCalls(ApiClient client, Clock clock) {
+  public BackupCalls(ApiClient client, Clock clock) {
     this.client = client;
     this.clock = clock;
   }
@@ -56,7 +58,7 @@ final class BackupCalls implements Closeable {
     awaitTable(table);
   }
 
-  void setRecovery(String table, boolean enabled) throws IOException {
+  public void setRecovery(String table, boolean enabled) throws IOException {
     call(
         "UpdateContinuousBackups",
         Map.of(
@@ -67,7 +69,7 @@ final class BackupCalls implements Closeable {
   }
 
   /** Returns the backup's ARN. */
-  String backUp(String table) throws IOException, InterruptedException {
+  public String backUp(String table) throws IOException, InterruptedException {
     String arn =
         call("CreateBackup", Map.of("TableName", table, "BackupName", table))
             .get("BackupDetails")
@@ -80,7 +82,7 @@ final class BackupCalls implements Closeable {
   }
 
   /** Returns {@code target}. */
-  String restore(String backup, String target) throws IOException, InterruptedException {
+  public String restore(String backup, String target) throws IOException, InterruptedException {
     call("RestoreTableFromBackup", Map.of("BackupArn", backup, "TargetTableName", target));
     awaitTable(target);
     tables.add(target);
@@ -88,7 +90,7 @@ final class BackupCalls implements Closeable {
   }
 
   /** Returns the prefix of the data files. */
-  String export(String table, String bucket) throws IOException, InterruptedException {
+  public String export(String table, String bucket) throws IOException, InterruptedException {
     String arn =
         call(
                 "ExportTableToPointInTime",
@@ -109,7 +111,7 @@ final class BackupCalls implements Closeable {
   }
 
   /** Imports into a table with the keys of {@code source}, and returns {@code target}. */
-  String importTable(String source, String bucket, String prefix, String target)
+  public String importTable(String source, String bucket, String prefix, String target)
       throws IOException, InterruptedException {
     JsonTree keys = awaitTable(source);
     Map<String, ?> table =
@@ -180,7 +182,7 @@ final class BackupCalls implements Closeable {
     throw new IOException("timed out waiting for " + name);
   }
 
-  void delete(String table) throws IOException {
+  public void delete(String table) throws IOException {
     // With recovery on, the deletion would leave a system backup for 35 days.
     setRecovery(table, false);
     call("DeleteTable", Map.of("TableName", table));

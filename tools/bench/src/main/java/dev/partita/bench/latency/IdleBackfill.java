@@ -14,7 +14,7 @@ final class IdleBackfill {
 
   IdleBackfill(Rounds rounds) {
     this.rounds = rounds;
-    long bytes = rounds.settings().busyItems() * Items.USUAL_BYTES;
+    long bytes = rounds.settings().busyItems() * rounds.settings().busyItemBytes();
     this.items = new Items("large", Math.ceilDiv(bytes, ITEM_BYTES), ITEM_BYTES);
   }
 

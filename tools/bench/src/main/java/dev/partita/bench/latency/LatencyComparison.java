@@ -45,6 +45,7 @@ public final class LatencyComparison {
   /** Runs all rows. Called once. */
   public LatencyReport run() throws IOException, InterruptedException {
     run(LatencyRow.NEIGHBOURS, (rounds, rows) -> new Neighbours(rounds).run(rows));
+    run(LatencyRow.LOADS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(LatencyRow.VECTORS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(Set.of(LatencyRow.CLUSTER_VERIFY), (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(Set.of(LatencyRow.CLUSTER_BACKFILL), (rounds, _) -> new IdleBackfill(rounds).run());
@@ -122,14 +123,16 @@ public final class LatencyComparison {
 
   private Server start(ChildProcesses children, Build build, String launcher, boolean isLarge)
       throws IOException, InterruptedException {
+    Path home = children.directory().resolve("server" + started++);
     ChildProcesses.Child child =
         children.partita(
             launcher,
-            children.directory().resolve("server" + started++),
+            home,
             isLarge ? settings.sizes().largeMemoryMebibytes() : settings.sizes().memoryMebibytes(),
             List.of(),
             isLarge && settings.large().directReads() ? DIRECT_READS : "");
     URI address = children.awaitReady(List.of(child)).getFirst();
+    Files.createDirectories(home.resolve("objects").resolve(RepeatedJobs.BUCKET));
     return new Server(build, address, new ProcessUse(child.process().toHandle()), clock);
   }
 

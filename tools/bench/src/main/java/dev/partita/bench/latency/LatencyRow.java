@@ -14,6 +14,10 @@ public enum LatencyRow {
   NEIGHBOUR_BACKFILL,
   /** The same beside a backup. */
   NEIGHBOUR_BACKUP,
+  /** The same beside a restore. */
+  NEIGHBOUR_RESTORE,
+  /** The same beside an import. */
+  NEIGHBOUR_IMPORT,
   /** The same beside the backfill of a vector index and the building of its graph. */
   VECTOR_BACKFILL,
   /** The same beside SearchVectors. */
@@ -43,6 +47,7 @@ public enum LatencyRow {
 
   static final Set<LatencyRow> NEIGHBOURS =
       Set.of(NEIGHBOUR_BATCH, NEIGHBOUR_SCAN, NEIGHBOUR_BACKFILL, NEIGHBOUR_BACKUP);
+  static final Set<LatencyRow> LOADS = Set.of(NEIGHBOUR_RESTORE, NEIGHBOUR_IMPORT);
   static final Set<LatencyRow> VECTORS = Set.of(VECTOR_BACKFILL, VECTOR_SEARCH);
   static final Set<LatencyRow> OVERLOAD = Set.of(OVERLOAD_PUT, OVERLOAD_INDEXED, OVERLOAD_BATCH);
   static final Set<LatencyRow> CLUSTERS = Set.of(CLUSTER_VERIFY, CLUSTER_BACKFILL, CLUSTER_DELAY);

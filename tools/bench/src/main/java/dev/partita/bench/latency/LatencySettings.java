@@ -22,6 +22,7 @@ public record LatencySettings(
     ComparisonSettings.Timing timing,
     ComparisonSettings.Sizes sizes,
     long busyItems,
+    int busyItemBytes,
     Queue queue,
     Large large,
     Optional<Path> chart) {
@@ -30,6 +31,9 @@ public record LatencySettings(
   public LatencySettings {
     rows = Set.copyOf(rows);
     require(busyItems >= 1 && busyItems <= Items.KEYS_MAX, "the busy items must be 1 to 10^10");
+    require(
+        busyItemBytes >= 100 && busyItemBytes <= 400_000,
+        "a busy item must have 100 to 400,000 bytes");
     require(
         !large.directReads || !Collections.disjoint(rows, LatencyRow.LARGE),
         "--direct-reads needs the row growth or soak");

@@ -5,7 +5,10 @@ import dev.partita.bench.harness.Items;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Puts and gets on a quiet table, first alone and then beside work on a busy table. */
@@ -19,11 +22,14 @@ final class Neighbours {
   private final Items busy;
   private final VectorTable vectors;
 
+  /** What the restores or imports of the present row read. */
+  private final Map<Build, String> sources = new EnumMap<>(Build.class);
+
   private record Quiet(BenchmarkReport puts, BenchmarkReport gets) {}
 
   Neighbours(Rounds rounds) {
     this.rounds = rounds;
-    this.busy = new Items("busy", rounds.settings().busyItems(), Items.USUAL_BYTES);
+    this.busy = new Items("busy", rounds.settings().busyItems(), rounds.settings().busyItemBytes());
     this.vectors = new VectorTable(new Items("vectors", Math.ceilDiv(busy.count(), 10), 4_000));
   }
 
@@ -46,6 +52,11 @@ final class Neighbours {
           (server, sheet) -> {
             if (row == LatencyRow.VECTOR_SEARCH) {
               vectors.index(server);
+            } else if (row == LatencyRow.NEIGHBOUR_RESTORE) {
+              sources.put(server.build, server.backups.backUp(busy.table()));
+            } else if (row == LatencyRow.NEIGHBOUR_IMPORT) {
+              server.backups.setRecovery(busy.table(), true);
+              sources.put(server.build, server.backups.export(busy.table(), RepeatedJobs.BUCKET));
             }
             sheet.say("warming up");
             Background work = start(row, server);
@@ -76,7 +87,9 @@ final class Neighbours {
   /** Measures the quiet table, and then ends {@code work}. */
   private Quiet beside(Background work, String name, Server server, Sheet sheet)
       throws IOException, InterruptedException {
+    double stalled = server.stallSeconds();
     Quiet quiet = quiet(server, QUIET_RATE, rounds.duration());
+    sheet.add(name + ", write stalls, ms", 0, 1_000 * (server.stallSeconds() - stalled));
     Background.Outcome outcome = end(work);
     outcome.problem().ifPresent(sheet::problem);
     sheet.add(name + ", items/s", 0, outcome.itemsPerSecond());
@@ -134,6 +147,14 @@ final class Neighbours {
     }
     if (row == LatencyRow.CLUSTER_VERIFY) {
       return new RepeatedJobs(server, busy, RepeatedJobs.Kind.COMPARISON);
+    }
+    if (LatencyRow.LOADS.contains(row)) {
+      RepeatedJobs.Kind kind =
+          row == LatencyRow.NEIGHBOUR_RESTORE
+              ? RepeatedJobs.Kind.RESTORE
+              : RepeatedJobs.Kind.IMPORT;
+      return new RepeatedJobs(
+          server, busy, kind, Objects.requireNonNull(sources.get(server.build)));
     }
     boolean isBackup = row == LatencyRow.NEIGHBOUR_BACKUP;
     return new RepeatedJobs(

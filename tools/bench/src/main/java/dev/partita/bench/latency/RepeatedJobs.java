@@ -8,12 +8,16 @@ import java.util.Optional;
 
 /** Jobs of the server over a whole table, one after another until the measurement ends. */
 final class RepeatedJobs implements Background {
+  /** Exists in the object store of every single server. */
+  static final String BUCKET = "bench";
+
   /** Shorter jobs consist too much of starting and finishing, which disturb nobody. */
   private static final double JOB_SECONDS_MIN = 1;
 
   private final Server server;
   private final Items items;
   private final Kind kind;
+  private final String source;
   private final List<String> results = new ArrayList<>();
   private final Parallel<Double> running;
   private volatile boolean isStopped;
@@ -23,6 +27,8 @@ final class RepeatedJobs implements Background {
     BACKFILL(20),
     VECTOR_BACKFILL(4),
     BACKUP(20),
+    RESTORE(20),
+    IMPORT(20),
     COMPARISON(20);
 
     /** A table has a limited number of indexes. */
@@ -34,6 +40,12 @@ final class RepeatedJobs implements Background {
   }
 
   RepeatedJobs(Server server, Items items, Kind kind) {
+    this(server, items, kind, "");
+  }
+
+  /** {@code source} is the ARN of the backup to restore, or the prefix of the files to import. */
+  RepeatedJobs(Server server, Items items, Kind kind, String source) {
+    this.source = source;
     this.server = server;
     this.items = items;
     this.kind = kind;
@@ -49,7 +61,9 @@ final class RepeatedJobs implements Background {
           switch (kind) {
             case BACKFILL -> backfill(name);
             case VECTOR_BACKFILL -> backfillVectors(name);
-            case BACKUP -> backUp(name);
+            case BACKUP -> server.backups.backUp(items.table());
+            case RESTORE -> server.backups.restore(source, name);
+            case IMPORT -> server.backups.importTable(items.table(), BUCKET, source, name);
             case COMPARISON -> {
               server.compareReplicas();
               yield name;
@@ -68,6 +82,10 @@ final class RepeatedJobs implements Background {
       switch (kind) {
         case BACKFILL, VECTOR_BACKFILL -> deleteIndex(result);
         case BACKUP -> server.call("DeleteBackup", "{\"BackupArn\":\"" + result + "\"}");
+        case RESTORE, IMPORT -> {
+          server.requireCount(result, items.count());
+          server.backups.delete(result);
+        }
         case COMPARISON -> {}
       }
     }
@@ -118,25 +136,5 @@ final class RepeatedJobs implements Background {
 
   private String indexKind() {
     return kind == Kind.VECTOR_BACKFILL ? "VectorIndex" : "GlobalSecondaryIndex";
-  }
-
-  /** Returns the backup's ARN. The server deletes a backup that fails, so describing it throws. */
-  private String backUp(String name) throws IOException, InterruptedException {
-    String arn =
-        server
-            .call("CreateBackup", items.head() + "\"BackupName\":\"" + name + "\"}")
-            .get("BackupDetails")
-            .get("BackupArn")
-            .text();
-    server.await(
-        "backup " + name,
-        () ->
-            server
-                .call("DescribeBackup", "{\"BackupArn\":\"" + arn + "\"}")
-                .get("BackupDescription")
-                .get("BackupDetails")
-                .get("BackupStatus")
-                .is("AVAILABLE"));
-    return arn;
   }
 }

@@ -8,6 +8,7 @@ import dev.partita.bench.CheckedCalls;
 import dev.partita.bench.KeyDistribution;
 import dev.partita.bench.Operation;
 import dev.partita.bench.OperationMix;
+import dev.partita.bench.backup.BackupCalls;
 import dev.partita.bench.harness.Items;
 import dev.partita.bench.harness.ServerPages;
 import dev.partita.client.ApiClient;
@@ -43,6 +44,7 @@ final class Server {
   /** On the first node of a cluster: all its nodes. */
   final List<Server> nodes = new ArrayList<>();
 
+  final BackupCalls backups;
   private final ApiClient client;
 
   /** Equal for all builds, and new for each load, which would otherwise find its keys cached. */
@@ -59,6 +61,7 @@ final class Server {
     this.use = use;
     this.clock = clock;
     this.client = new ApiClient(new Endpoint(address, REGION, Optional.empty()));
+    this.backups = new BackupCalls(client, clock);
   }
 
   synchronized SplittableRandom random() {
@@ -161,6 +164,11 @@ final class Server {
         throw new IOException("the replicas were not found equal: " + group.json());
       }
     }
+  }
+
+  /** How long writes have waited for flushes and compactions; NaN if the build does not tell. */
+  double stallSeconds() throws IOException {
+    return ServerPages.metrics(address).sum("partita_group_stall_seconds_total").orElse(Double.NaN);
   }
 
   void await(String what, Condition condition) throws IOException, InterruptedException {
