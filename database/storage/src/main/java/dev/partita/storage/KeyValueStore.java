@@ -1,5 +1,6 @@
 package dev.partita.storage;
 
+import dev.partita.base.Internal;
 import java.nio.file.Path;
 
 /** The applied state of one replication group, for reading. Thread-safe. */
@@ -44,6 +45,17 @@ public interface KeyValueStore extends StoreReader, AutoCloseable {
    * The copy can be opened as a store.
    */
   void checkpoint(Path target);
+
+  /**
+   * Runs {@code step} when the store has room for more bulk writes without stalling: at once, or on
+   * another thread within about a second.
+   *
+   * @param awaitsFlush whether also to wait for a flush in progress
+   */
+  @Internal
+  default void whenReadyForBulk(boolean awaitsFlush, Runnable step) {
+    step.run();
+  }
 
   StoreStatistics statistics();
 

@@ -26,8 +26,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * and few of its records wait for the indexes, so that they do not cause writes to be throttled.
  */
 final class BackfillWalker {
-  private static final int CHUNK_ITEMS_MAX = 128;
-  private static final int CHUNKS_SENT_MAX = 2;
+  private static final int PART_ITEMS_MAX = 128;
+  private static final int PARTS_SENT_MAX = 2;
+
+  /** A writer never divides a command, so the writes of clients wait for at least this many. */
+  private static final int CHUNK_ITEMS_MAX = 32;
+
   private static final int UNINDEXED_ITEMS_MAX = 4_096;
   private static final long UNINDEXED_BYTES_MAX = 16 << 20;
   private static final int KEY_OVERHEAD_BYTES = 32;
@@ -64,7 +68,10 @@ final class BackfillWalker {
   /** Consecutive items, with the outcome of their refresh. */
   private static final class Chunk {
     final List<byte[]> keys;
+
+    /** Of the whole part that was read, in its last chunk; 0 in the others. */
     final long itemBytes;
+
     volatile boolean applied;
     volatile boolean mustSendAgain;
 
@@ -128,7 +135,7 @@ final class BackfillWalker {
     takeOutcomes();
     boolean reads = !allRead && hasRoom();
     if (reads || isWaitingForIndexes()) {
-      ask(reads ? CHUNK_ITEMS_MAX : 0);
+      ask(reads ? PART_ITEMS_MAX : 0);
     } else {
       goOn();
     }
@@ -243,14 +250,15 @@ final class BackfillWalker {
   }
 
   private boolean hasRoom() {
-    return sent.size() < CHUNKS_SENT_MAX
+    return sent.stream().filter(chunk -> chunk.itemBytes > 0).count() < PARTS_SENT_MAX
         && itemsOnTheirWay < UNINDEXED_ITEMS_MAX
         && bytesOnTheirWay < UNINDEXED_BYTES_MAX;
   }
 
   private void send(KeysPart part) {
-    Chunk chunk = new Chunk(part.keys(), part.itemBytes());
-    if (chunk.keys.isEmpty()) {
+    List<byte[]> keys = part.keys();
+    if (keys.isEmpty()) {
+      Chunk chunk = new Chunk(keys, 0);
       allRead = true;
       // Changes of deleted items must have been propagated too: a complete index assumes that it
       // has everything before a change.
@@ -258,11 +266,15 @@ final class BackfillWalker {
       unindexed.add(chunk);
       return;
     }
-    nextKey = KeyRange.after(chunk.keys.getLast());
-    itemsOnTheirWay += chunk.keys.size();
-    bytesOnTheirWay += chunk.itemBytes;
-    sent.add(chunk);
-    send(chunk);
+    nextKey = KeyRange.after(keys.getLast());
+    itemsOnTheirWay += keys.size();
+    bytesOnTheirWay += part.itemBytes();
+    for (int from = 0; from < keys.size(); from += CHUNK_ITEMS_MAX) {
+      int to = Math.min(keys.size(), from + CHUNK_ITEMS_MAX);
+      Chunk chunk = new Chunk(keys.subList(from, to), to == keys.size() ? part.itemBytes() : 0);
+      sent.add(chunk);
+      send(chunk);
+    }
   }
 
   private void send(Chunk chunk) {

@@ -31,7 +31,11 @@ import java.util.concurrent.CompletableFuture;
  * @param <T> identifies a write to the listener
  */
 public final class ItemLoader<T> {
-  private static final int COMMAND_BYTES_MAX = 512 << 10;
+  private static final int CHUNK_BYTES_MAX = 512 << 10;
+
+  /** A writer never divides a command, so the writes of clients wait for at least this much. */
+  private static final int COMMAND_BYTES_MAX = 16 << 10;
+
   private static final int ITEM_OVERHEAD_BYTES = 200;
   private static final int IN_FLIGHT_MAX = 4;
   private static final long RETRY_MILLIS = 20;
@@ -52,7 +56,7 @@ public final class ItemLoader<T> {
   private final Images images;
   private final Listener<T> listener;
   private final Deque<Write<T>> waiting = new ArrayDeque<>();
-  private final Deque<Sent<T>> inFlight = new ArrayDeque<>();
+  private final Deque<List<Sent<T>>> inFlight = new ArrayDeque<>();
   private long waitingBytes;
   private int failedAttempts;
 
@@ -78,7 +82,7 @@ public final class ItemLoader<T> {
    */
   public void add(byte[] key, ItemWrite write, int bytes, T tag) throws IOException {
     queue(new Write<>(key, write, bytes + key.length + ITEM_OVERHEAD_BYTES, tag));
-    while (waitingBytes >= COMMAND_BYTES_MAX) {
+    while (waitingBytes >= CHUNK_BYTES_MAX) {
       send();
     }
   }
@@ -111,7 +115,7 @@ public final class ItemLoader<T> {
       throw OperationErrors.tableNotFound(target.name());
     }
     Map<ReplicationGroupId, List<Write<T>>> byGroup = new HashMap<>();
-    for (int bytes = 0; bytes < COMMAND_BYTES_MAX && !waiting.isEmpty(); ) {
+    for (int bytes = 0; bytes < CHUNK_BYTES_MAX && !waiting.isEmpty(); ) {
       Write<T> write = waiting.remove();
       bytes += write.bytes;
       waitingBytes -= write.bytes;
@@ -120,10 +124,25 @@ public final class ItemLoader<T> {
               table.partitionMap().placement(write.key).group(), _ -> new ArrayList<>())
           .add(write);
     }
-    byGroup.forEach((group, writes) -> submit(table, group, writes));
+    byGroup.forEach((group, writes) -> inFlight.add(submitChunk(table, group, writes)));
   }
 
-  private void submit(TableDescriptor table, ReplicationGroupId group, List<Write<T>> writes) {
+  private List<Sent<T>> submitChunk(
+      TableDescriptor table, ReplicationGroupId group, List<Write<T>> writes) {
+    // A writer limits the images that it returns by command.
+    int bytesMax = images.equals(Images.NONE) ? COMMAND_BYTES_MAX : Integer.MAX_VALUE;
+    List<Sent<T>> commands = new ArrayList<>();
+    for (int end = 0; end < writes.size(); ) {
+      int start = end;
+      for (int bytes = 0; bytes < bytesMax && end < writes.size(); end++) {
+        bytes += writes.get(end).bytes;
+      }
+      commands.add(submit(table, group, writes.subList(start, end)));
+    }
+    return commands;
+  }
+
+  private Sent<T> submit(TableDescriptor table, ReplicationGroupId group, List<Write<T>> writes) {
     List<TransactionItem> items = new ArrayList<>(writes.size());
     int bytes = 0;
     for (Write<T> write : writes) {
@@ -138,32 +157,36 @@ public final class ItemLoader<T> {
       bytes += write.bytes;
     }
     Sent<T> sent = new Sent<>(writes, new CompletableFuture<>());
-    inFlight.add(sent);
     groups.find(group).submit(new GroupCommand.ApplyItems(items, bytes, sent.outcome::complete));
+    return sent;
   }
 
   private void receive() throws IOException {
-    Sent<T> sent = inFlight.remove();
-    Outcome whole = Blocking.await(sent::outcome);
-    List<Outcome> outcomes =
-        whole instanceof Outcome.ItemsApplied(var items)
-            ? items
-            : Collections.nCopies(sent.writes.size(), whole);
+    List<Write<T>> writes = new ArrayList<>();
+    List<Outcome> outcomes = new ArrayList<>();
+    for (Sent<T> sent : inFlight.remove()) {
+      Outcome whole = Blocking.await(sent::outcome);
+      writes.addAll(sent.writes);
+      outcomes.addAll(
+          whole instanceof Outcome.ItemsApplied(var items)
+              ? items
+              : Collections.nCopies(sent.writes.size(), whole));
+    }
     failedAttempts++;
     for (int place = 0; place < outcomes.size(); place++) {
       Outcome outcome = outcomes.get(place);
       switch (outcome) {
         case Outcome.Applied _, Outcome.ConditionFailed _, Outcome.Refused _ -> {
           failedAttempts = 0;
-          listener.written(sent.writes.get(place).tag, outcome);
+          listener.written(writes.get(place).tag, outcome);
         }
         case Outcome.Damaged(RuntimeException damage) ->
             throw new IOException(damage.getMessage(), damage);
-        default -> queue(sent.writes.get(place));
+        default -> queue(writes.get(place));
       }
     }
     if (failedAttempts > FAILED_ATTEMPTS_MAX) {
-      if (whole instanceof Outcome.Unavailable(String reason)) {
+      if (outcomes.getFirst() instanceof Outcome.Unavailable(String reason)) {
         // A load that has filled the disk must end, so that clients can write again.
         throw new ApiException(new ApiError(ErrorType.LIMIT_EXCEEDED, reason));
       }

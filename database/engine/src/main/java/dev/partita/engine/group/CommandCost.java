@@ -49,6 +49,18 @@ final class CommandCost {
   }
 
   /**
+   * Whether it is a chunk of a backfill, load or move. Its sender limits the chunks in flight, so a
+   * late answer slows it down. A move's later changes are exempt: writes may be frozen for them.
+   */
+  static boolean isBulk(GroupCommand command) {
+    return command instanceof RefreshItems
+        || command instanceof ApplyItems
+        || (command instanceof GroupCommand.Move move
+            && move.step() instanceof MoveStep.Import copy
+            && !copy.chunk().hasChanges());
+  }
+
+  /**
    * How many fifths of a caller the command counts as. Admission control refuses only commands with
    * a share: those that begin a client's write.
    */

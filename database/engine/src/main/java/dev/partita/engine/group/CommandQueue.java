@@ -29,6 +29,9 @@ final class CommandQueue {
   /** While clients wait too long, the time of background work counts this many times. */
   private static final int BACKGROUND_WEIGHT = 8;
 
+  /** Beside quiet tables, bulk work fills the {@link EntryBudget} this many times as fast. */
+  private static final int BULK_WEIGHT = 2;
+
   /** Idle tables are forgotten when there are more than this. */
   private static final int TABLES_KEPT_MIN = 1_024;
 
@@ -263,7 +266,7 @@ final class CommandQueue {
       }
       int work = CommandCost.units(command);
       nanos += flow.expectedNanos();
-      moved += work;
+      moved += CommandCost.isBulk(command) ? (long) BULK_WEIGHT * work : work;
       count(flow.key(), command, work, -1);
       taken.add(new Taken(command, flow));
       if (unitsMax != Long.MAX_VALUE && command instanceof GroupCommand.ControlCommand) {

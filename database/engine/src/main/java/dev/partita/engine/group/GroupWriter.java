@@ -47,6 +47,9 @@ final class GroupWriter {
   /** What evaluating a batch is expected to take at most; a new command waits that long. */
   private static final long BATCH_NANOS_MAX = 10_000_000;
 
+  /** How long after a write of a client the next one is expected. */
+  private static final long CLIENTS_EXPECTED_NANOS = 2_000_000_000;
+
   private static final int WRITE_SET_BYTES_MAX = 4 << 20;
 
   private final ReplicationLog log;
@@ -86,6 +89,7 @@ final class GroupWriter {
   /** When the last entry completed. Used by the pipeline's callbacks only. */
   private long completedNanos;
 
+  private volatile long clientsExpectedUntilNanos;
   private volatile Outcome.NotLeader notLeader = new Outcome.NotLeader(null);
 
   /**
@@ -109,6 +113,7 @@ final class GroupWriter {
     this.clock = new HybridLogicalClock(parts.clock(), log.position().hybridTime());
     this.systemClock = parts.clock();
     this.completedNanos = systemClock.monotonicNanos();
+    this.clientsExpectedUntilNanos = completedNanos;
     this.counts = parts.counts();
     this.random = parts.random();
     this.executor = parts.executor();
@@ -386,12 +391,26 @@ final class GroupWriter {
   }
 
   private void answer(Batch batch) {
+    if (batch.answers().stream()
+        .anyMatch(answer -> CommandCost.callerShare(answer.command()) > 0)) {
+      clientsExpectedUntilNanos = systemClock.monotonicNanos() + CLIENTS_EXPECTED_NANOS;
+    }
     for (Batch.Answer answer : batch.answers()) {
       if (isHeld(answer)) {
-        heldAnswers.hold(answer.recorded(), () -> answer(answer.command(), answer.outcome()));
+        heldAnswers.hold(answer.recorded(), () -> answerPaced(answer));
       } else {
-        answer(answer.command(), answer.outcome());
+        answerPaced(answer);
       }
+    }
+  }
+
+  /** Bulk work waits for the store, so that it cannot cause a stall for clients. */
+  private void answerPaced(Batch.Answer answer) {
+    if (CommandCost.isBulk(answer.command())) {
+      boolean expectsClients = clientsExpectedUntilNanos - systemClock.monotonicNanos() > 0;
+      store.whenReadyForBulk(expectsClients, () -> answer(answer.command(), answer.outcome()));
+    } else {
+      answer(answer.command(), answer.outcome());
     }
   }
 

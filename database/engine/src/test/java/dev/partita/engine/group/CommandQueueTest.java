@@ -129,6 +129,21 @@ class CommandQueueTest {
   }
 
   @Test
+  void bulkWorkGetsShorterEntriesThanBusyClients() {
+    fixedNanos = 1_000_000;
+    run(100, 1);
+    fillBusy();
+    int ofClients = entry().size();
+    while (!queue.isEmpty()) {
+      entry();
+    }
+    for (int chunk = 0; chunk < 10; chunk++) {
+      assertTrue(queue.offer(refresh(BUSY)));
+    }
+    assertEquals(ofClients / 2.0, 128.0 * entry().size(), 128);
+  }
+
+  @Test
   void besideCommandsThatExceedAnEntryQuietWritesGetEverySecondOne() {
     List<List<GroupCommand>> entries = new ArrayList<>();
     unitNanos = 100_000;

@@ -40,6 +40,22 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
   private volatile Predicate<byte[]> isCached = _ -> true;
   private volatile Consumer<byte[]> readFromDisk = _ -> {};
 
+  private volatile Consumer<Runnable> afterFlush = Runnable::run;
+
+  /** From now on a flush is in progress, and {@code waiting} gets the steps that wait for it. */
+  public void simulateFlush(Consumer<Runnable> waiting) {
+    afterFlush = waiting;
+  }
+
+  @Override
+  public void whenReadyForBulk(boolean awaitsFlush, Runnable step) {
+    if (awaitsFlush) {
+      afterFlush.accept(step);
+    } else {
+      step.run();
+    }
+  }
+
   /** From now on, {@link #get} passes items that are not cached to {@code readFromDisk}. */
   public void simulateCache(Predicate<byte[]> isCached, Consumer<byte[]> readFromDisk) {
     this.isCached = isCached;

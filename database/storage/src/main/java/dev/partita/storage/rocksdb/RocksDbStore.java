@@ -2,6 +2,7 @@ package dev.partita.storage.rocksdb;
 
 import dev.partita.base.Clock;
 import dev.partita.base.Formats;
+import dev.partita.base.Internal;
 import dev.partita.base.Invariant;
 import dev.partita.storage.CachedRead;
 import dev.partita.storage.ColumnFamily;
@@ -72,6 +73,7 @@ public final class RocksDbStore implements WritableStore {
   private final Leases leases;
   private final DeletedRanges deletedRanges;
   private final SmallFiles smallFiles;
+  private final WritePressure pressure;
   final TombstoneRuns tombstones;
   final QueueHeads heads = new QueueHeads();
   private final SharedUpkeep.Member upkeep;
@@ -106,6 +108,7 @@ public final class RocksDbStore implements WritableStore {
         new SmallFiles(
             directory, database, families, leases, deletedRanges, options.targetFileBytes());
     this.upkeep = memory.upkeep().add(database, families, options.deletion, leases, clock);
+    this.pressure = new WritePressure(database, families, leases, uncompacted);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
       // The records of write sets contain families as ids.
@@ -387,6 +390,12 @@ public final class RocksDbStore implements WritableStore {
   @Override
   public void verify(LongConsumer progress) {
     new FileVerification(directory, database, leases, damagedRanges).run(progress);
+  }
+
+  @Internal
+  @Override
+  public void whenReadyForBulk(boolean awaitsFlush, Runnable step) {
+    WritePressure.whenLow(() -> pressure.isHigh(awaitsFlush), clock, step);
   }
 
   @Override

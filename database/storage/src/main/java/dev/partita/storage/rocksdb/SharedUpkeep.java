@@ -187,7 +187,7 @@ final class SharedUpkeep implements AutoCloseable {
     private void startFlush() throws RocksDBException {
       hasChanged = true;
       // A second flush of the same store would stop its writes.
-      if (database.getAggregatedLongProperty("rocksdb.num-immutable-mem-table") == 0) {
+      if (!StoreProperties.isFlushing(database)) {
         try (FlushOptions options =
             new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
           database.flush(options, List.of(families));

@@ -13,6 +13,8 @@ import org.rocksdb.Slice;
 
 /** Reads RocksDB's figures about a store. The caller holds a lease. */
 final class StoreProperties {
+  static final String PENDING_COMPACTION_BYTES = "rocksdb.estimate-pending-compaction-bytes";
+
   private StoreProperties() {}
 
   static KeyRangeSize approximateSize(
@@ -52,7 +54,11 @@ final class StoreProperties {
         Long.parseLong(Objects.requireNonNull(stallMicros)));
   }
 
+  static boolean isFlushing(RocksDB database) throws RocksDBException {
+    return database.getAggregatedLongProperty("rocksdb.num-immutable-mem-table") > 0;
+  }
+
   static long pendingCompactionBytes(RocksDB database) throws RocksDBException {
-    return database.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes");
+    return database.getAggregatedLongProperty(PENDING_COMPACTION_BYTES);
   }
 }

@@ -1,0 +1,78 @@
+package dev.partita.storage.rocksdb;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.base.Clock;
+import dev.partita.base.Formats;
+import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.Durability;
+import dev.partita.storage.StoreStatistics;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDB;
+
+class WritePressureTest {
+  @TempDir private Path directory;
+
+  @Test
+  void thePressureRisesBeforeRocksDbStallsAndFallsAgain() throws Exception {
+    List<ColumnFamilyHandle> handles = new ArrayList<>();
+    try (SharedMemory memory = new SharedMemory(8 << 20, 8 << 20);
+        StoreOptions options =
+            new StoreOptions(directory, Durability.NONE, memory, -1, Formats.CURRENT.newest());
+        RocksDB database =
+            RocksDB.open(options.database, directory.toString(), options.descriptors(), handles);
+        FlushOptions flush = new FlushOptions().setAllowWriteStall(true)) {
+      ColumnFamilyHandle[] families = handles.toArray(ColumnFamilyHandle[]::new);
+      ColumnFamilyHandle items = families[ColumnFamily.ITEMS.id()];
+      UncompactedFamilies none = new UncompactedFamilies(directory, database, families, null);
+      WritePressure pressure = new WritePressure(database, families, new Leases("test"), none);
+
+      database.abortAllCompactions();
+      for (int file = 0; file < WritePressure.LEVEL_0_FILES_HIGH; file++) {
+        assertFalse(pressure.isHigh(true));
+        database.put(items, new byte[1], new byte[1]);
+        database.flush(flush, items);
+      }
+      assertTrue(pressure.isHigh(false));
+      assertEquals(StoreStatistics.Stall.NONE, StoreProperties.stall(database));
+      database.resumeAllCompactions();
+      database.compactRange(items);
+      assertFalse(pressure.isHigh(true));
+
+      database.pauseBackgroundWork();
+      database.put(items, new byte[1], new byte[1]);
+      database.flush(flush.setWaitForFlush(false), items);
+      assertTrue(pressure.isHigh(true));
+      assertFalse(pressure.isHigh(false));
+      database.continueBackgroundWork();
+    }
+  }
+
+  @Test
+  void lastingPressureDelaysAStepButNeverBlocksItsCaller() {
+    CompletableFuture<Thread> ran = new CompletableFuture<>();
+    long start = System.nanoTime();
+    WritePressure.whenLow(() -> true, Clock.SYSTEM, () -> ran.complete(Thread.currentThread()));
+    assertNotEquals(Thread.currentThread(), ran.join());
+    assertTrue(System.nanoTime() - start >= 1_000_000_000);
+  }
+
+  @Test
+  void aClosedStoreDelaysNothing() {
+    OpenedStore opened = new OpenedStore(directory);
+    opened.close();
+    List<Thread> ran = new ArrayList<>();
+    opened.store.whenReadyForBulk(true, () -> ran.add(Thread.currentThread()));
+    assertEquals(List.of(Thread.currentThread()), ran);
+  }
+}
