@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pacer {
   /** Entries overlap if a round takes at most this many network round trips. */
-  private static final int ROUND_TO_NETWORK_MAX = 5;
+  private static final int ROUND_TO_NETWORK_MAX = 4;
 
   /** Fewer than the pipeline holds, so that a slow round does not fill it. */
   private static final int ENTRIES_PER_ROUND = 6;
@@ -49,7 +49,15 @@ public final class Pacer {
 
   /** How long the next entry should wait while others are in flight; not positive if it is due. */
   public long delayNanos(long nowNanos) {
-    return startedAtNanos + limited(averageRoundNanos / ENTRIES_PER_ROUND) - nowNanos;
+    long round = averageRoundNanos;
+    return startedAtNanos
+        + limited(Math.max(round / ENTRIES_PER_ROUND, fillNanos(round)))
+        - nowNanos;
+  }
+
+  /** How long a batch may fill: the slower the nodes are, the fewer entries they get. */
+  private long fillNanos(long roundNanos) {
+    return (roundNanos - log.networkNanos()) / 2;
   }
 
   private long limited(long nanos) {
@@ -69,7 +77,7 @@ public final class Pacer {
    * batches that alternate; waiting for those that are answered now merges them and saves a round.
    */
   public void drained(int callers, long roundNanos, long nowNanos) {
-    long nanos = limited((roundNanos - log.networkNanos()) / 2);
+    long nanos = limited(fillNanos(roundNanos));
     // Callers on other nodes also return within a round.
     gathering.set(
         callers >= GATHERED_CALLERS_MIN && nanos > 0

@@ -132,7 +132,7 @@ class PipelinedWritesTest extends TransactionEvaluation {
   @Test
   void entriesDoNotOverlapIfTheNetworkIsASmallPartOfARound() {
     send(COUNT);
-    clock.advance(Duration.ofMillis(51));
+    clock.advance(Duration.ofMillis(41));
     applyOldest();
     send(COUNT, COUNT);
     assertEquals(1, log.inFlight());

@@ -20,10 +20,11 @@ class PacerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"12000, 2000", "60000, 5000"})
+  @CsvSource({"12000, 2000", "18000, 4000", "60000, 5000"})
   void entriesAreSpreadOverARoundWithinTheLimitOfTheLog(long round, long spacing) {
     MemoryLog log = new MemoryLog(new MemoryStore());
     log.gather(Duration.ofNanos(5_000));
+    log.setRoundTrip(Duration.ofNanos(10_000));
     Pacer pacer = new Pacer(log);
     pacer.completed(round);
     pacer.started(-100);
