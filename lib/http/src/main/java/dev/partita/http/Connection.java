@@ -159,6 +159,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
     output.releaseFlushes();
+    loop.flushes().readEnded();
   }
 
   @Override
@@ -416,11 +417,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (decoder.discardedBytes() > (long) DISCARD_FACTOR * loop.configuration().requestBytesMax()) {
       closeNow();
     }
-  }
-
-  /** Writes all queued data to the socket. */
-  void flushNow() {
-    output.flushNow();
   }
 
   /** Completes the requests in flight, then closes. */

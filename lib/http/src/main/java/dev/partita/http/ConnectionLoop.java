@@ -62,7 +62,7 @@ final class ConnectionLoop {
   private final boolean secure;
   private final AtomicReference<@Nullable Exchange> delivered = new AtomicReference<>();
   private final Runnable takeOver = this::takeOver;
-  private final List<Connection> toFlush = new ArrayList<>();
+  private final FlushBatch flushes;
   private final AtomicInteger requestsInFlight = new AtomicInteger();
   private final AtomicInteger bursts = new AtomicInteger();
   private final AtomicLong refusals = new AtomicLong();
@@ -95,6 +95,7 @@ final class ConnectionLoop {
       long seed) {
     this.secure = secure;
     this.eventLoop = eventLoop;
+    this.flushes = new FlushBatch(eventLoop);
     this.configuration = configuration;
     this.handler = handler;
     this.errorPages = errorPages;
@@ -300,15 +301,11 @@ final class ConnectionLoop {
       oldest = newer;
     }
     takingOver = false;
-    for (Connection connection : toFlush) {
-      connection.flushNow();
-    }
-    toFlush.clear();
+    flushes.flush();
   }
 
-  /** Flushes {@code connection} after all responses in the present burst are written. */
-  void flushLater(Connection connection) {
-    toFlush.add(connection);
+  FlushBatch flushes() {
+    return flushes;
   }
 
   LargeBodyThreads largeBodies() {

@@ -50,7 +50,7 @@ final class ConnectionOutput {
   void releaseFlushes() {
     held = false;
     if (flushWanted) {
-      flushNow();
+      flushLater();
     }
   }
 
@@ -67,13 +67,19 @@ final class ConnectionOutput {
     }
     if (!loop.isTakingOver()) {
       flushNow();
-    } else if (!flushScheduled) {
-      flushScheduled = true;
-      loop.flushLater(connection);
+    } else {
+      flushLater();
     }
   }
 
-  void flushNow() {
+  private void flushLater() {
+    if (!flushScheduled) {
+      flushScheduled = true;
+      loop.flushes().add(this::flushNow);
+    }
+  }
+
+  private void flushNow() {
     flushScheduled = false;
     if (flushWanted) {
       flushWanted = false;

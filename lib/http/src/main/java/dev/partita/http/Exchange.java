@@ -22,6 +22,9 @@ final class Exchange implements Responder {
   private static final Logger LOGGER = LoggerFactory.getLogger(Exchange.class);
   private static final long RESERVED_BYTES_MIN = 16 << 10;
 
+  /** Rendering less costs the event loop little. */
+  private static final long EARLY_BYTES_MIN = 2 << 10;
+
   /** Enough for a page of small items. Larger responses take turns by connection. */
   private static final long EARLY_BYTES_MAX = 4 << 20;
 
@@ -181,7 +184,7 @@ final class Exchange implements Responder {
    * objects would wait in a queue, and every collection meanwhile would have to copy them.
    */
   void prepareEarly() {
-    if (isResponseLarge() && responseBytes <= EARLY_BYTES_MAX && !isAbandoned()) {
+    if (responseBytes >= EARLY_BYTES_MIN && responseBytes <= EARLY_BYTES_MAX && !isAbandoned()) {
       preparedEarly = connection.loop().largeBodies().tryOnCaller(() -> prepare(null));
       if (preparedEarly != null) {
         source = RENDERED;

@@ -38,6 +38,8 @@ class EarlyRenderingTest {
   @CsvSource({
     "true, 1000000, 1500001, reader",
     "true, 1000000, 131072, reader",
+    "true, 4000, 5000, reader",
+    "false, 4000, 5000, partita-http",
     "true, 1000, 65537, partita-http",
     "true, 5000000, 65536, partita-large-body",
     "false, 1000000, 1500001, partita-large-body"
