@@ -1,5 +1,7 @@
 package dev.partita.engine.fairness;
 
+import dev.partita.base.time.MovingAverage;
+
 /**
  * Limits the size of log entries while quiet tables write, because their commands wait for the
  * entry in flight. The limit follows from the measured fixed cost of an entry (the fsync or Raft
@@ -24,7 +26,8 @@ public final class EntryBudget {
   /** Quiet commands get an entry to themselves while entries exceed the limit by this factor. */
   private static final int OVERSIZE_FACTOR = 2;
 
-  private static final int SMOOTHING = 8;
+  /** At least one part in this many of a large entry's time counts as work. */
+  private static final int WORK_SHARE_MIN = 8;
 
   /** Both are 0 until they are measured. */
   private long fixedNanos;
@@ -82,20 +85,16 @@ public final class EntryBudget {
     if (units <= TINY_UNITS_MAX) {
       unmeasuredEntries = 0;
       // It falls quickly: delays by other threads are not part of the fixed cost.
-      fixedNanos = nanos < fixedNanos ? (fixedNanos + nanos) / 2 : smooth(fixedNanos, nanos);
+      fixedNanos =
+          nanos < fixedNanos ? (fixedNanos + nanos) / 2 : MovingAverage.next(fixedNanos, nanos);
     } else {
       unmeasuredEntries++;
       if (units >= UNITS_MIN) {
         lastLargeUnits = units;
-        unitNanos = smooth(unitNanos, Math.max(nanos - fixedNanos, nanos / SMOOTHING) / units);
+        unitNanos =
+            MovingAverage.next(
+                unitNanos, Math.max(nanos - fixedNanos, nanos / WORK_SHARE_MIN) / units);
       }
     }
-  }
-
-  /** A moving average that one long pause hardly changes. */
-  private static long smooth(long average, long sample) {
-    return average == 0
-        ? sample
-        : average + Math.ceilDiv(Math.min(sample - average, average), SMOOTHING);
   }
 }

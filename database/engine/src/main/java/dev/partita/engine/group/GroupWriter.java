@@ -395,23 +395,28 @@ final class GroupWriter {
         .anyMatch(answer -> CommandCost.callerShare(answer.command()) > 0)) {
       clientsExpectedUntilNanos = systemClock.monotonicNanos() + CLIENTS_EXPECTED_NANOS;
     }
+    List<Batch.Answer> bulk = new ArrayList<>();
     for (Batch.Answer answer : batch.answers()) {
+      Runnable send = () -> answer(answer.command(), answer.outcome());
+      boolean isBulk = CommandCost.isBulk(answer.command());
       if (isHeld(answer)) {
-        heldAnswers.hold(answer.recorded(), () -> answerPaced(answer));
+        heldAnswers.hold(answer.recorded(), isBulk ? () -> answerPaced(List.of(answer)) : send);
+      } else if (isBulk) {
+        bulk.add(answer);
       } else {
-        answerPaced(answer);
+        send.run();
       }
+    }
+    if (!bulk.isEmpty()) {
+      answerPaced(bulk);
     }
   }
 
   /** Bulk work waits for the store, so that it cannot cause a stall for clients. */
-  private void answerPaced(Batch.Answer answer) {
-    if (CommandCost.isBulk(answer.command())) {
-      boolean expectsClients = clientsExpectedUntilNanos - systemClock.monotonicNanos() > 0;
-      store.whenReadyForBulk(expectsClients, () -> answer(answer.command(), answer.outcome()));
-    } else {
-      answer(answer.command(), answer.outcome());
-    }
+  private void answerPaced(List<Batch.Answer> bulk) {
+    boolean expectsClients = clientsExpectedUntilNanos - systemClock.monotonicNanos() > 0;
+    store.whenReadyForBulk(
+        expectsClients, () -> bulk.forEach(answer -> answer(answer.command(), answer.outcome())));
   }
 
   static void answer(GroupCommand command, Outcome outcome) {

@@ -1,5 +1,6 @@
 package dev.partita.engine.pipeline;
 
+import dev.partita.base.time.MovingAverage;
 import dev.partita.replication.ReplicationLog;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,6 @@ public final class Pacer {
 
   /** With fewer concurrent callers, a larger batch saves too little to justify a delay. */
   private static final int GATHERED_CALLERS_MIN = 3;
-
-  private static final int SMOOTHING = 8;
 
   private final ReplicationLog log;
   private final AtomicReference<@Nullable Gathering> gathering = new AtomicReference<>();
@@ -66,10 +65,7 @@ public final class Pacer {
 
   /** Notes the duration of a round. Called by one thread at a time. */
   public void completed(long roundNanos) {
-    long average = averageRoundNanos;
-    // One long pause should hardly change it.
-    averageRoundNanos =
-        average == 0 ? roundNanos : average + Math.min(roundNanos - average, average) / SMOOTHING;
+    averageRoundNanos = MovingAverage.next(averageRoundNanos, roundNanos);
   }
 
   /**

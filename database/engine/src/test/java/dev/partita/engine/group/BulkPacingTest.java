@@ -26,6 +26,7 @@ class BulkPacingTest extends TransactionEvaluation {
     loadAndBackfill();
     put("a", "during");
     assertEquals(List.of(), outcomes);
+    assertEquals(1, waiting.size(), "one wait for the whole batch");
     waiting.forEach(Runnable::run);
     assertEquals(2, outcomes.size());
 
