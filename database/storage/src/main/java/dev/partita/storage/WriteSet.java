@@ -1,5 +1,6 @@
 package dev.partita.storage;
 
+import dev.partita.base.Internal;
 import dev.partita.base.Invariant;
 import dev.partita.storage.format.KeyRange;
 import java.lang.invoke.MethodHandles;
@@ -8,6 +9,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -163,6 +165,28 @@ public final class WriteSet {
       }
       if (kind != KIND_DELETE) {
         reader.skipBytes();
+      }
+    }
+  }
+
+  /** Removes the puts in a family whose keys match. The other operations keep their order. */
+  @Internal
+  public void removePuts(ColumnFamily family, Predicate<byte[]> matches) {
+    RecordReader reader = new RecordReader(buffer, size);
+    size = HEADER_BYTES;
+    while (reader.hasNext()) {
+      int start = reader.position;
+      int kind = reader.nextByte();
+      int familyId = reader.nextByte();
+      byte[] key = reader.nextBytes();
+      if (kind != KIND_DELETE) {
+        reader.skipBytes();
+      }
+      if (kind == KIND_PUT && familyId == family.id() && matches.test(key)) {
+        operationCount--;
+      } else {
+        System.arraycopy(buffer, start, buffer, size, reader.position - start);
+        size += reader.position - start;
       }
     }
   }

@@ -35,6 +35,25 @@ class WriteSetTest {
   }
 
   @Test
+  void removesOnlyTheMatchingPuts() {
+    WriteSet all = new WriteSet();
+    WriteSet kept = new WriteSet();
+    for (byte number = 0; number < 9; number++) {
+      byte[] key = {number};
+      for (WriteSet writeSet : List.of(all, kept)) {
+        writeSet.put(ColumnFamily.ITEMS, key, key);
+        writeSet.delete(ColumnFamily.CHANGES, key);
+        writeSet.deleteRange(ColumnFamily.CHANGES, key, new byte[] {9});
+        if (writeSet.equals(all) || number % 2 == 1) {
+          writeSet.put(ColumnFamily.CHANGES, key, new byte[50 * number]);
+        }
+      }
+    }
+    all.removePuts(ColumnFamily.CHANGES, key -> key[0] % 2 == 0);
+    assertArrayEquals(kept.encode(), all.encode());
+  }
+
+  @Test
   void refusesEveryFlippedBit() {
     WriteSet writeSet = new WriteSet();
     writeSet.put(ColumnFamily.ITEMS, new byte[] {1, 2}, new byte[200]);

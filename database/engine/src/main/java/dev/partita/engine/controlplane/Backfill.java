@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 final class Backfill {
   private static final Logger LOGGER = LoggerFactory.getLogger(Backfill.class);
   private static final long ITEMS_BETWEEN_POSITIONS = 20_000;
+  private static final long BYTES_BETWEEN_POSITIONS = 16 << 20;
 
   /** Receives progress on threads of the scheduler; it must not block. */
   interface Listener {
@@ -60,6 +61,7 @@ final class Backfill {
   private final AtomicInteger unfinished = new AtomicInteger();
   private final AtomicLong itemsDone = new AtomicLong();
   private final AtomicLong itemsSinceStored = new AtomicLong();
+  private final AtomicLong bytesSinceStored = new AtomicLong();
   private final AtomicBoolean storingPositions = new AtomicBoolean();
   private final AtomicBoolean cancelled = new AtomicBoolean();
 
@@ -189,11 +191,14 @@ final class Backfill {
     return timeLeft.estimate(writer.monotonicNanos(), itemsDone.get(), itemsTotal);
   }
 
-  void advanced(int items) {
+  void advanced(int items, long bytes) {
     itemsDone.addAndGet(items);
-    if (itemsSinceStored.addAndGet(items) >= ITEMS_BETWEEN_POSITIONS
+    long newItems = itemsSinceStored.addAndGet(items);
+    long newBytes = bytesSinceStored.addAndGet(bytes);
+    if ((newItems >= ITEMS_BETWEEN_POSITIONS || newBytes >= BYTES_BETWEEN_POSITIONS)
         && storingPositions.compareAndSet(false, true)) {
       itemsSinceStored.set(0);
+      bytesSinceStored.set(0);
       listener.advanced(this);
     }
   }

@@ -223,7 +223,7 @@ final class BackfillWalker {
               Bytes.wrap(keys.getLast()),
               position.itemsDone() + keys.size(),
               false);
-      backfill.advanced(keys.size());
+      backfill.advanced(keys.size(), first.itemBytes);
     }
   }
 

@@ -14,7 +14,7 @@ public record BackfillPace(BooleanSupplier expectsShortRequests, int processors)
   /** Never slows a backfill. */
   public static final BackfillPace UNLIMITED = new BackfillPace(() -> false, 1);
 
-  private static final long CHUNK_BYTES = 256 << 10;
+  private static final long CHUNK_BYTES = 1 << 20;
   private static final long PACED_CHUNK_BYTES = 32 << 10;
 
   /** Smaller items are limited by the writer's time for each item, not by their bytes. */
