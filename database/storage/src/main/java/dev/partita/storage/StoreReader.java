@@ -1,5 +1,7 @@
 package dev.partita.storage;
 
+import dev.partita.base.Internal;
+import dev.partita.storage.cache.StoreCache;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,4 +26,10 @@ public interface StoreReader {
    */
   Cursor cursor(
       ColumnFamily family, byte[] startInclusive, byte[] endExclusive, Direction direction);
+
+  /** The cache for results of this reader; null if it has none. */
+  @Internal
+  default @Nullable StoreCache cache() {
+    return null;
+  }
 }

@@ -41,6 +41,11 @@ public final class ItemReader {
     return cursor(ColumnFamily.LOCAL_INDEX_ROWS, range, direction);
   }
 
+  /** Null if the page cannot be cached, or this is not the current state. */
+  @Nullable CachedPage cachedPage(PageRequest request) {
+    return CachedPage.of(store.cache(), request);
+  }
+
   /** Changes whenever a partition of the table moves into the group. */
   byte @Nullable [] lastArrival(int tableId) {
     return store.get(ColumnFamily.META, GroupKeys.lastArrival(tableId));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one {@link PagePart}. */
@@ -55,13 +56,41 @@ final class PageWalk {
   }
 
   PagePart read(Opened opened) {
+    CachedPage page = state.cachedPage(request);
+    List<StoredItem> cached = page == null ? null : page.load();
+    if (cached != null) {
+      opened.check();
+      return replay(cached);
+    }
+    PagePart part = walk(opened, page == null ? _ -> {} : page::add);
+    // The other bounds are not part of the cache key.
+    if (page != null && (part.lastKey() == null || scannedCount == request.bounds().items())) {
+      page.save();
+    }
+    return part;
+  }
+
+  private PagePart replay(List<StoredItem> rows) {
+    for (StoredItem row : rows) {
+      take(row, row);
+      if (isFull()) {
+        return part(startKey(row.item()));
+      }
+    }
+    return part(null);
+  }
+
+  private PagePart walk(Opened opened, Consumer<StoredItem> scanned) {
     try (ItemCursor cursor =
         index == null
             ? state.cursor(request.range(), request.direction())
             : state.localIndexCursor(request.range(), request.direction())) {
       opened.check();
       for (StoredItem next = next(cursor); next != null; next = next(cursor)) {
-        take(next, cursor.key());
+        scanned.accept(next);
+        take(
+            next,
+            index != null && request.fetchesItems() ? fetch(index, next, cursor.key()) : next);
         if (isFull()) {
           return part(startKey(next.item()));
         }
@@ -83,10 +112,9 @@ final class PageWalk {
     return rowKey[ItemKeyFormat.sortKeyOffset(rowKey)] == request.localIndex();
   }
 
-  private void take(StoredItem found, byte[] key) {
+  private void take(StoredItem found, StoredItem read) {
     scannedCount++;
     scannedBytes += found.size();
-    StoredItem read = index != null && request.fetchesItems() ? fetch(index, found, key) : found;
     if (request.filter() == null || request.filter().matches(read.item(), filterCost)) {
       count++;
       if (request.projection() != null) {

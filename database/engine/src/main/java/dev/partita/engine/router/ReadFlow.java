@@ -3,7 +3,6 @@ package dev.partita.engine.router;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.storage.format.ItemKeyFormat;
 import dev.partita.storage.format.KeyRange;
-import java.util.Arrays;
 
 /**
  * The reads of one table and kind, which take turns with all others. So a table's scans delay
@@ -48,13 +47,7 @@ public record ReadFlow(int tableId, Kind kind) {
 
   /** Pages of a range: those of a query if it is within one item collection, else of a scan. */
   public static ReadFlow of(KeyRange range) {
-    byte[] start = range.start().array();
-    byte[] end = range.end().array();
-    int hashEnd = ItemKeyFormat.partitionKeyLengthOffset();
-    boolean isOneCollection =
-        start.length > hashEnd
-            && end.length > hashEnd
-            && Arrays.equals(start, 0, hashEnd, end, 0, hashEnd);
-    return new ReadFlow(ItemKeyFormat.tableId(start), isOneCollection ? Kind.QUERY : Kind.SCAN);
+    Kind kind = ItemKeyFormat.hasOneHash(range) ? Kind.QUERY : Kind.SCAN;
+    return new ReadFlow(ItemKeyFormat.tableId(range.start().array()), kind);
   }
 }

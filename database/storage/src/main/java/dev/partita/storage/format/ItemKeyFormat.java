@@ -2,6 +2,7 @@ package dev.partita.storage.format;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
+import dev.partita.base.Internal;
 import dev.partita.base.Invariant;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -83,6 +84,16 @@ public final class ItemKeyFormat {
   /** The common prefix of all keys in the item collection of {@code key}. */
   public static byte[] collectionPrefix(byte[] key) {
     return Arrays.copyOf(key, sortKeyOffset(key));
+  }
+
+  /** Whether all keys of a range have the same table and hash, as those of a Query do. */
+  @Internal
+  public static boolean hasOneHash(KeyRange range) {
+    byte[] start = range.start().array();
+    byte[] end = range.end().array();
+    return start.length > LENGTH_OFFSET
+        && end.length > LENGTH_OFFSET
+        && Arrays.equals(start, 0, LENGTH_OFFSET, end, 0, LENGTH_OFFSET);
   }
 
   /** Whether two keys belong to one item collection. */

@@ -16,6 +16,7 @@ import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
+import dev.partita.storage.cache.StoreCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ public final class RocksDbStore implements WritableStore {
   private final DeletedRanges deletedRanges;
   private final SmallFiles smallFiles;
   private final WritePressure pressure;
+  private final StoreCache cache;
   final TombstoneRuns tombstones;
   final QueueHeads heads = new QueueHeads();
   private final SharedUpkeep.Member upkeep;
@@ -95,6 +97,7 @@ public final class RocksDbStore implements WritableStore {
     this.durability = opening.durability;
     this.clock = opening.clock;
     this.memory = opening.memory;
+    this.cache = memory.readCache().forStore();
     this.options = options;
     this.database = database;
     this.families = families;
@@ -301,6 +304,12 @@ public final class RocksDbStore implements WritableStore {
         lease);
   }
 
+  @Internal
+  @Override
+  public StoreCache cache() {
+    return cache;
+  }
+
   @Override
   public Snapshot snapshot() {
     return new RocksDbSnapshot(this, database, leases, leases.enter());
@@ -428,6 +437,7 @@ public final class RocksDbStore implements WritableStore {
     try (WriteBatch nativeBatch = new WriteBatch(batch)) {
       options.guard.checkWrites();
       heads.beginWrite(first, second);
+      cache.beginWrite(first, second);
       database.write(options.write, nativeBatch);
       writes.incrementAndGet();
       upkeep.wrote(batch.length);
@@ -438,6 +448,7 @@ public final class RocksDbStore implements WritableStore {
       throw RocksDbErrors.translate(directory, e);
     } finally {
       heads.endWrite();
+      cache.endWrite();
       leases.exit(lease);
     }
   }
@@ -447,6 +458,7 @@ public final class RocksDbStore implements WritableStore {
     if (closed) {
       return;
     }
+    cache.close();
     upkeep.remove();
     deletedRanges.cancel();
     leases.drain(clock, CLOSE_NANOS_MAX);

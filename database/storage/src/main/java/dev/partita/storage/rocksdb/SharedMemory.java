@@ -1,5 +1,6 @@
 package dev.partita.storage.rocksdb;
 
+import dev.partita.storage.cache.ReadCache;
 import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
@@ -22,6 +23,11 @@ public final class SharedMemory implements AutoCloseable {
    */
   private static final long SHARD_BYTES_MIN = 64L << 20;
 
+  /** The read cache takes this fraction of the block cache's memory. */
+  private static final int READ_CACHE_SHARE = 8;
+
+  private static final long READ_CACHE_BYTES_MAX = 256L << 20;
+
   private static final double HIGH_PRIORITY_SHARE = 0.3;
 
   /** Small enough that replaying the log after a kill takes far less than 2 s. */
@@ -32,6 +38,7 @@ public final class SharedMemory implements AutoCloseable {
   private final long bytesMax;
   private final long writeBufferBytes;
   private final Cache blockCache;
+  private final ReadCache readCache;
   private final WriteBufferManager writeBuffers;
   private final BackgroundThreads threads;
   private final SharedUpkeep upkeep;
@@ -44,9 +51,12 @@ public final class SharedMemory implements AutoCloseable {
   public SharedMemory(long blockCacheBytes, long writeBufferBytes) {
     this.writeBufferBytes = writeBufferBytes;
     bytesMax = blockCacheBytes + writeBufferBytes;
-    int shards = Integer.highestOneBit(Math.clamp(bytesMax / SHARD_BYTES_MIN, 1, SHARDS_MAX));
+    long readCacheBytes = Math.min(blockCacheBytes / READ_CACHE_SHARE, READ_CACHE_BYTES_MAX);
+    readCache = new ReadCache(readCacheBytes);
+    long lruBytes = bytesMax - readCacheBytes;
+    int shards = Integer.highestOneBit(Math.clamp(lruBytes / SHARD_BYTES_MIN, 1, SHARDS_MAX));
     int shardBits = Integer.numberOfTrailingZeros(shards);
-    blockCache = new LRUCache(bytesMax, shardBits, false, HIGH_PRIORITY_SHARE);
+    blockCache = new LRUCache(lruBytes, shardBits, false, HIGH_PRIORITY_SHARE);
     writeBuffers = new WriteBufferManager(writeBufferBytes, blockCache);
     threads = BackgroundThreads.of(Runtime.getRuntime().availableProcessors(), bytesMax);
     threads.start();
@@ -65,6 +75,10 @@ public final class SharedMemory implements AutoCloseable {
     return blockCache;
   }
 
+  ReadCache readCache() {
+    return readCache;
+  }
+
   WriteBufferManager writeBuffers() {
     return writeBuffers;
   }
@@ -78,9 +92,9 @@ public final class SharedMemory implements AutoCloseable {
     return Math.clamp(writeBufferBytes / 2, FAMILY_BUFFER_BYTES_MIN, FAMILY_BUFFER_BYTES_MAX);
   }
 
-  /** Bytes used in the block cache, including the write buffers. */
+  /** Bytes used in the block cache, including the write buffers and the read cache. */
   public long usedBytes() {
-    return blockCache.getUsage();
+    return blockCache.getUsage() + readCache.usedBytes();
   }
 
   /** The limits of block cache and write buffers together, in bytes. */
@@ -93,5 +107,6 @@ public final class SharedMemory implements AutoCloseable {
     upkeep.close();
     writeBuffers.close();
     blockCache.close();
+    readCache.close();
   }
 }

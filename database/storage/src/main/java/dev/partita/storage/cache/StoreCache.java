@@ -1,0 +1,110 @@
+package dev.partita.storage.cache;
+
+import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.WriteSet;
+import dev.partita.storage.format.ItemKeyFormat;
+import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cached results of one store. Any thread may read; one thread at a time writes.
+ *
+ * <p>A key must begin with the table id and hash of an item collection, and its result must depend
+ * only on that collection's items and local index rows. Writes are numbered, and each stamps its
+ * collections before it is applied. A result is valid while its collection's stamp is no higher
+ * than the last write that had completed when the read began.
+ */
+public final class StoreCache {
+  /** Collections share stamps, so a write also invalidates this fraction of all other results. */
+  private static final int STAMPS = 1 << 14;
+
+  private static final Set<ColumnFamily> FAMILIES =
+      EnumSet.of(ColumnFamily.ITEMS, ColumnFamily.LOCAL_INDEX_ROWS);
+
+  private final ReadCache cache;
+  private final long store;
+
+  /** Null until the first result, so that other stores need not inspect their writes. */
+  private volatile @Nullable AtomicLongArray stamps;
+
+  /** The last write that may have changed any collection. */
+  private volatile long stampOfAll;
+
+  private volatile long completedWrites;
+  private volatile boolean closed;
+
+  StoreCache(ReadCache cache, long store) {
+    this.cache = cache;
+    this.store = store;
+  }
+
+  /** A private copy of the current result for {@code key}, from its position on; null if none. */
+  public @Nullable ByteBuffer get(byte[] key) {
+    AtomicLongArray current = stamps;
+    return current == null || closed
+        ? null
+        : cache.get(store, key, Math.max(stampOfAll, current.get(stampIndex(key))));
+  }
+
+  /** Call this before reading the store, and pass the value to {@link #put}. */
+  public long version() {
+    return completedWrites;
+  }
+
+  /** Caches the remaining bytes of {@code result}. */
+  public void put(byte[] key, long version, ByteBuffer result) {
+    if (stamps == null) {
+      allocateStamps();
+    }
+    cache.put(store, key, version, result);
+  }
+
+  private synchronized void allocateStamps() {
+    if (stamps == null) {
+      stamps = new AtomicLongArray(STAMPS);
+    }
+  }
+
+  /** Call this before applying a write. */
+  public void beginWrite(WriteSet first, WriteSet second) {
+    invalidate(first);
+    invalidate(second);
+  }
+
+  private void invalidate(WriteSet changes) {
+    long write = completedWrites + 1;
+    AtomicLongArray current = stamps;
+    if (current == null) {
+      stampOfAll = write;
+      return;
+    }
+    for (ColumnFamily family : FAMILIES) {
+      changes.forEachChangedKey(family, key -> current.set(stampIndex(key), write));
+    }
+    changes.forEachDeletedRange((family, _) -> {
+      if (FAMILIES.contains(family)) {
+        stampOfAll = write;
+      }
+    });
+  }
+
+  /** Call this after a write, even if it has failed. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // there is one writer
+  public void endWrite() {
+    completedWrites++;
+  }
+
+  /** Ends all hits, because the store that replaces this one may have newer data. */
+  public void close() {
+    closed = true;
+  }
+
+  private static int stampIndex(byte[] key) {
+    return key.length < ItemKeyFormat.partitionKeyLengthOffset()
+        ? 0
+        : Math.floorMod(ItemKeyFormat.hashOf(key) + ItemKeyFormat.tableId(key), STAMPS);
+  }
+}

@@ -1,0 +1,12 @@
+/**
+ * A cache for the results of reads within one item collection.
+ *
+ * <p>Invariants: a result is returned only if no write to its collection has begun since the read
+ * that produced it began. Results are outside the Java heap, so they do not lengthen collections.
+ */
+@Internal
+@NullMarked
+package dev.partita.storage.cache;
+
+import dev.partita.base.Internal;
+import org.jspecify.annotations.NullMarked;
