@@ -1,5 +1,6 @@
 package dev.partita.http;
 
+import dev.partita.base.thread.BulkThread;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -184,8 +185,8 @@ final class Exchange implements Responder {
    * objects would wait in a queue, and every collection meanwhile would have to copy them.
    */
   void prepareEarly() {
-    if (responseBytes >= EARLY_BYTES_MIN && responseBytes <= EARLY_BYTES_MAX && !isAbandoned()) {
-      preparedEarly = connection.loop().largeBodies().tryOnCaller(() -> prepare(null));
+    if (BulkThread.isCurrent() && responseBytes >= EARLY_BYTES_MIN && responseBytes <= EARLY_BYTES_MAX && !isAbandoned()) {
+      preparedEarly = isResponseLarge() ? connection.loop().largeBodies().tryOnCaller(() -> prepare(null)) : LargeBodyThreads.resultOrNull(() -> prepare(null));
       if (preparedEarly != null) {
         source = RENDERED;
       }

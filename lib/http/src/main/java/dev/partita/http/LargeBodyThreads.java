@@ -2,7 +2,6 @@ package dev.partita.http;
 
 import dev.partita.base.Clock;
 import dev.partita.base.TurnThreads;
-import dev.partita.base.thread.BulkThread;
 import io.netty.channel.ChannelId;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -53,11 +52,11 @@ final class LargeBodyThreads implements AutoCloseable {
   }
 
   /**
-   * Runs {@code work} at once if the caller is a {@link BulkThread} and few others do the same.
+   * Runs {@code work} at once if few other callers do the same.
    * Returns null if it did not run or failed.
    */
   <T> @Nullable T tryOnCaller(Supplier<T> work) {
-    if (!BulkThread.isCurrent() || !callers.tryAcquire()) {
+    if (!callers.tryAcquire()) {
       return null;
     }
     try {

@@ -6,7 +6,7 @@ public interface ResponseSource {
 
   /**
    * Renders the response. Runs on an event loop, or on another thread if {@link #retainedBytes()}
-   * is more than 64 KiB, and must not block. If it throws, the failure is logged and the client
+   * is at least 2 KiB, and must not block. If it throws, the failure is logged and the client
    * receives {@link ErrorPages#internalError()}.
    */
   HttpResponse produce();

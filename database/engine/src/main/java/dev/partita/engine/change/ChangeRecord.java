@@ -1,5 +1,6 @@
 package dev.partita.engine.change;
 
+import dev.partita.base.Internal;
 import dev.partita.base.InvariantBrokenException;
 import dev.partita.model.Item;
 import java.nio.ByteBuffer;
@@ -95,6 +96,13 @@ public record ChangeRecord(
       int newSize,
       @Nullable Item newImage) {
     this(kind, writeTime, transaction, itemKey, keys, oldSize, oldImage, newSize, newImage, null);
+  }
+
+  /** The same record with only the key attributes of its item. */
+  @Internal
+  public ChangeRecord withoutImages(Item itemKeys) {
+    return new ChangeRecord(
+        kind, writeTime, transaction, itemKey, itemKeys, oldSize, null, newSize, null, version);
   }
 
   /** Whether the item was there before. */

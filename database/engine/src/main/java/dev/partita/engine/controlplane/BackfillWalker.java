@@ -33,7 +33,7 @@ final class BackfillWalker {
   private static final int CHUNK_ITEMS_MAX = 32;
 
   private static final int UNINDEXED_ITEMS_MAX = 4_096;
-  private static final long UNINDEXED_BYTES_MAX = 16 << 20;
+  private static final long UNINDEXED_BYTES_MAX = 4 << 20;
   private static final int KEY_OVERHEAD_BYTES = 32;
   private static final Backoff INDEX_POLL = new Backoff(5, 160);
   private static final long RETRY_MILLIS = 50;

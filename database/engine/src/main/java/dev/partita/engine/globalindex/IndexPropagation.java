@@ -1,7 +1,6 @@
 package dev.partita.engine.globalindex;
 
 import dev.partita.base.Clock;
-import dev.partita.base.Internal;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.Group;
@@ -129,23 +128,17 @@ public final class IndexPropagation implements ChangeListener {
 
   @Override
   public boolean holdsAnswers(PartitionDescriptor descriptor) {
-    return holdsAnswers && undelayedTable(descriptor) != null;
+    return tableHoldingAnswers(descriptor) != null;
   }
 
-  private @Nullable TableDescriptor undelayedTable(PartitionDescriptor descriptor) {
-    TableDescriptor table = table(descriptor.tableId());
+  private @Nullable TableDescriptor tableHoldingAnswers(PartitionDescriptor descriptor) {
+    TableDescriptor table = holdsAnswers ? table(descriptor.tableId()) : null;
     return table != null && delay.millis(table.name()) == 0 ? table : null;
   }
 
   @Override
   public boolean writesIndexRows(PartitionDescriptor descriptor) {
-    return holdsAnswers && writesBackfillRows(descriptor);
-  }
-
-  @Internal
-  @Override
-  public boolean writesBackfillRows(PartitionDescriptor descriptor) {
-    TableDescriptor table = undelayedTable(descriptor);
+    TableDescriptor table = tableHoldingAnswers(descriptor);
     IndexPropagator propagator = table == null ? null : propagator(descriptor);
     return table != null && propagator != null && propagator.isBesideIndexes(table);
   }
@@ -153,7 +146,7 @@ public final class IndexPropagation implements ChangeListener {
   @Override
   public @Nullable List<ApplyIndexRows> indexRows(
       PartitionDescriptor descriptor, List<LoggedChange> changes) {
-    TableDescriptor table = undelayedTable(descriptor);
+    TableDescriptor table = tableHoldingAnswers(descriptor);
     IndexPropagator propagator = table == null ? null : propagator(descriptor);
     return propagator == null ? null : propagator.rows(descriptor, changes);
   }

@@ -43,9 +43,7 @@ final class AccompanyingRows {
   void write(Batch batch) {
     for (PartitionState partition : List.copyOf(batch.recordedPartitions())) {
       if (partition.descriptor.schema().changes().globalIndexes()
-          && (changeListener.writesIndexRows(partition.descriptor)
-              || (batch.hasRefreshes(partition)
-                  && changeListener.writesBackfillRows(partition.descriptor)))) {
+          && changeListener.writesIndexRows(partition.descriptor)) {
         write(partition, batch);
       }
     }

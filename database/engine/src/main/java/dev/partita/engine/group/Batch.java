@@ -1,7 +1,6 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.Bytes;
-import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.change.Version;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.KeyValueStore;
@@ -10,12 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,7 +37,7 @@ final class Batch {
   /** What the batch adds to the change log of a partition. */
   private static final class Recorded {
     final List<LoggedChange> forIndexes = new ArrayList<>();
-    final Set<Bytes> refreshKeys = new HashSet<>();
+    final Map<Bytes, byte[]> shortened = new LinkedHashMap<>();
     long bytes;
 
     /** Whether the batch brings the global indexes up to date. */
@@ -218,10 +215,6 @@ final class Batch {
     log.bytes += change.recordBytes();
     if (partition.descriptor.schema().changes().globalIndexes()) {
       log.forIndexes.add(change);
-      if (change.record().kind() == ChangeRecord.Kind.REFRESH) {
-        log.refreshKeys.add(
-            Bytes.wrap(GroupKeys.change(partition.descriptor.id(), change.sequence())));
-      }
       if (!recordedByCommand.contains(partition)) {
         recordedByCommand =
             recordedByCommand.isEmpty() ? List.of(partition) : joined(recordedByCommand, partition);
@@ -250,21 +243,18 @@ final class Batch {
     return new Unindexed(changes, false);
   }
 
-  /** Whether the batch has refreshed items of a partition for an index backfill. */
-  boolean hasRefreshes(PartitionState partition) {
-    Recorded log = recorded.get(partition);
-    return log != null && !log.refreshKeys.isEmpty();
+  /** Names a shorter value for a change record, which is used if its rows join this batch. */
+  void shortenIfIndexed(PartitionState partition, byte[] key, byte[] value) {
+    recorded.computeIfAbsent(partition, _ -> new Recorded()).shortened.put(Bytes.wrap(key), value);
   }
 
-  /**
-   * Notes that the batch holds all rows that the global indexes of a partition lack. Only indexes
-   * read refresh records, so those of this batch are dropped.
-   */
+  /** Notes that the batch holds all rows that the global indexes of a partition lack. */
   void indexed(PartitionState partition) {
     Recorded log = recorded.computeIfAbsent(partition, _ -> new Recorded());
     log.isIndexed = true;
-    if (!log.refreshKeys.isEmpty()) {
-      writeSet.removePuts(ColumnFamily.CHANGES, key -> log.refreshKeys.contains(Bytes.wrap(key)));
+    if (!log.shortened.isEmpty()) {
+      writeSet.removePuts(ColumnFamily.CHANGES, key -> log.shortened.containsKey(Bytes.wrap(key)));
+      log.shortened.forEach((key, value) -> writeSet.put(ColumnFamily.CHANGES, key.array(), value));
     }
   }
 

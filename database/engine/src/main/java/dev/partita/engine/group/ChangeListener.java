@@ -1,6 +1,5 @@
 package dev.partita.engine.group;
 
-import dev.partita.base.Internal;
 import dev.partita.engine.group.GroupCommand.ApplyIndexRows;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,18 +36,12 @@ public interface ChangeListener {
     return false;
   }
 
-  /** Like {@link #writesIndexRows}, for a batch of a backfill; answers need not be held. */
-  @Internal
-  default boolean writesBackfillRows(PartitionDescriptor partition) {
-    return false;
-  }
-
   /**
    * The rows of a partition's global indexes that are derived from its changes. Runs on the group's
    * writer: it must not block.
    *
    * @param changes including all that the indexes have not applied yet
-   * @return null if they can no longer be written in the same entry
+   * @return null if {@link #writesIndexRows} is no longer true
    */
   default @Nullable List<ApplyIndexRows> indexRows(
       PartitionDescriptor partition, List<LoggedChange> changes) {

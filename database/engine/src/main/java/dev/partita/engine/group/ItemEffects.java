@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * expiry, the record of the change, and all counts.
  */
 final class ItemEffects {
+  /** Shortening a smaller refresh record costs more than it saves. */
+  private static final int SHORTENED_BYTES_MIN = 1 << 10;
+
   private static final byte[] NOTHING = {};
 
   private final GroupLimits limits;
@@ -294,6 +297,10 @@ final class ItemEffects {
     byte[] value = record.encode(key);
     batch.writeSet.put(ColumnFamily.CHANGES, key, value);
     batch.recorded(change.partition, new LoggedChange(sequence, record, value.length));
+    if (kind == ChangeRecord.Kind.REFRESH && value.length >= SHORTENED_BYTES_MIN) {
+      // Only indexes read the image. The record stays, because feeds check each gap in the log.
+      batch.shortenIfIndexed(change.partition, key, record.withoutImages(keys(change)).encode(key));
+    }
   }
 
   private static Item keys(Change change) {

@@ -29,11 +29,6 @@ record NotedChanges(Set<PartitionId> changed, Set<IntConsumer> watchers, ChangeL
   }
 
   @Override
-  public boolean writesBackfillRows(PartitionDescriptor partition) {
-    return next.writesBackfillRows(partition);
-  }
-
-  @Override
   public @Nullable List<ApplyIndexRows> indexRows(
       PartitionDescriptor partition, List<LoggedChange> changes) {
     return next.indexRows(partition, changes);

@@ -1,11 +1,12 @@
 package dev.partita.engine.controlplane;
 
+import dev.partita.engine.group.LoggedChange;
+import dev.partita.engine.metadata.PartitionPlacement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.model.api.IndexStatus;
-import dev.partita.storage.ColumnFamily;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BackfillCostTest {
   private static final String TABLE = "abc";
+  private static final String PADDING = "x".repeat(2_000);
 
   private static PropagatedIndex index(TestNode node) {
     return (PropagatedIndex) node.table(TABLE).index("byX");
@@ -23,23 +25,30 @@ class BackfillCostTest {
     return index(node).status() == IndexStatus.ACTIVE;
   }
 
-  private static void startBackfill(TestNode node, int items, String padding) {
+  private static void startBackfill(TestNode node, int items) {
     node.create(TABLE);
     for (int i = 0; i < items; i++) {
-      node.put(TABLE, i + padding, "old" + padding, i);
+      node.put(TABLE, i + PADDING, "old", i);
     }
+    node.holdsAnswers = true;
+    node.restart();
     node.addIndex(TABLE, "byX", "x");
   }
 
   @ParameterizedTest
   @CsvSource({"1, 0, 0", "1, 1, 300", "3, 0, 300"})
-  void itemsEnterTheChangeLogOnlyIfTheirRowsComeLater(int groups, long delayMillis, int records) {
+  void itemsEnterTheChangeLogOnlyIfTheirRowsComeLater(int groups, long delayMillis, int images) {
     try (TestNode node = new TestNode(groups)) {
       node.delay = _ -> delayMillis;
-      startBackfill(node, 300, "");
+      startBackfill(node, 300);
       node.await(() -> isActive(node));
       assertEquals(300, node.rows(index(node), "x").size());
-      assertEquals(records, node.size(ColumnFamily.CHANGES));
+      List<LoggedChange> log = new ArrayList<>();
+      for (PartitionPlacement place : node.table(TABLE).partitions()) {
+        log.addAll(node.group(place).changes(place.partition(), 1, 1_000, Long.MAX_VALUE));
+      }
+      assertEquals(300, log.size());
+      assertEquals(images, log.stream().filter(change -> change.record().newImage() != null).count());
     }
   }
 
@@ -47,13 +56,13 @@ class BackfillCostTest {
   void rowsStayExactWhenWritesAndRestartsInterruptTheBackfill() {
     for (int restartAt = 0; restartAt < 12; restartAt++) {
       try (TestNode node = new TestNode(1)) {
-        startBackfill(node, 40, "");
+        startBackfill(node, 40);
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 40; i += 2) {
-          node.put(TABLE, Integer.toString(i), "interim", i);
+          node.put(TABLE, i + PADDING, "interim", i);
           node.scheduler.runSteps(1);
-          node.put(TABLE, Integer.toString(i), "new", i);
-          expected.addAll(List.of("new=" + i, "old=" + (i + 1)));
+          node.put(TABLE, i + PADDING, "new", i);
+          expected.addAll(List.of("new=" + i + PADDING, "old=" + (i + 1) + PADDING));
           if (i == 2 * restartAt) {
             node.restart();
           }
@@ -69,14 +78,14 @@ class BackfillCostTest {
   @Test
   void theProgressOfLargeItemsIsStoredByTheirSize() {
     try (TestNode node = new TestNode(1)) {
-      startBackfill(node, 6_000, "x".repeat(2_000));
+      startBackfill(node, 12_000);
       while (node.table(TABLE).derived().backfills().isEmpty()) {
         assertFalse(isActive(node));
         node.scheduler.runSteps(1);
       }
       node.restart();
       node.await(() -> isActive(node));
-      assertEquals(6_000, node.rows(index(node), "x").size());
+      assertEquals(12_000, node.rows(index(node), "x").size());
     }
   }
 }

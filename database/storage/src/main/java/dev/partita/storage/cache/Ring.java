@@ -96,6 +96,8 @@ final class Ring implements AutoCloseable {
   private void allocateChunk() {
     if (arena == null) {
       arena = Arena.ofShared();
+    }
+    if (slots.byteSize() == 0) {
       slots = arena.allocate(JAVA_LONG, slotCount);
     }
     chunks.add(arena.allocate(CHUNK_BYTES));
