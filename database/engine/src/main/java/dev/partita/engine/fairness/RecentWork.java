@@ -1,5 +1,7 @@
 package dev.partita.engine.fairness;
 
+import dev.partita.base.Internal;
+
 /**
  * Tracks how much work the users of a queue have submitted lately, to tell quiet ones from busy
  * ones. Work is counted in units of about one small item and halves every 100 ms. Not thread-safe.
@@ -13,10 +15,17 @@ public final class RecentWork {
   private static final int BUSIEST_TO_QUIET_MIN = 8;
   private static final int ALL_TO_QUIET_MIN = 4;
 
+  /** Bulk work counts as running for two seconds after each chunk. */
+  private static final int BULK_PERIODS = 20;
+
+  /** This much work is quiet beside bulk work: at least 1,280 items per second. */
+  private static final long QUIET_BESIDE_BULK_UNITS = 256;
+
   private final Account all = new Account();
   private final Account quiet = new Account();
   private final Account busiest = new Account();
   private long period;
+  private long bulkThroughPeriod = Long.MIN_VALUE;
 
   /** The work of one user. */
   public static final class Account {
@@ -31,9 +40,13 @@ public final class RecentWork {
 
   /**
    * Whether an account has much less work than the busiest. Among equals nobody is quiet, and at
-   * most a quarter of all work counts as quiet.
+   * most a quarter of all work counts as quiet. Beside bulk work, a low rate is always quiet.
    */
   public boolean isQuiet(Account account) {
+    if (period <= bulkThroughPeriod
+        && Math.max(units(account), units(quiet)) < QUIET_BESIDE_BULK_UNITS) {
+      return true;
+    }
     long most = units(busiest);
     return most >= BUSY_UNITS_MIN
         && units(account) * BUSIEST_TO_QUIET_MIN < most
@@ -48,6 +61,12 @@ public final class RecentWork {
     if (isQuiet) {
       quiet.units = units(quiet) + units;
     }
+  }
+
+  /** Notes a chunk of bulk work. Such work is paced, so its rate understates its bursts. */
+  @Internal
+  public void sawBulk() {
+    bulkThroughPeriod = period + BULK_PERIODS;
   }
 
   /** The recent work of an account. */

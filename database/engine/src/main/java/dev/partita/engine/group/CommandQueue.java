@@ -118,6 +118,9 @@ final class CommandQueue {
           && !admission.admits(callerShares, table.callerShares, tablesWithCallers)) {
         return false;
       }
+      if (CommandCost.isBulk(command)) {
+        recentWork.sawBulk();
+      }
       if (CommandCost.isBackground(command)) {
         recentWork.add(table.backgroundWork, work, /* isQuiet= */ false);
         // Expiry must not overtake a waiting write that renews its item.

@@ -129,6 +129,23 @@ class CommandQueueTest {
   }
 
   @Test
+  void aQuietTableKeepsItsPriorityWhileBulkWorkIsPaced() {
+    for (int chunk = 0; chunk < 10; chunk++) {
+      queue.offer(refresh(BUSY));
+      for (int write = 0; write < 200; write++) {
+        GroupCommand quiet = single(QUIET);
+        queue.offer(quiet);
+        ArrayDeque<CommandQueue.Taken> taken = new ArrayDeque<>();
+        queue.takeQuiet(taken);
+        assertEquals(1, taken.size(), "write " + write + " after chunk " + chunk);
+        queue.ended(List.copyOf(taken), new long[1]);
+        clock.advance(Duration.ofMillis(2));
+        entry();
+      }
+    }
+  }
+
+  @Test
   void bulkWorkGetsShorterEntriesThanBusyClients() {
     fixedNanos = 1_000_000;
     run(100, 1);
