@@ -116,8 +116,12 @@ final class BatchEvaluator {
 
   private Batch evaluateData(
       ArrayDeque<Taken> pending, List<Batch> inFlight, Runnable addLatecomers) {
-    int expectedBytes = BYTES_PER_WRITE_EXPECTED * (pending.size() + 1);
-    WriteSet writeSet = new WriteSet(Math.min(writeSetBytesMax, expectedBytes));
+    long expectedBytes = BYTES_PER_WRITE_EXPECTED * (pending.size() + 1L);
+    for (Taken taken : pending) {
+      expectedBytes +=
+          taken.command() instanceof GroupCommand.ApplyItems load ? load.queuedBytes() : 0;
+    }
+    WriteSet writeSet = new WriteSet((int) Math.min(writeSetBytesMax, expectedBytes));
     Batch batch = new Batch(store, state.transactions, writeSet, inFlight);
     if (evaluateSlices(pending, batch) && pending.isEmpty()) {
       addLatecomers.run();
