@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Puts and gets on a quiet table, first alone and then beside work on a busy table. */
 final class Neighbours {
@@ -88,7 +89,10 @@ final class Neighbours {
   private Quiet beside(Background work, String name, Server server, Sheet sheet)
       throws IOException, InterruptedException {
     double stalled = server.stallSeconds();
-    Quiet quiet = quiet(server, QUIET_RATE, rounds.duration());
+    Quiet quiet =
+        work instanceof RepeatedJobs jobs
+            ? quietDuring(jobs, server)
+            : quiet(server, QUIET_RATE, rounds.duration());
     sheet.add(name + ", write stalls, ms", 0, 1_000 * (server.stallSeconds() - stalled));
     Background.Outcome outcome = end(work);
     outcome.problem().ifPresent(sheet::problem);
@@ -127,6 +131,17 @@ final class Neighbours {
             () -> server.paced(QUIET.puts(server.random()), rate, Server.CONNECTIONS, duration));
     BenchmarkReport gets =
         server.paced(QUIET.gets(server.random()), rate, Server.CONNECTIONS, duration);
+    return new Quiet(puts.join(), gets);
+  }
+
+  /** Measures for at least a round, and to the end of the last job. */
+  private Quiet quietDuring(RepeatedJobs jobs, Server server)
+      throws IOException, InterruptedException {
+    long deadline = server.clock.monotonicNanos() + rounds.duration().toNanos();
+    BooleanSupplier isOver = () -> server.clock.monotonicNanos() - deadline >= 0 && jobs.stop();
+    Parallel<BenchmarkReport> puts =
+        new Parallel<>(() -> server.pacedUntil(QUIET.puts(server.random()), QUIET_RATE, isOver));
+    BenchmarkReport gets = server.pacedUntil(QUIET.gets(server.random()), QUIET_RATE, isOver);
     return new Quiet(puts.join(), gets);
   }
 

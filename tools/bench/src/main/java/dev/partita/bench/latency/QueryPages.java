@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Query of whole item collections, in a closed loop. */
@@ -27,7 +28,8 @@ final class QueryPages {
           sheet.say("filling the table");
           fill(server);
           sheet.say("warming up");
-          var _ = measure(server, rounds.warmUp(1));
+          var _ = measureUncached(server, rounds.warmUp(2));
+          var _ = measure(server, rounds.warmUp(2));
         });
     rounds.repeat(
         LatencyRow.QUERY,
@@ -41,6 +43,9 @@ final class QueryPages {
           sheet.add("queries/s", 0, report.throughput());
           sheet.add("server CPU per query, us", 0, processors * 1e6 / report.throughput());
           sheet.millis("p99", sheet.latency(report).p99());
+          BenchmarkReport uncached = measureUncached(server, rounds.duration());
+          sheet.requireSuccess(uncached);
+          sheet.add("uncached queries/s", 0, uncached.throughput());
         });
   }
 
@@ -67,8 +72,21 @@ final class QueryPages {
     return server.saturated(queries(server.random()), Server.CONNECTIONS, duration);
   }
 
-  /** A short page, which would be faster, is an error. */
+  /** The limit is part of a page's cache key, so a random one always misses. */
+  private static BenchmarkReport measureUncached(Server server, Duration duration)
+      throws IOException, InterruptedException {
+    SplittableRandom random = server.random();
+    Supplier<String> limit =
+        () -> "\"Limit\":" + random.nextInt(PAGE_ITEMS + 1, Integer.MAX_VALUE) + ",";
+    return server.saturated(queries(random, limit), Server.CONNECTIONS, duration);
+  }
+
   static CheckedCalls queries(SplittableRandom random) {
+    return queries(random, () -> "");
+  }
+
+  /** A short page, which would be faster, is an error. */
+  private static CheckedCalls queries(SplittableRandom random, Supplier<String> members) {
     return new CheckedCalls() {
       @Override
       public Call next() {
@@ -76,6 +94,7 @@ final class QueryPages {
             Operation.QUERY,
             "Query",
             TABLE.head()
+                + members.get()
                 + "\"KeyConditionExpression\":\"pk = :pk\",\"ExpressionAttributeValues\":{\":pk\":"
                 + collection(random.nextInt(COLLECTIONS))
                 + "}}");

@@ -21,6 +21,7 @@ final class RepeatedJobs implements Background {
   private final List<String> results = new ArrayList<>();
   private final Parallel<Double> running;
   private volatile boolean isStopped;
+  private volatile boolean endedEarly;
 
   /** A kind of job, which leaves a named result. */
   enum Kind {
@@ -73,10 +74,18 @@ final class RepeatedJobs implements Background {
     return (server.clock.monotonicNanos() - start) / 1e9;
   }
 
+  /** Starts no further job, and returns whether the last one has ended. */
+  synchronized boolean stop() {
+    if (!isStopped) {
+      endedEarly = running.isDone();
+      isStopped = true;
+    }
+    return running.isDone();
+  }
+
   @Override
   public Outcome end() throws IOException, InterruptedException {
-    boolean endedEarly = running.isDone();
-    isStopped = true;
+    stop();
     double seconds = running.join();
     for (String result : results) {
       switch (kind) {

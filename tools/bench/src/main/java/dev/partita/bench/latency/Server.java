@@ -3,6 +3,7 @@ package dev.partita.bench.latency;
 import dev.partita.base.Clock;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
+import dev.partita.bench.Call;
 import dev.partita.bench.CallLoad;
 import dev.partita.bench.CheckedCalls;
 import dev.partita.bench.KeyDistribution;
@@ -25,6 +26,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** A running server, and the ways to load it. */
 final class Server {
@@ -185,6 +188,37 @@ final class Server {
   BenchmarkReport paced(CheckedCalls calls, double rate, int connections, Duration duration)
       throws IOException, InterruptedException {
     return load(Optional.of(rate), connections, duration).measure(calls);
+  }
+
+  /** Measures an open loop of at least one call, until a condition holds. */
+  BenchmarkReport pacedUntil(CheckedCalls calls, double rate, BooleanSupplier isOver)
+      throws IOException, InterruptedException {
+    CheckedCalls ending =
+        new CheckedCalls() {
+          private boolean hasResponse;
+
+          @Override
+          public @Nullable Call next() {
+            return isExhausted() ? null : calls.next();
+          }
+
+          @Override
+          public boolean isExhausted() {
+            return hasResponse && isOver.getAsBoolean();
+          }
+
+          @Override
+          public @Nullable String check(Call call, String tail) {
+            return calls.check(call, tail);
+          }
+
+          @Override
+          public void finished(Call call, @Nullable String error) {
+            hasResponse = true;
+            calls.finished(call, error);
+          }
+        };
+    return load(Optional.of(rate), CONNECTIONS, TIMEOUT).runToEnd(ending);
   }
 
   /** Measures a closed loop. */
