@@ -185,8 +185,14 @@ final class Exchange implements Responder {
    * objects would wait in a queue, and every collection meanwhile would have to copy them.
    */
   void prepareEarly() {
-    if (BulkThread.isCurrent() && responseBytes >= EARLY_BYTES_MIN && responseBytes <= EARLY_BYTES_MAX && !isAbandoned()) {
-      preparedEarly = isResponseLarge() ? connection.loop().largeBodies().tryOnCaller(() -> prepare(null)) : LargeBodyThreads.resultOrNull(() -> prepare(null));
+    if (BulkThread.isCurrent()
+        && responseBytes >= EARLY_BYTES_MIN
+        && responseBytes <= EARLY_BYTES_MAX
+        && !isAbandoned()) {
+      preparedEarly =
+          isResponseLarge()
+              ? connection.loop().largeBodies().tryOnCaller(() -> prepare(null))
+              : LargeBodyThreads.resultOrNull(() -> prepare(null));
       if (preparedEarly != null) {
         source = RENDERED;
       }

@@ -52,8 +52,8 @@ final class LargeBodyThreads implements AutoCloseable {
   }
 
   /**
-   * Runs {@code work} at once if few other callers do the same.
-   * Returns null if it did not run or failed.
+   * Runs {@code work} at once if few other callers do the same. Returns null if it did not run or
+   * failed.
    */
   <T> @Nullable T tryOnCaller(Supplier<T> work) {
     if (!callers.tryAcquire()) {

@@ -1,10 +1,10 @@
 package dev.partita.engine.controlplane;
 
-import dev.partita.engine.group.LoggedChange;
-import dev.partita.engine.metadata.PartitionPlacement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.partita.engine.group.LoggedChange;
+import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.model.api.IndexStatus;
 import java.util.ArrayList;
@@ -48,7 +48,8 @@ class BackfillCostTest {
         log.addAll(node.group(place).changes(place.partition(), 1, 1_000, Long.MAX_VALUE));
       }
       assertEquals(300, log.size());
-      assertEquals(images, log.stream().filter(change -> change.record().newImage() != null).count());
+      assertEquals(
+          images, log.stream().filter(change -> change.record().newImage() != null).count());
     }
   }
 

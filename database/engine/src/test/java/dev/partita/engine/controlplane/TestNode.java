@@ -333,6 +333,7 @@ final class TestNode implements AutoCloseable {
                 write,
                 100,
                 outcomes::add));
+    awaitStep(() -> !outcomes.isEmpty());
     return outcomes.getFirst();
   }
 
