@@ -36,9 +36,6 @@ public final class ItemLoader<T> {
   /** A writer never divides a command, so the writes of clients wait for at least this much. */
   private static final int COMMAND_BYTES_MAX = 16 << 10;
 
-  /** Each garbage collection copies the objects of all writes in flight, which pauses clients. */
-  private static final int CHUNK_ITEMS_MAX = 384;
-
   private static final int ITEM_OVERHEAD_BYTES = 200;
   private static final int IN_FLIGHT_MAX = 4;
   private static final long RETRY_MILLIS = 20;
@@ -85,7 +82,7 @@ public final class ItemLoader<T> {
    */
   public void add(byte[] key, ItemWrite write, int bytes, T tag) throws IOException {
     queue(new Write<>(key, write, bytes + key.length + ITEM_OVERHEAD_BYTES, tag));
-    while (waitingBytes >= CHUNK_BYTES_MAX || waiting.size() >= CHUNK_ITEMS_MAX) {
+    while (waitingBytes >= CHUNK_BYTES_MAX) {
       send();
     }
   }
@@ -118,8 +115,7 @@ public final class ItemLoader<T> {
       throw OperationErrors.tableNotFound(target.name());
     }
     Map<ReplicationGroupId, List<Write<T>>> byGroup = new HashMap<>();
-    int left = Math.min(waiting.size(), CHUNK_ITEMS_MAX);
-    for (int bytes = 0; bytes < CHUNK_BYTES_MAX && left > 0; left--) {
+    for (int bytes = 0; bytes < CHUNK_BYTES_MAX && !waiting.isEmpty(); ) {
       Write<T> write = waiting.remove();
       bytes += write.bytes;
       waitingBytes -= write.bytes;
