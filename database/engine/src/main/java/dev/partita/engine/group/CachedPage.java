@@ -80,9 +80,11 @@ final class CachedPage {
     }
   }
 
-  /** Caches the added rows, which must be all up to the limit or the end of the range. */
+  /**
+   * Offers the added rows to the cache. They must be all up to the limit or the end of the range.
+   */
   void save() {
-    if (addedBytes > BYTES_MAX) {
+    if (addedBytes > BYTES_MAX || !cache.admits(key)) {
       return;
     }
     ByteBuffer out = ByteBuffer.allocate((int) addedBytes).position(Integer.BYTES);

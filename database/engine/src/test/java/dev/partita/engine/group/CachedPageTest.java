@@ -96,7 +96,7 @@ class CachedPageTest {
   void pagesEqualThoseOfASnapshot() {
     SplittableRandom random = new SplittableRandom(1);
     int hits = 0;
-    for (int step = 0; step < 10_000; step++) {
+    for (int step = 0; step < 20_000; step++) {
       int partition = random.nextInt(3);
       byte[] key = key(partition, random.nextInt(9));
       switch (random.nextInt(100)) {
@@ -139,7 +139,17 @@ class CachedPageTest {
   }
 
   @Test
+  void aPageThatChangesBetweenItsReadsIsNotCached() {
+    for (int step = 0; step < 3; step++) {
+      put(key(0, 1), "v" + step);
+      read(store, WHOLE);
+      assertNull(cached(WHOLE));
+    }
+  }
+
+  @Test
   void aHitNeedsTheLeadershipAndAnOpenStore() {
+    read(store, WHOLE);
     read(store, WHOLE);
     assertNotNull(cached(WHOLE));
     PageWalk walk = new PageWalk(WHOLE, new ItemReader(store), null);
@@ -156,6 +166,7 @@ class CachedPageTest {
   @Test
   void largePagesAndScansAreNotCached() {
     put(key(0, 1), "x".repeat(CachedPage.BYTES_MAX));
+    read(store, WHOLE);
     assertEquals(1, read(store, WHOLE).count());
     assertNull(cached(WHOLE));
     KeyRange rest = KeyRange.of(key(0, 0), ItemKeyFormat.tableEnd(1));

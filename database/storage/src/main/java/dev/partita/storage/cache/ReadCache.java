@@ -18,6 +18,11 @@ public final class ReadCache implements AutoCloseable {
   /** A record consists of its store, the length of its key, its key and its result. */
   private static final int KEY_OFFSET = Long.BYTES + Integer.BYTES;
 
+  private static final int MISSES_KEPT = 1 << 15;
+
+  /** Fingerprints of recent misses. Races are harmless: they only admit or skip a result. */
+  private final int[] misses = new int[MISSES_KEPT];
+
   private final List<Ring> rings;
   private final AtomicLong stores = new AtomicLong();
 
@@ -44,6 +49,16 @@ public final class ReadCache implements AutoCloseable {
             && in.getInt() == key.length
             && Arrays.equals(content, KEY_OFFSET, keyEnd, key, 0, key.length);
     return matches ? in.position(keyEnd) : null;
+  }
+
+  /** Notes a miss, and returns whether the same one occurred recently. */
+  boolean isRepeatedMiss(long store, byte[] key, long versionMin) {
+    long hash = hash(store, key);
+    int slot = Math.floorMod(hash, MISSES_KEPT);
+    int fingerprint = Long.hashCode(hash + versionMin);
+    boolean isRepeated = misses[slot] == fingerprint;
+    misses[slot] = fingerprint;
+    return isRepeated;
   }
 
   void put(long store, byte[] key, long version, ByteBuffer result) {

@@ -27,7 +27,7 @@ public final class StoreCache {
   private final ReadCache cache;
   private final long store;
 
-  /** Null until the first result, so that other stores need not inspect their writes. */
+  /** Null until the first lookup, so that other stores need not inspect their writes. */
   private volatile @Nullable AtomicLongArray stamps;
 
   /** The last write that may have changed any collection. */
@@ -43,10 +43,18 @@ public final class StoreCache {
 
   /** A private copy of the current result for {@code key}, from its position on; null if none. */
   public @Nullable ByteBuffer get(byte[] key) {
+    return closed ? null : cache.get(store, key, stamp(key));
+  }
+
+  /** Notes a miss. Its result is worth caching if it is the second since the last write. */
+  public boolean admits(byte[] key) {
+    return cache.isRepeatedMiss(store, key, stamp(key));
+  }
+
+  private long stamp(byte[] key) {
     AtomicLongArray current = stamps;
-    return current == null || closed
-        ? null
-        : cache.get(store, key, Math.max(stampOfAll, current.get(stampIndex(key))));
+    long own = (current == null ? allocateStamps() : current).get(stampIndex(key));
+    return Math.max(own, stampOfAll);
   }
 
   /** Call this before reading the store, and pass the value to {@link #put}. */
@@ -56,16 +64,14 @@ public final class StoreCache {
 
   /** Caches the remaining bytes of {@code result}. */
   public void put(byte[] key, long version, ByteBuffer result) {
-    if (stamps == null) {
-      allocateStamps();
-    }
     cache.put(store, key, version, result);
   }
 
-  private synchronized void allocateStamps() {
+  private synchronized AtomicLongArray allocateStamps() {
     if (stamps == null) {
       stamps = new AtomicLongArray(STAMPS);
     }
+    return stamps;
   }
 
   /** Call this before applying a write. */

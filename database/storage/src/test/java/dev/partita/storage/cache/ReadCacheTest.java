@@ -48,6 +48,7 @@ class ReadCacheTest {
   void aReadThatOverlapsAWriteIsNeverServed(ColumnFamily family, boolean hasEarlierResult) {
     if (hasEarlierResult) {
       fill(cache.version());
+      assertEquals(RESULT, cache.get(KEY));
     }
     beginWrite(family, key(1, 9));
     assertNull(cache.get(KEY));
@@ -64,6 +65,7 @@ class ReadCacheTest {
   @Test
   void aResultSurvivesOtherWritesButNotItsStore() {
     fill(cache.version());
+    assertEquals(RESULT, cache.get(KEY));
     beginWrite(ColumnFamily.ITEMS, key(2, 0));
     cache.endWrite();
     WriteSet trim = new WriteSet();
