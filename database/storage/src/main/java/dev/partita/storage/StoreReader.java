@@ -1,7 +1,6 @@
 package dev.partita.storage;
 
 import dev.partita.base.Internal;
-import dev.partita.storage.cache.StoreCache;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ public interface StoreReader {
 
   /** The cache for results of this reader; null if it has none. */
   @Internal
-  default @Nullable StoreCache cache() {
+  default @Nullable ResultCache cache() {
     return null;
   }
 }

@@ -2,7 +2,7 @@ package dev.partita.engine.group;
 
 import dev.partita.model.Item;
 import dev.partita.storage.Direction;
-import dev.partita.storage.cache.StoreCache;
+import dev.partita.storage.ResultCache;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class CachedPage {
   /** The size by AWS's rules and the length precede each row. */
   private static final int ROW_HEADER_BYTES = 2 * Integer.BYTES;
 
-  private final StoreCache cache;
+  private final ResultCache cache;
   private final byte[] key;
   private final long version;
   private final List<StoredItem> added = new ArrayList<>();
@@ -29,14 +29,14 @@ final class CachedPage {
   /** Includes the leading checksum. */
   private long addedBytes = Integer.BYTES;
 
-  private CachedPage(StoreCache cache, PageRequest request) {
+  private CachedPage(ResultCache cache, PageRequest request) {
     this.cache = cache;
     this.key = key(request);
     this.version = cache.version();
   }
 
   /** Call this before opening the cursor. Null if the request cannot be cached. */
-  static @Nullable CachedPage of(@Nullable StoreCache cache, PageRequest request) {
+  static @Nullable CachedPage of(@Nullable ResultCache cache, PageRequest request) {
     return cache != null && !request.fetchesItems() && ItemKeyFormat.hasOneHash(request.range())
         ? new CachedPage(cache, request)
         : null;
@@ -58,7 +58,7 @@ final class CachedPage {
   /** The rows in the store's current state; null if they are not cached. */
   @Nullable List<StoredItem> load() {
     ByteBuffer in = cache.get(key);
-    if (in == null || in.getInt() != checksum(in.array(), in.position())) {
+    if (in == null || in.getInt() != checksum(in)) {
       return null;
     }
     List<StoredItem> rows = new ArrayList<>();
@@ -92,12 +92,13 @@ final class CachedPage {
       byte[] body = row.item().encoded();
       out.putInt(row.size()).putInt(body.length).put(body);
     }
-    cache.put(key, version, out.putInt(0, checksum(out.array(), Integer.BYTES)).flip());
+    int checksum = checksum(out.position(Integer.BYTES));
+    cache.put(key, version, out.putInt(0, checksum).rewind());
   }
 
-  private static int checksum(byte[] bytes, int start) {
+  private static int checksum(ByteBuffer rows) {
     CRC32C checksum = new CRC32C();
-    checksum.update(bytes, start, bytes.length - start);
+    checksum.update(rows.duplicate());
     return (int) checksum.getValue();
   }
 }

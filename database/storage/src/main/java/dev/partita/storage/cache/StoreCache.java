@@ -1,6 +1,7 @@
 package dev.partita.storage.cache;
 
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.ResultCache;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.nio.ByteBuffer;
@@ -12,12 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cached results of one store. Any thread may read; one thread at a time writes.
  *
- * <p>A key must begin with the table id and hash of an item collection, and its result must depend
- * only on that collection's items and local index rows. Writes are numbered, and each stamps its
- * collections before it is applied. A result is valid while its collection's stamp is no higher
- * than the last write that had completed when the read began.
+ * <p>Writes are numbered, and each stamps its collections before it is applied. A result is valid
+ * while its collection's stamp is no higher than the last write that had completed when the read
+ * began.
  */
-public final class StoreCache {
+public final class StoreCache implements ResultCache {
   /** Collections share stamps, so a write also invalidates this fraction of all other results. */
   private static final int STAMPS = 1 << 14;
 
@@ -41,12 +41,12 @@ public final class StoreCache {
     this.store = store;
   }
 
-  /** A private copy of the current result for {@code key}, from its position on; null if none. */
+  @Override
   public @Nullable ByteBuffer get(byte[] key) {
     return closed ? null : cache.get(store, key, stamp(key));
   }
 
-  /** Notes a miss. Its result is worth caching if it is the second since the last write. */
+  @Override
   public boolean admits(byte[] key) {
     return cache.isRepeatedMiss(store, key, stamp(key));
   }
@@ -57,12 +57,12 @@ public final class StoreCache {
     return Math.max(own, stampOfAll);
   }
 
-  /** Call this before reading the store, and pass the value to {@link #put}. */
+  @Override
   public long version() {
     return completedWrites;
   }
 
-  /** Caches the remaining bytes of {@code result}. */
+  @Override
   public void put(byte[] key, long version, ByteBuffer result) {
     cache.put(store, key, version, result);
   }
