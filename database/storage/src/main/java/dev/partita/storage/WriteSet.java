@@ -139,14 +139,29 @@ public final class WriteSet {
 
   /** Calls {@code visitor} with a copy of each key that is put or deleted alone in a family. */
   public void forEachChangedKey(ColumnFamily family, Consumer<byte[]> visitor) {
+    forEachKeyInPlace((changed, isRange, bytes, offset, length) -> {
+      if (changed == family && !isRange) {
+        visitor.accept(Arrays.copyOfRange(bytes, offset, offset + length));
+      }
+    });
+  }
+
+  /** Receives a key, or the start of a deleted range, within an array that it must not change. */
+  @Internal
+  public interface KeyVisitor {
+    void visit(ColumnFamily family, boolean isRange, byte[] bytes, int offset, int length);
+  }
+
+  /** Calls {@code visitor} for each operation, without copying. */
+  @Internal
+  public void forEachKeyInPlace(KeyVisitor visitor) {
     RecordReader reader = new RecordReader(buffer, size);
     while (reader.hasNext()) {
       int kind = reader.nextByte();
-      if (reader.nextByte() == family.id() && kind != KIND_DELETE_RANGE) {
-        visitor.accept(reader.nextBytes());
-      } else {
-        reader.skipBytes();
-      }
+      ColumnFamily family = ColumnFamily.ofId(reader.nextByte());
+      int length = reader.nextLength();
+      visitor.visit(family, kind == KIND_DELETE_RANGE, buffer, reader.position, length);
+      reader.position += length;
       if (kind != KIND_DELETE) {
         reader.skipBytes();
       }

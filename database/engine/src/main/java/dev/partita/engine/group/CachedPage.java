@@ -9,12 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The cache entry of one Query: its rows before the filter and the projection, up to its limit or
  * the end of its range.
  */
 final class CachedPage {
+  private static final Logger LOGGER = LoggerFactory.getLogger(CachedPage.class);
+
   /** Larger pages would evict too many others. */
   static final int BYTES_MAX = 32 << 10;
 
@@ -58,7 +62,12 @@ final class CachedPage {
   /** The rows in the store's current state; null if they are not cached. */
   @Nullable List<StoredItem> load() {
     ByteBuffer in = cache.get(key);
-    if (in == null || in.getInt() != checksum(in)) {
+    if (in == null) {
+      return null;
+    }
+    if (in.getInt() != checksum(in)) {
+      LOGGER.warn(
+          "A cached page failed its checksum and is read again; check the machine's memory");
       return null;
     }
     List<StoredItem> rows = new ArrayList<>();

@@ -53,7 +53,7 @@ public final class StoreCache implements ResultCache {
 
   private long stamp(byte[] key) {
     AtomicLongArray current = stamps;
-    long own = (current == null ? allocateStamps() : current).get(stampIndex(key));
+    long own = (current == null ? allocateStamps() : current).get(stampIndex(key, 0, key.length));
     return Math.max(own, stampOfAll);
   }
 
@@ -87,12 +87,14 @@ public final class StoreCache implements ResultCache {
       stampOfAll = write;
       return;
     }
-    for (ColumnFamily family : FAMILIES) {
-      changes.forEachChangedKey(family, key -> current.set(stampIndex(key), write));
-    }
-    changes.forEachDeletedRange((family, _) -> {
-      if (FAMILIES.contains(family)) {
+    changes.forEachKeyInPlace((family, isRange, bytes, offset, length) -> {
+      if (!FAMILIES.contains(family)) {
+        return;
+      }
+      if (isRange) {
         stampOfAll = write;
+      } else {
+        current.set(stampIndex(bytes, offset, length), write);
       }
     });
   }
@@ -108,9 +110,14 @@ public final class StoreCache implements ResultCache {
     closed = true;
   }
 
-  private static int stampIndex(byte[] key) {
-    return key.length < ItemKeyFormat.partitionKeyLengthOffset()
-        ? 0
-        : Math.floorMod(ItemKeyFormat.hashOf(key) + ItemKeyFormat.tableId(key), STAMPS);
+  /** Hashes the table and the hash of the partition key, with which a key begins. */
+  private static int stampIndex(byte[] bytes, int offset, int length) {
+    int hash = 0;
+    for (int index = 0;
+        index < Math.min(length, ItemKeyFormat.partitionKeyLengthOffset());
+        index++) {
+      hash = 31 * hash + bytes[offset + index];
+    }
+    return hash & (STAMPS - 1);
   }
 }
