@@ -294,14 +294,17 @@ final class ConnectionLoop {
       exchange = older;
     }
     takingOver = true;
-    while (oldest != null) {
-      Exchange newer = oldest.nextDelivered;
-      oldest.nextDelivered = null;
-      oldest.connection().answered(oldest);
-      oldest = newer;
+    try {
+      while (oldest != null) {
+        Exchange newer = oldest.nextDelivered;
+        oldest.nextDelivered = null;
+        oldest.connection().answered(oldest);
+        oldest = newer;
+      }
+    } finally {
+      takingOver = false;
+      flushes.flush();
     }
-    takingOver = false;
-    flushes.flush();
   }
 
   FlushBatch flushes() {

@@ -75,7 +75,11 @@ final class ConnectionOutput {
   private void flushLater() {
     if (!flushScheduled) {
       flushScheduled = true;
-      loop.flushes().add(this::flushNow);
+      if (loop.isTakingOver()) {
+        loop.flushes().addUnscheduled(this::flushNow);
+      } else {
+        loop.flushes().add(this::flushNow);
+      }
     }
   }
 

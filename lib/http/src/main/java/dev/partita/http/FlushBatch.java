@@ -34,6 +34,11 @@ final class FlushBatch {
     }
   }
 
+  /** Like {@link #add}, for a caller that ends its own pass with {@link #flush}. */
+  void addUnscheduled(Runnable flush) {
+    flushes.add(flush);
+  }
+
   /** Called after each read of a connection. */
   void readEnded() {
     if (!flushes.isEmpty() && ++reads == READS_MAX) {

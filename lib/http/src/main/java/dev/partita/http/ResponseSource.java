@@ -5,9 +5,9 @@ package dev.partita.http;
 public interface ResponseSource {
 
   /**
-   * Renders the response. Runs on an event loop, or on another thread if {@link #retainedBytes()}
-   * is at least 2 KiB, and must not block. If it throws, the failure is logged and the client
-   * receives {@link ErrorPages#internalError()}.
+   * Renders the response. Runs on an event loop, or possibly on another thread if {@link
+   * #retainedBytes()} is at least 2 KiB, and must not block. If it throws, the failure is logged
+   * and the client receives {@link ErrorPages#internalError()}.
    */
   HttpResponse produce();
 
