@@ -50,10 +50,11 @@ public interface KeyValueStore extends StoreReader, AutoCloseable {
    * Runs {@code step} when the store has room for more bulk writes without stalling: at once, or on
    * another thread within about a second.
    *
-   * @param awaitsFlush whether also to wait for a flush in progress
+   * @param bytes the bulk writes since the last call
+   * @param expectsClients whether the latency of other writes comes first
    */
   @Internal
-  default void whenReadyForBulk(boolean awaitsFlush, Runnable step) {
+  default void whenReadyForBulk(long bytes, boolean expectsClients, Runnable step) {
     step.run();
   }
 

@@ -1,5 +1,6 @@
 package dev.partita.engine.fairness;
 
+import dev.partita.base.Internal;
 import dev.partita.base.time.MovingAverage;
 
 /**
@@ -14,6 +15,9 @@ public final class EntryBudget {
   /** An entry's work may take this many times its fixed cost. */
   private static final int WORK_TO_FIXED = 8;
 
+  /** Bulk work fills an entry this many times as fast, because no client waits for it. */
+  private static final int BULK_WEIGHT = 3;
+
   private static final long WORK_NANOS_MIN = 500_000;
   private static final int UNITS_MIN = 32;
 
@@ -25,6 +29,9 @@ public final class EntryBudget {
 
   /** Quiet commands get an entry to themselves while entries exceed the limit by this factor. */
   private static final int OVERSIZE_FACTOR = 2;
+
+  /** They also get one after an entry that took this many times as long as expected. */
+  private static final int SLOW_FACTOR = 2;
 
   /** At least one part in this many of a large entry's time counts as work. */
   private static final int WORK_SHARE_MIN = 8;
@@ -39,6 +46,9 @@ public final class EntryBudget {
   private long lastLargeUnits;
   private boolean wasQuietOnly;
 
+  /** Whether the last entry has delayed the waiting commands far more than expected. */
+  private boolean wasSlow;
+
   /**
    * How much other work the next entry may take; 0 if its quiet commands get it to themselves. At
    * most every second entry is theirs alone.
@@ -52,7 +62,7 @@ public final class EntryBudget {
       lastQuietNanos = nanos;
       // Commands are never divided, so large ones make entries exceed the limit.
       boolean savesTime = Math.min(waitingUnits, lastLargeUnits) / OVERSIZE_FACTOR > unitsMax();
-      if (!wasQuietOnly && (savesTime || unmeasuredEntries >= UNMEASURED_ENTRIES_MAX)) {
+      if (!wasQuietOnly && (savesTime || wasSlow || unmeasuredEntries >= UNMEASURED_ENTRIES_MAX)) {
         wasQuietOnly = true;
         unmeasuredEntries = 0;
         return 0;
@@ -60,6 +70,15 @@ public final class EntryBudget {
     }
     wasQuietOnly = false;
     return hasSeenQuiet && nanos - lastQuietNanos <= QUIET_NANOS ? unitsMax() : Long.MAX_VALUE;
+  }
+
+  /**
+   * Whether an entry with {@code units} of work, including {@code bulkUnits}, may take more under a
+   * limit from {@link #next}. It always gets enough work to measure the cost of a unit.
+   */
+  @Internal
+  public static boolean hasRoom(long limit, long units, long bulkUnits) {
+    return units < Math.min(limit, UNITS_MIN) || units + (BULK_WEIGHT - 1) * bulkUnits < limit;
   }
 
   private long unitsMax() {
@@ -82,6 +101,7 @@ public final class EntryBudget {
 
   /** Records how long an entry took from its evaluation to its answers. */
   public void logged(long units, long nanos) {
+    wasSlow = unitNanos > 0 && nanos > SLOW_FACTOR * (fixedNanos + units * unitNanos);
     if (units <= TINY_UNITS_MAX) {
       unmeasuredEntries = 0;
       // It falls quickly: delays by other threads are not part of the fixed cost.

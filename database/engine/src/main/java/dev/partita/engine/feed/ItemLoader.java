@@ -1,5 +1,7 @@
 package dev.partita.engine.feed;
 
+import dev.partita.base.Internal;
+import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.Images;
@@ -23,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Writes many items to a table, pipelined and unmetered. Writes are retried through splits and
@@ -32,6 +35,9 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class ItemLoader<T> {
   private static final int CHUNK_BYTES_MAX = 512 << 10;
+
+  /** Each garbage collection copies the writes in flight, and all requests wait for it. */
+  private static final int PACED_CHUNK_BYTES = 96 << 10;
 
   /** A writer never divides a command, so the writes of clients wait for at least this much. */
   private static final int COMMAND_BYTES_MAX = 16 << 10;
@@ -57,6 +63,8 @@ public final class ItemLoader<T> {
   private final Listener<T> listener;
   private final Deque<Write<T>> waiting = new ArrayDeque<>();
   private final Deque<List<Sent<T>>> inFlight = new ArrayDeque<>();
+  private BooleanSupplier expectsShortRequests = () -> false;
+  private int chunkBytes = CHUNK_BYTES_MAX;
   private long waitingBytes;
   private int failedAttempts;
 
@@ -75,14 +83,26 @@ public final class ItemLoader<T> {
     this.listener = listener;
   }
 
+  /** Keeps fewer writes in flight while clients send short requests. Returns this loader. */
+  @Internal
+  public ItemLoader<T> pacedBy(BackfillPace pace) {
+    expectsShortRequests = pace.expectsShortRequests();
+    return this;
+  }
+
   /**
    * Queues a validated write; blocks while the pipeline is full.
    *
    * @param bytes the memory that the write holds
    */
   public void add(byte[] key, ItemWrite write, int bytes, T tag) throws IOException {
+    long commands = waitingBytes / COMMAND_BYTES_MAX;
     queue(new Write<>(key, write, bytes + key.length + ITEM_OVERHEAD_BYTES, tag));
-    while (waitingBytes >= CHUNK_BYTES_MAX) {
+    if (chunkBytes == PACED_CHUNK_BYTES && waitingBytes / COMMAND_BYTES_MAX > commands) {
+      // Otherwise a thread with a request may wait until the kernel's next tick.
+      Thread.yield();
+    }
+    while (waitingBytes >= chunkBytes) {
       send();
     }
   }
@@ -115,7 +135,7 @@ public final class ItemLoader<T> {
       throw OperationErrors.tableNotFound(target.name());
     }
     Map<ReplicationGroupId, List<Write<T>>> byGroup = new HashMap<>();
-    for (int bytes = 0; bytes < CHUNK_BYTES_MAX && !waiting.isEmpty(); ) {
+    for (int bytes = 0; bytes < chunkBytes && !waiting.isEmpty(); ) {
       Write<T> write = waiting.remove();
       bytes += write.bytes;
       waitingBytes -= write.bytes;
@@ -124,7 +144,10 @@ public final class ItemLoader<T> {
               table.partitionMap().placement(write.key).group(), _ -> new ArrayList<>())
           .add(write);
     }
-    byGroup.forEach((group, writes) -> inFlight.add(submitChunk(table, group, writes)));
+    List<Sent<T>> chunk = new ArrayList<>();
+    byGroup.forEach((group, writes) -> chunk.addAll(submitChunk(table, group, writes)));
+    inFlight.add(chunk);
+    chunkBytes = expectsShortRequests.getAsBoolean() ? PACED_CHUNK_BYTES : CHUNK_BYTES_MAX;
   }
 
   private List<Sent<T>> submitChunk(

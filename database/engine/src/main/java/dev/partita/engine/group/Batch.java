@@ -52,6 +52,9 @@ final class Batch {
   /** Bytes of the stored items that its commands have read. */
   long readBytes;
 
+  /** Bytes that loads have added to the write set. */
+  long loadedBytes;
+
   /** Whether the batch needs a log entry even without writes, to make its time durable. */
   boolean needsEntry;
 

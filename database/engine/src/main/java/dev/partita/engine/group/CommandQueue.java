@@ -29,9 +29,6 @@ final class CommandQueue {
   /** While clients wait too long, the time of background work counts this many times. */
   private static final int BACKGROUND_WEIGHT = 8;
 
-  /** Beside quiet tables, bulk work fills the {@link EntryBudget} this many times as fast. */
-  private static final int BULK_WEIGHT = 2;
-
   /** Idle tables are forgotten when there are more than this. */
   private static final int TABLES_KEPT_MIN = 1_024;
 
@@ -261,7 +258,10 @@ final class CommandQueue {
       long unitsMax) {
     long nanos = 0;
     long moved = 0;
-    while (taken.size() < countMax && nanos < nanosMax && moved < unitsMax) {
+    long bulk = 0;
+    while (taken.size() < countMax
+        && nanos < nanosMax
+        && EntryBudget.hasRoom(unitsMax, moved, bulk)) {
       TurnQueue.Flow<Lane, GroupCommand> flow = from.next();
       GroupCommand command = from.poll();
       if (flow == null || command == null) {
@@ -269,7 +269,8 @@ final class CommandQueue {
       }
       int work = CommandCost.units(command);
       nanos += flow.expectedNanos();
-      moved += CommandCost.isBulk(command) ? (long) BULK_WEIGHT * work : work;
+      moved += work;
+      bulk += CommandCost.isBulk(command) ? work : 0;
       count(flow.key(), command, work, -1);
       taken.add(new Taken(command, flow));
       if (unitsMax != Long.MAX_VALUE && command instanceof GroupCommand.ControlCommand) {

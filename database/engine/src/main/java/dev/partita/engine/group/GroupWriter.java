@@ -397,26 +397,34 @@ final class GroupWriter {
     }
     List<Batch.Answer> bulk = new ArrayList<>();
     for (Batch.Answer answer : batch.answers()) {
-      Runnable send = () -> answer(answer.command(), answer.outcome());
-      boolean isBulk = CommandCost.isBulk(answer.command());
       if (isHeld(answer)) {
-        heldAnswers.hold(answer.recorded(), isBulk ? () -> answerPaced(List.of(answer)) : send);
-      } else if (isBulk) {
+        heldAnswers.hold(answer.recorded(), () -> release(answer));
+      } else if (CommandCost.isBulk(answer.command())) {
         bulk.add(answer);
       } else {
-        send.run();
+        answer(answer.command(), answer.outcome());
       }
     }
     if (!bulk.isEmpty()) {
-      answerPaced(bulk);
+      answerPaced(bulk, batch.loadedBytes);
+    }
+  }
+
+  private void release(Batch.Answer held) {
+    if (CommandCost.isBulk(held.command())) {
+      answerPaced(List.of(held), 0);
+    } else {
+      answer(held.command(), held.outcome());
     }
   }
 
   /** Bulk work waits for the store, so that it cannot cause a stall for clients. */
-  private void answerPaced(List<Batch.Answer> bulk) {
+  private void answerPaced(List<Batch.Answer> bulk, long bytes) {
     boolean expectsClients = clientsExpectedUntilNanos - systemClock.monotonicNanos() > 0;
     store.whenReadyForBulk(
-        expectsClients, () -> bulk.forEach(answer -> answer(answer.command(), answer.outcome())));
+        bytes,
+        expectsClients,
+        () -> bulk.forEach(answer -> answer(answer.command(), answer.outcome())));
   }
 
   static void answer(GroupCommand command, Outcome outcome) {

@@ -4,16 +4,22 @@ import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.change.ChangeRecord;
 import dev.partita.model.api.ApiError;
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.Cursor;
 import dev.partita.storage.DamagedFileException;
+import dev.partita.storage.Direction;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.format.DamagedValueException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates {@link GroupCommand.ApplyItems}. */
 final class LoadEvaluator {
   private static final long READ_BYTES_MAX = 8L << 20;
+
+  /** A seek uses no Bloom filter, so it costs as much as several reads. */
+  private static final int RANGE_ITEMS_MIN = 16;
 
   private final KeyValueStore store;
   private final GroupState state;
@@ -38,17 +44,55 @@ final class LoadEvaluator {
 
   Outcome apply(GroupCommand.ApplyItems command, Batch batch) {
     List<Outcome> outcomes = new ArrayList<>(command.items().size());
+    int bytesBefore = batch.writeSet.byteSize();
+    boolean areNew = isEmptyRange(command.items());
     for (TransactionItem item : command.items()) {
       try {
-        outcomes.add(apply(item, batch));
+        outcomes.add(apply(item, areNew, batch));
       } catch (DamagedFileException | DamagedValueException damage) {
         outcomes.add(new Outcome.Damaged(damage));
       }
     }
+    batch.loadedBytes += batch.writeSet.byteSize() - bytesBefore;
     return new Outcome.ItemsApplied(outcomes);
   }
 
-  private Outcome apply(TransactionItem item, Batch batch) {
+  /**
+   * Whether the keys ascend and the store has no key in their range. One seek then replaces a read
+   * of each item, which is the usual case in a restore.
+   */
+  private boolean isEmptyRange(List<TransactionItem> items) {
+    if (items.size() < RANGE_ITEMS_MIN || mayHaveTombstones(items)) {
+      return false;
+    }
+    for (int index = 1; index < items.size(); index++) {
+      if (Arrays.compareUnsigned(items.get(index - 1).key(), items.get(index).key()) > 0) {
+        return false;
+      }
+    }
+    byte[] last = items.getLast().key();
+    byte[] end = Arrays.copyOf(last, last.length + 1);
+    try (Cursor cursor =
+        store.cursor(ColumnFamily.ITEMS, items.getFirst().key(), end, Direction.FORWARD)) {
+      return !cursor.isValid();
+    } catch (DamagedFileException _) {
+      // Reading each item shows which of them are affected.
+      return false;
+    }
+  }
+
+  /** A seek would step over all of them. A partition has none if each change has added an item. */
+  private boolean mayHaveTombstones(List<TransactionItem> items) {
+    TransactionItem first = items.getFirst();
+    PartitionState partition = state.taking(first.partition(), first.key());
+    if (partition == null || !first.partition().equals(items.getLast().partition())) {
+      return true;
+    }
+    PartitionCounters counters = partition.counters;
+    return counters.itemCount() != counters.lastSequence();
+  }
+
+  private Outcome apply(TransactionItem item, boolean isNew, Batch batch) {
     if (batch.writeSet.byteSize() >= writeSetBytesMax || batch.readBytes >= READ_BYTES_MAX) {
       return new Outcome.Overloaded();
     }
@@ -65,7 +109,8 @@ final class LoadEvaluator {
     if (partition.isIndexBacklogFull(limits)) {
       return new Outcome.IndexBacklogFull();
     }
-    StoredItem before = batch.item(item.key(), store.get(ColumnFamily.ITEMS, item.key()));
+    StoredItem before =
+        batch.item(item.key(), isNew ? null : store.get(ColumnFamily.ITEMS, item.key()));
     batch.readBytes += StoredItem.sizeOf(before);
     return switch (ItemEvaluator.evaluate(item.write(), before, partition.descriptor.schema())) {
       case ItemEffect.Put put ->

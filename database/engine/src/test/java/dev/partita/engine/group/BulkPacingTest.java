@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.engine.fairness.EntryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,37 @@ class BulkPacingTest extends TransactionEvaluation {
     clock.advance(Duration.ofSeconds(2));
     loadAndBackfill();
     assertEquals(4, outcomes.size());
+  }
+
+  @Test
+  void aSlowEntryDoesNotKeepLaterOnesTooSmallToMeasure() {
+    EntryBudget budget = new EntryBudget();
+    budget.logged(1, 1_000_000);
+    budget.logged(100, 100_000_000);
+    long units = 0;
+    for (int entry = 0; entry < 100; entry++) {
+      budget.logged(1, 1_000_000);
+      long limit = budget.next(0, true, 0);
+      // Items of 50 KB.
+      units = 0;
+      while (EntryBudget.hasRoom(limit, units, units)) {
+        units += 13;
+      }
+      budget.logged(units, 1_000_000 + 10_000 * units);
+    }
+    assertEquals(800 / 3.0, (double) units, 13);
+  }
+
+  @Test
+  void quietCommandsGetTheEntryAfterASlowOneToThemselves() {
+    EntryBudget budget = new EntryBudget();
+    budget.logged(1, 1_000_000);
+    budget.logged(100, 2_000_000);
+    assertEquals(800, budget.next(0, true, 500));
+    budget.logged(100, 5_000_000);
+    assertEquals(0, budget.next(0, true, 500));
+    budget.logged(1, 5_000_000);
+    assertTrue(budget.next(0, true, 500) > 0, "never two in a row");
   }
 
   @Test

@@ -157,7 +157,7 @@ class CommandQueueTest {
     for (int chunk = 0; chunk < 10; chunk++) {
       assertTrue(queue.offer(refresh(BUSY)));
     }
-    assertEquals(ofClients / 2.0, 128.0 * entry().size(), 128);
+    assertEquals(ofClients / 3.0, 128.0 * entry().size(), 128);
   }
 
   @Test

@@ -48,8 +48,8 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
   }
 
   @Override
-  public void whenReadyForBulk(boolean awaitsFlush, Runnable step) {
-    if (awaitsFlush) {
+  public void whenReadyForBulk(long bytes, boolean expectsClients, Runnable step) {
+    if (expectsClients) {
       afterFlush.accept(step);
     } else {
       step.run();

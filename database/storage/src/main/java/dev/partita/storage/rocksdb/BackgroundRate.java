@@ -6,8 +6,8 @@ import org.rocksdb.RateLimiter;
  * Limits how fast the flushes and compactions of a node write, so that their bursts do not delay
  * the log's fsyncs. Thread-safe.
  *
- * <p>The limit follows the demand, so it does not lower sustained ingest. RocksDB's auto-tuning is
- * not used: it takes seconds to react, and stops rising when compactions also spend time on
+ * <p>The limit follows the demand, so it does not lower the clients' ingest. RocksDB's auto-tuning
+ * is not used: it takes seconds to react, and stops rising when compactions also spend time on
  * verifying their files.
  */
 final class BackgroundRate implements AutoCloseable {
@@ -22,7 +22,15 @@ final class BackgroundRate implements AutoCloseable {
   /** Finite, because RocksDB keeps the credit of a refill after the rate is lowered. */
   private static final long LIFTED_BYTES_PER_SECOND = 2L << 30;
 
-  private static final long REFILL_MICROS = 20_000;
+  /**
+   * The credit of one refill is written in a burst. A late refill loses credit, so short periods
+   * need precise timers.
+   */
+  private static final long REFILL_MICROS =
+      "Linux".equals(System.getProperty("os.name")) ? 2_000 : 20_000;
+
+  /** Each file in level 0 beyond these allows paced bytes to be written once more. */
+  private static final int LEVEL_0_FILES_USUAL = 7;
 
   /** The time constant of the moving average of the ingest. */
   private static final double AVERAGE_SECONDS = 2;
@@ -35,17 +43,40 @@ final class BackgroundRate implements AutoCloseable {
   private long bytesPerSecond = LIFTED_BYTES_PER_SECOND;
 
   private double recentBytes;
+  private double recentPacedBytes;
+  private long newPacedBytes;
   private long updatedAtNanos;
   private int waiters;
 
-  /** Adapts the limit after {@code writtenBytes} more have been written to the stores. */
-  synchronized void update(long nowNanos, long writtenBytes, long pendingCompactionBytes) {
+  /**
+   * Marks written bytes as bulk work beside clients. It waits for the store instead of causing a
+   * stall, so it raises the limit only as far as compactions need.
+   */
+  synchronized void paced(long bytes) {
+    newPacedBytes += bytes;
+  }
+
+  /**
+   * Adapts the limit after {@code writtenBytes} more have been written to the stores.
+   *
+   * @param level0Files of the store that has the most
+   */
+  synchronized void update(
+      long nowNanos, long writtenBytes, long pendingCompactionBytes, int level0Files) {
     double seconds = Math.max(0, nowNanos - updatedAtNanos) / NANOS_PER_SECOND;
     updatedAtNanos = nowNanos;
-    recentBytes = recentBytes * Math.exp(-seconds / AVERAGE_SECONDS) + writtenBytes;
+    double kept = Math.exp(-seconds / AVERAGE_SECONDS);
+    recentBytes = recentBytes * kept + writtenBytes;
+    recentPacedBytes = recentPacedBytes * kept + newPacedBytes;
+    newPacedBytes = 0;
+    int pacedAmplification =
+        Math.clamp(1L + level0Files - LEVEL_0_FILES_USUAL, 1, AMPLIFICATION_MAX);
+    double demand =
+        AMPLIFICATION_MAX * Math.max(0, recentBytes - recentPacedBytes)
+            + pacedAmplification * recentPacedBytes;
     bytesPerSecond =
         FLOOR_BYTES_PER_SECOND
-            + (long) (AMPLIFICATION_MAX * recentBytes / AVERAGE_SECONDS)
+            + (long) (demand / AVERAGE_SECONDS)
             + pendingCompactionBytes / CATCH_UP_SECONDS;
     apply();
   }

@@ -111,7 +111,7 @@ public final class RocksDbStore implements WritableStore {
         new SmallFiles(
             directory, database, families, leases, deletedRanges, options.targetFileBytes());
     this.upkeep = memory.upkeep().add(database, families, options.deletion, leases, clock);
-    this.pressure = new WritePressure(database, families, leases, uncompacted);
+    this.pressure = new WritePressure(database, families, leases, uncompacted, memory);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
       // The records of write sets contain families as ids.
@@ -403,8 +403,8 @@ public final class RocksDbStore implements WritableStore {
 
   @Internal
   @Override
-  public void whenReadyForBulk(boolean awaitsFlush, Runnable step) {
-    WritePressure.whenLow(() -> pressure.isHigh(awaitsFlush), clock, step);
+  public void whenReadyForBulk(long bytes, boolean expectsClients, Runnable step) {
+    pressure.whenReadyForBulk(bytes, expectsClients, clock, step);
   }
 
   @Override

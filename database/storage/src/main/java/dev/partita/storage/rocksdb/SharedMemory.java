@@ -79,6 +79,10 @@ public final class SharedMemory implements AutoCloseable {
     return readCache;
   }
 
+  long writeBufferBytes() {
+    return writeBufferBytes;
+  }
+
   WriteBufferManager writeBuffers() {
     return writeBuffers;
   }

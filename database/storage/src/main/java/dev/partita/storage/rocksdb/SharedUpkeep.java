@@ -1,6 +1,7 @@
 package dev.partita.storage.rocksdb;
 
 import dev.partita.base.Clock;
+import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.StoreClosedException;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -65,20 +66,30 @@ final class SharedUpkeep implements AutoCloseable {
     return member;
   }
 
+  /** What the other stores had in their active write buffers at the last step. */
+  long bufferedBytesExcept(RocksDB database) {
+    return members.stream()
+        .filter(member -> !member.database.equals(database))
+        .mapToLong(member -> member.bufferedBytes)
+        .sum();
+  }
+
   private void step(Clock clock) {
     long now = writtenBytes.get();
     long buffered = 0;
     long pending = 0;
+    int level0Files = 0;
     Member chosen = null;
     for (Member member : members) {
       member.leased(() -> member.measure(now));
       buffered += member.bufferedBytes;
       pending += member.pendingBytes;
+      level0Files = Math.max(level0Files, member.level0Files);
       if (chosen == null || member.weight(now) > chosen.weight(now)) {
         chosen = member;
       }
     }
-    rate.update(clock.monotonicNanos(), now - steppedAt, pending);
+    rate.update(clock.monotonicNanos(), now - steppedAt, pending, level0Files);
     steppedAt = now;
     if (buffered > flushAtBytes && chosen != null && chosen.usedBytes > 0) {
       chosen.leased(chosen::startFlush);
@@ -105,13 +116,14 @@ final class SharedUpkeep implements AutoCloseable {
     private final Clock clock;
     private volatile boolean hasChanged = true;
 
-    /** What RocksDB charges to the limit. Only steps use this and the fields below. */
-    private long bufferedBytes;
+    /** What RocksDB charges to the limit. Only steps write this and use the fields below. */
+    private volatile long bufferedBytes;
 
     /** The part of it in buffers that have entries. */
     private long usedBytes;
 
     private long pendingBytes;
+    private int level0Files;
 
     /** The node's written bytes when the buffers were last seen to shrink or to be empty. */
     private long heldSince;
@@ -162,6 +174,7 @@ final class SharedUpkeep implements AutoCloseable {
         hasChanged = false;
         deletion.update();
         pendingBytes = StoreProperties.pendingCompactionBytes(database);
+        level0Files = StoreProperties.level0Files(database, families[ColumnFamily.ITEMS.id()]);
         long usedBefore = usedBytes;
         measureBuffers();
         if (usedBytes < usedBefore || usedBefore == 0) {
@@ -171,17 +184,18 @@ final class SharedUpkeep implements AutoCloseable {
     }
 
     private void measureBuffers() throws RocksDBException {
-      bufferedBytes = 0;
+      long buffered = 0;
       usedBytes = 0;
       for (ColumnFamilyHandle family : families) {
         long bytes =
             StoreOptions.allocatedBytes(
                 database.getLongProperty(family, "rocksdb.cur-size-active-mem-table"));
-        bufferedBytes += bytes;
+        buffered += bytes;
         if (database.getLongProperty(family, "rocksdb.num-entries-active-mem-table") > 0) {
           usedBytes += bytes;
         }
       }
+      bufferedBytes = buffered;
     }
 
     private void startFlush() throws RocksDBException {

@@ -37,7 +37,7 @@ final class StoreOptions implements AutoCloseable {
   /** What fits in a write buffer before its first step. */
   private static final long ARENA_INLINE_BYTES = 4 << 10;
 
-  private static final long WRITE_AHEAD_LOG_BYTES_MAX = 64L << 20;
+  static final long WRITE_AHEAD_LOG_BYTES_MAX = 64L << 20;
 
   /** About 10 bits for each key in a full write buffer of small items. */
   private static final double WRITE_BUFFER_FILTER_SHARE = 0.004;
@@ -53,7 +53,9 @@ final class StoreOptions implements AutoCloseable {
   /** RocksDB's default, unless there is a rate limiter. */
   private static final long DELAYED_BYTES_PER_SECOND = 16L << 20;
 
-  private static final long BYTES_PER_SYNC = 1 << 20;
+  /** An fsync of the log waits for whatever data files have sent to the disk before it. */
+  private static final long BYTES_PER_SYNC = 128 << 10;
+
   private static final long INFO_LOG_BYTES_MAX = 1 << 20;
   private static final long INFO_LOGS_KEPT = 2;
 
@@ -100,6 +102,7 @@ final class StoreOptions implements AutoCloseable {
         .setSstFileManager(deletion.manager)
         .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
         .setBytesPerSync(BYTES_PER_SYNC)
+        .setWritableFileMaxBufferSize(BYTES_PER_SYNC)
         // A failed write or fsync is never retried.
         .setMaxBgErrorResumeCount(0)
         .setAvoidFlushDuringShutdown(true)

@@ -58,6 +58,10 @@ final class StoreProperties {
     return database.getAggregatedLongProperty("rocksdb.num-immutable-mem-table") > 0;
   }
 
+  static int level0Files(RocksDB database, ColumnFamilyHandle family) throws RocksDBException {
+    return Integer.parseInt(database.getProperty(family, "rocksdb.num-files-at-level0"));
+  }
+
   static long pendingCompactionBytes(RocksDB database) throws RocksDBException {
     return database.getAggregatedLongProperty(PENDING_COMPACTION_BYTES);
   }

@@ -16,6 +16,9 @@ final class WritePressure {
 
   private static final long PENDING_BYTES_HIGH = 32L << 30;
 
+  /** What bulk work may still write after it is told to wait. */
+  private static final long IN_FLIGHT_BYTES = 4L << 20;
+
   /** Bulk work must progress even if clients alone keep the pressure high. */
   private static final long WAIT_NANOS_MAX = 1_000_000_000;
 
@@ -24,17 +27,27 @@ final class WritePressure {
   private final RocksDB database;
   private final ColumnFamilyHandle[] families;
   private final Leases leases;
+  private final SharedMemory memory;
   private final UncompactedFamilies uncompacted;
 
   WritePressure(
       RocksDB database,
       ColumnFamilyHandle[] families,
       Leases leases,
-      UncompactedFamilies uncompacted) {
+      UncompactedFamilies uncompacted,
+      SharedMemory memory) {
+    this.memory = memory;
     this.database = database;
     this.families = families;
     this.leases = leases;
     this.uncompacted = uncompacted;
+  }
+
+  void whenReadyForBulk(long bytes, boolean expectsClients, Clock clock, Runnable step) {
+    if (expectsClients) {
+      memory.upkeep().rate.paced(bytes);
+    }
+    whenLow(() -> isHigh(expectsClients), clock, step);
   }
 
   /** Runs {@code step} at once, or on a thread of its own after a limited wait. */
@@ -55,19 +68,35 @@ final class WritePressure {
   /**
    * False if the store is closed or has failed; its next write reports that.
    *
-   * @param countsFlush whether a flush in progress counts: writes stop if the next one becomes due
+   * @param countsFlush whether it counts that the next flush is approaching while one is in
+   *     progress
    */
   boolean isHigh(boolean countsFlush) {
     try {
       int lease = leases.enter();
       try {
-        return (countsFlush && StoreProperties.isFlushing(database)) || isCompactionBehind();
+        return (countsFlush && isFlushBehind()) || isCompactionBehind();
       } finally {
         leases.exit(lease);
       }
     } catch (StoreClosedException | RocksDBException _) {
       return false;
     }
+  }
+
+  /** A flush becomes due by a family's buffer, by the node's buffers, or by the size of the log. */
+  private boolean isFlushBehind() throws RocksDBException {
+    if (!StoreProperties.isFlushing(database)) {
+      return false;
+    }
+    long active =
+        database.getAggregatedLongProperty("rocksdb.cur-size-active-mem-table") + IN_FLIGHT_BYTES;
+    long unflushed =
+        database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables") + IN_FLIGHT_BYTES;
+    // Each leaves a margin for the writes of clients.
+    return active >= memory.familyBufferBytes() / 2
+        || active + memory.upkeep().bufferedBytesExcept(database) >= memory.writeBufferBytes() / 3
+        || unflushed >= StoreOptions.WRITE_AHEAD_LOG_BYTES_MAX / 4 * 3;
   }
 
   private boolean isCompactionBehind() throws RocksDBException {
@@ -79,8 +108,7 @@ final class WritePressure {
       ColumnFamilyHandle handle = families[family.id()];
       // RocksDB does not stall for a family that it does not compact.
       if (!uncompacted.contains(family)
-          && (Integer.parseInt(database.getProperty(handle, "rocksdb.num-files-at-level0"))
-                  >= LEVEL_0_FILES_HIGH
+          && (StoreProperties.level0Files(database, handle) >= LEVEL_0_FILES_HIGH
               || database.getLongProperty(handle, StoreProperties.PENDING_COMPACTION_BYTES)
                   >= PENDING_BYTES_HIGH)) {
         return true;

@@ -75,16 +75,31 @@ class SharedUpkeepTest {
     RocksDbLibrary.load();
     try (BackgroundRate rate = new BackgroundRate()) {
       for (long tenth = 1; tenth <= 100; tenth++) {
-        rate.update(tenth * SECOND / 10, 10 * MIB, 0);
+        rate.update(tenth * SECOND / 10, 10 * MIB, 0, 0);
       }
       assertEquals(3_300, (double) rate.limiter.getBytesPerSecond() / MIB, 100);
-      rate.update(100 * SECOND, 0, 3_000 * MIB);
+      rate.update(100 * SECOND, 0, 3_000 * MIB, 0);
       assertEquals(FLOOR_BYTES_PER_SECOND + 100 * MIB, rate.limiter.getBytesPerSecond());
       rate.lift();
-      rate.update(101 * SECOND, 0, 0);
+      rate.update(101 * SECOND, 0, 0, 0);
       assertEquals(2_048 * MIB, rate.limiter.getBytesPerSecond());
       rate.restore();
       assertEquals(FLOOR_BYTES_PER_SECOND, rate.limiter.getBytesPerSecond());
+    }
+  }
+
+  @Test
+  void pacedBytesRaiseTheRateOnlyAsLevel0Grows() {
+    RocksDbLibrary.load();
+    try (BackgroundRate rate = new BackgroundRate()) {
+      // 100 MiB a second of a load, and 10 of clients.
+      for (long tenth = 1; tenth <= 100; tenth++) {
+        rate.paced(10 * MIB);
+        rate.update(tenth * SECOND / 10, 11 * MIB, 0, 4);
+      }
+      assertEquals(64 + 100 + 320, (double) rate.limiter.getBytesPerSecond() / MIB, 20);
+      rate.update(10 * SECOND, 0, 0, 11);
+      assertEquals(64 + 500 + 320, (double) rate.limiter.getBytesPerSecond() / MIB, 20);
     }
   }
 
@@ -94,7 +109,7 @@ class SharedUpkeepTest {
     RocksDbLibrary.load();
     try (BackgroundRate rate = new BackgroundRate()) {
       assertTrue(rate.limiter.getSingleBurstBytes() < FLOOR_BYTES_PER_SECOND);
-      rate.update(SECOND, 0, 0);
+      rate.update(SECOND, 0, 0, 0);
       rate.lift();
       assertTrue(rate.limiter.getSingleBurstBytes() < FLOOR_BYTES_PER_SECOND);
     }

@@ -35,7 +35,8 @@ class WritePressureTest {
       ColumnFamilyHandle[] families = handles.toArray(ColumnFamilyHandle[]::new);
       ColumnFamilyHandle items = families[ColumnFamily.ITEMS.id()];
       UncompactedFamilies none = new UncompactedFamilies(directory, database, families, null);
-      WritePressure pressure = new WritePressure(database, families, new Leases("test"), none);
+      WritePressure pressure =
+          new WritePressure(database, families, new Leases("test"), none, memory);
 
       database.abortAllCompactions();
       for (int file = 0; file < WritePressure.LEVEL_0_FILES_HIGH; file++) {
@@ -54,6 +55,13 @@ class WritePressureTest {
       database.flush(flush.setWaitForFlush(false), items);
       assertTrue(pressure.isHigh(true));
       assertFalse(pressure.isHigh(false));
+      try (SharedMemory large = new SharedMemory(8 << 20, 20 << 20)) {
+        WritePressure withRoom =
+            new WritePressure(database, families, new Leases("test"), none, large);
+        assertFalse(withRoom.isHigh(true));
+        database.put(items, new byte[1], new byte[1 << 20]);
+        assertTrue(withRoom.isHigh(true));
+      }
       database.continueBackgroundWork();
     }
   }
@@ -72,7 +80,7 @@ class WritePressureTest {
     OpenedStore opened = new OpenedStore(directory);
     opened.close();
     List<Thread> ran = new ArrayList<>();
-    opened.store.whenReadyForBulk(true, () -> ran.add(Thread.currentThread()));
+    opened.store.whenReadyForBulk(1, true, () -> ran.add(Thread.currentThread()));
     assertEquals(List.of(Thread.currentThread()), ran);
   }
 }

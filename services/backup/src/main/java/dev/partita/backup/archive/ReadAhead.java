@@ -22,6 +22,9 @@ final class ReadAhead {
 
   private static final int CHUNK_BYTES_MIN = 128 << 10;
 
+  /** Each garbage collection copies the chunks, and the kernel reads local files ahead anyway. */
+  private static final long LOCAL_BYTES_MAX = 1 << 20;
+
   /** Far above the timeouts of the stores. */
   private static final long WAIT_MINUTES = 15;
 
@@ -44,10 +47,10 @@ final class ReadAhead {
   ReadAhead(ArchiveFiles archive, List<String> keys, long memoryBytes) {
     this.archive = archive;
     this.keys = keys;
+    long bytes = archive.store().isLocal() ? Math.min(memoryBytes, LOCAL_BYTES_MAX) : memoryBytes;
     // Equal chunks: a short last one would be consumed before the next file arrives.
-    chunkBytes =
-        FILE_BYTES / (int) Math.ceilDiv(FILE_BYTES, Math.max(CHUNK_BYTES_MIN, memoryBytes / 2));
-    requestsMax = Math.max(1, memoryBytes / chunkBytes - 1);
+    chunkBytes = FILE_BYTES / (int) Math.ceilDiv(FILE_BYTES, Math.max(CHUNK_BYTES_MIN, bytes / 2));
+    requestsMax = Math.max(1, bytes / chunkBytes - 1);
     if (!keys.isEmpty()) {
       // The reader runs this one itself, so a small run needs no thread.
       requests.add(request(keys.get(requestedFiles++), 0));

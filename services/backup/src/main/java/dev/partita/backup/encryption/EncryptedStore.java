@@ -48,6 +48,11 @@ final class EncryptedStore implements ObjectStore {
   }
 
   @Override
+  public boolean isLocal() {
+    return store.isLocal();
+  }
+
+  @Override
   public byte[] read(String key, long offset, int length) throws IOException {
     if (offset == 0) {
       // One request, so that an object that is being replaced is read in one version.

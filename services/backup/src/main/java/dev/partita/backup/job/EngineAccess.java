@@ -89,7 +89,8 @@ public record EngineAccess(
 
   public <T> ItemLoader<T> loader(
       TableDescriptor table, Images images, ItemLoader.Listener<T> listener) {
-    return new ItemLoader<>(catalog, groups, table, images, listener);
+    return new ItemLoader<>(catalog, groups, table, images, listener)
+        .pacedBy(controlPlane.settings().backfills());
   }
 
   /** A table that has been created completely; throws TableNotFoundException otherwise. */

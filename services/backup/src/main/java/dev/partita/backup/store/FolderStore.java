@@ -164,6 +164,11 @@ final class FolderStore implements ObjectStore {
   }
 
   @Override
+  public boolean isLocal() {
+    return true;
+  }
+
+  @Override
   public byte[] read(String key, long offset, int length) throws IOException {
     return access(
         key,

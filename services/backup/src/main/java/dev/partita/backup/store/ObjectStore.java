@@ -1,5 +1,6 @@
 package dev.partita.backup.store;
 
+import dev.partita.base.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -18,6 +19,12 @@ public interface ObjectStore {
 
   /** Reads {@code length} bytes from {@code offset}, or fewer if the object ends before. */
   byte[] read(String key, long offset, int length) throws IOException;
+
+  /** Whether a request costs so little that large reads gain nothing. */
+  @Internal
+  default boolean isLocal() {
+    return false;
+  }
 
   /** Streams an object; fails if it has changed since it was listed. */
   InputStream open(Entry object) throws IOException;

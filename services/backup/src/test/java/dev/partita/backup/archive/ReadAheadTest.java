@@ -67,6 +67,24 @@ class ReadAheadTest {
   }
 
   @Test
+  void readsLittleAheadInALocalStore() throws IOException {
+    List<String> keys = put(new Random(3), 4 << 20, 4 << 20);
+    MemoryStore local =
+        new MemoryStore() {
+          @Override
+          public boolean isLocal() {
+            return true;
+          }
+        };
+    local.objects.putAll(store.objects);
+    ReadAhead reader =
+        new ReadAhead(new ArchiveFiles(local, files.id()), keys, MergedRows.MEMORY_BYTES);
+    assertTrue(reader.nextFile());
+    assertTrue(local.bytesRead.get() <= 1 << 20);
+    assertArrayEquals(local.objects.get("file0"), reader.read(5 << 20));
+  }
+
+  @Test
   void fetchesTheNextFilesWhileOneIsReadAndFailsInOrder() throws IOException {
     List<String> keys = put(new Random(2), 4 << 20, 4 << 20, 4 << 20, 4 << 20);
     store.objects.remove("file2");
