@@ -1,6 +1,7 @@
 package dev.partita.bench.latency;
 
 import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.CheckedCalls;
 import dev.partita.bench.harness.Items;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,6 +28,10 @@ final class Neighbours {
   private final Map<Build, String> sources = new EnumMap<>(Build.class);
 
   private record Quiet(BenchmarkReport puts, BenchmarkReport gets) {}
+
+  private interface Measurement {
+    BenchmarkReport of(CheckedCalls calls) throws IOException, InterruptedException;
+  }
 
   Neighbours(Rounds rounds) {
     this.rounds = rounds;
@@ -123,26 +128,27 @@ final class Neighbours {
     sheet.millis(operation + " p50", beside.latency().p50());
   }
 
-  /** Each operation has its own connections, so that slow puts do not delay gets in the client. */
   private static Quiet quiet(Server server, double rate, Duration duration)
       throws IOException, InterruptedException {
+    return quiet(server, calls -> server.paced(calls, rate, Server.CONNECTIONS, duration));
+  }
+
+  /** Each operation has its own connections, so that slow puts do not delay gets in the client. */
+  private static Quiet quiet(Server server, Measurement measurement)
+      throws IOException, InterruptedException {
     Parallel<BenchmarkReport> puts =
-        new Parallel<>(
-            () -> server.paced(QUIET.puts(server.random()), rate, Server.CONNECTIONS, duration));
-    BenchmarkReport gets =
-        server.paced(QUIET.gets(server.random()), rate, Server.CONNECTIONS, duration);
+        new Parallel<>(() -> measurement.of(QUIET.puts(server.random())));
+    BenchmarkReport gets = measurement.of(QUIET.gets(server.random()));
     return new Quiet(puts.join(), gets);
   }
 
   /** Measures for at least a round, and to the end of the last job. */
   private Quiet quietDuring(RepeatedJobs jobs, Server server)
       throws IOException, InterruptedException {
-    long deadline = server.clock.monotonicNanos() + rounds.duration().toNanos();
+    long deadline =
+        server.clock.monotonicNanos() + rounds.duration().plus(Server.SETTLE_MAX).toNanos();
     BooleanSupplier isOver = () -> server.clock.monotonicNanos() - deadline >= 0 && jobs.stop();
-    Parallel<BenchmarkReport> puts =
-        new Parallel<>(() -> server.pacedUntil(QUIET.puts(server.random()), QUIET_RATE, isOver));
-    BenchmarkReport gets = server.pacedUntil(QUIET.gets(server.random()), QUIET_RATE, isOver);
-    return new Quiet(puts.join(), gets);
+    return quiet(server, calls -> server.pacedUntil(calls, QUIET_RATE, isOver));
   }
 
   private Background start(LatencyRow row, Server server) throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import java.time.Duration;
 record ProcessUse(ProcessHandle process) {
   private static final Duration REST_STEP = Duration.ofMillis(300);
   private static final int REST_STEPS_MAX = 2_000;
+  private static final int REST_STEP_BYTES_MAX = 128 << 10;
 
   Duration cpuTime() {
     return process.info().totalCpuDuration().orElse(Duration.ZERO);
@@ -44,16 +45,18 @@ record ProcessUse(ProcessHandle process) {
   }
 
   /**
-   * Waits until the process uses at most a tenth of a processor, so that the compactions of one
-   * measurement do not disturb the next.
+   * Waits until the process uses at most a tenth of a processor and hardly writes, so that the
+   * compactions and deletions of one measurement do not disturb the next.
    *
    * @return false if that did not happen within ten minutes
    */
   boolean awaitRest() throws InterruptedException {
     for (int step = 0; step < REST_STEPS_MAX; step++) {
       Duration before = cpuTime();
+      double written = diskBytesWritten();
       Thread.sleep(REST_STEP);
-      if (cpuTime().minus(before).compareTo(REST_STEP.dividedBy(10)) <= 0) {
+      boolean writes = diskBytesWritten() - written > REST_STEP_BYTES_MAX;
+      if (!writes && cpuTime().minus(before).compareTo(REST_STEP.dividedBy(10)) <= 0) {
         return true;
       }
     }

@@ -55,6 +55,8 @@ final class RepeatedJobs implements Background {
 
   /** Returns the seconds that all jobs took. */
   private double repeat() throws IOException, InterruptedException {
+    // The measurement beside the jobs opens its connections first.
+    Thread.sleep(Server.SETTLE_MAX);
     long start = server.clock.monotonicNanos();
     do {
       String name = "job" + results.size();

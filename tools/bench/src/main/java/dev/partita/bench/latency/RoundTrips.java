@@ -35,11 +35,12 @@ final class RoundTrips {
         (server, sheet) -> {
           sheet.say("warming up");
           server.create(ITEMS.table());
-          Duration part = rounds.settings().timing().warmUp().dividedBy(4).plusMillis(100);
+          Duration part = rounds.settings().timing().warmUp().dividedBy(8).plusMillis(100);
           for (int millis : List.of(0, DELAY_MILLIS.getFirst())) {
             proxy.setDelay(Duration.ofMillis(millis));
             for (Server node : List.of(node(server, false), node(server, true))) {
               node.saturated(ITEMS.puts(node.random()), CONNECTIONS, part);
+              node.paced(ITEMS.puts(node.random()), RATE, Server.CONNECTIONS, part);
             }
           }
         });

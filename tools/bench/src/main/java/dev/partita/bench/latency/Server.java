@@ -35,7 +35,7 @@ final class Server {
 
   private static final String REGION = "us-east-1";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration SETTLE_MAX = Duration.ofMillis(300);
+  static final Duration SETTLE_MAX = Duration.ofMillis(300);
   private static final long JOB_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
   private static final long POLL_MILLIS = 25;
 
@@ -190,12 +190,12 @@ final class Server {
     return load(Optional.of(rate), connections, duration).measure(calls);
   }
 
-  /** Measures an open loop of at least one call, until a condition holds. */
+  /** Measures an open loop from {@link #SETTLE_MAX} on, until a condition holds. */
   BenchmarkReport pacedUntil(CheckedCalls calls, double rate, BooleanSupplier isOver)
       throws IOException, InterruptedException {
     CheckedCalls ending =
         new CheckedCalls() {
-          private boolean hasResponse;
+          private long responses;
 
           @Override
           public @Nullable Call next() {
@@ -204,7 +204,8 @@ final class Server {
 
           @Override
           public boolean isExhausted() {
-            return hasResponse && isOver.getAsBoolean();
+            // At least one call is measured.
+            return responses > 1 + rate * SETTLE_MAX.toMillis() / 1e3 && isOver.getAsBoolean();
           }
 
           @Override
@@ -214,11 +215,11 @@ final class Server {
 
           @Override
           public void finished(Call call, @Nullable String error) {
-            hasResponse = true;
+            responses++;
             calls.finished(call, error);
           }
         };
-    return load(Optional.of(rate), CONNECTIONS, TIMEOUT).runToEnd(ending);
+    return load(Optional.of(rate), CONNECTIONS, Duration.ofHours(24)).measure(ending);
   }
 
   /** Measures a closed loop. */
