@@ -50,7 +50,7 @@ public interface KeyValueStore extends StoreReader, AutoCloseable {
    * Runs {@code step} when the store has room for more bulk writes without stalling: at once, or on
    * another thread within about a second.
    *
-   * @param bytes the bulk writes since the last call
+   * @param bytes bulk writes since the last call whose flush and compaction may be slow
    * @param expectsClients whether the latency of other writes comes first
    */
   @Internal

@@ -31,6 +31,7 @@ class BackfillCostTest {
       node.put(TABLE, i + PADDING, "old", i);
     }
     node.holdsAnswers = true;
+    node.awaitsAnswers = true;
     node.restart();
     node.addIndex(TABLE, "byX", "x");
   }

@@ -90,6 +90,9 @@ final class TestNode implements AutoCloseable {
   Groups groups = new Groups(List.of());
   ControlPlane controlPlane;
 
+  /** Whether a write runs side flows until it is answered. Otherwise a held answer fails it. */
+  boolean awaitsAnswers;
+
   /** How long changes stay away from indexes. */
   PropagationDelay delay = PropagationDelay.NONE;
 
@@ -333,7 +336,7 @@ final class TestNode implements AutoCloseable {
                 write,
                 100,
                 outcomes::add));
-    awaitStep(() -> !outcomes.isEmpty());
+    awaitStep(() -> !awaitsAnswers || !outcomes.isEmpty());
     return outcomes.getFirst();
   }
 

@@ -113,9 +113,8 @@ public final class StoreCache implements ResultCache {
   /** Hashes the table and the hash of the partition key, with which a key begins. */
   private static int stampIndex(byte[] bytes, int offset, int length) {
     int hash = 0;
-    for (int index = 0;
-        index < Math.min(length, ItemKeyFormat.partitionKeyLengthOffset());
-        index++) {
+    int prefix = Math.min(length, ItemKeyFormat.partitionKeyLengthOffset());
+    for (int index = 0; index < prefix; index++) {
       hash = 31 * hash + bytes[offset + index];
     }
     return hash & (STAMPS - 1);

@@ -1,0 +1,49 @@
+package dev.partita.engine.controlplane;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.partita.base.Formats;
+import dev.partita.engine.fairness.BackfillPace;
+import dev.partita.engine.feed.ItemLoader;
+import dev.partita.engine.group.Images;
+import dev.partita.engine.group.TestWrites;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.format.ItemKeyFormat;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LoadWindowTest {
+  @ParameterizedTest
+  @CsvSource({"1, false, 512", "1, true, 96", "3, true, 96"})
+  void fourChunksAreInFlight(int groups, boolean hasClients, int chunkKibibytes) throws Exception {
+    try (TestNode node = new TestNode(groups)) {
+      node.catalog.useFormat(Formats.CURRENT.newest());
+      node.create("Loaded");
+      TableDescriptor table = node.table("Loaded");
+      Set<Integer> unanswered = new HashSet<>();
+      ItemLoader<Integer> loader =
+          new ItemLoader<Integer>(
+                  node.catalog,
+                  node.groups,
+                  table,
+                  Images.NONE,
+                  (number, _) -> unanswered.remove(number))
+              .pacedBy(new BackfillPace(() -> hasClients, 1));
+      for (int number = 0; number < 1_000; number++) {
+        byte[] key =
+            ItemKeyFormat.encode(
+                table.tableId(), ("k" + number).getBytes(StandardCharsets.UTF_8), new byte[0]);
+        unanswered.add(number);
+        loader.add(key, TestWrites.COUNT, 8_000, number);
+      }
+      assertEquals(4, unanswered.size() * 8 / chunkKibibytes);
+      loader.flush();
+      assertEquals(Set.of(), unanswered);
+      assertEquals(1_000, node.size(ColumnFamily.ITEMS));
+    }
+  }
+}
