@@ -130,6 +130,7 @@ class PlantedDefectsTest {
         "indexes of",
         "the bank",
         "lists:",
+        "the scrubber found",
         "a token of a transaction that is done got",
         "waited in vain",
         "the node halts");
