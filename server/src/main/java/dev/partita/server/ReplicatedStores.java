@@ -171,8 +171,10 @@ final class ReplicatedStores implements GroupStores {
     divide(dataGroups + 1);
   }
 
-  private void divide(int groups) {
-    files.divide(groups, logs.values().stream().map(RatisLog::store).toList());
+  private void divide(int stores) {
+    files.divide(stores, logs.values().stream().map(RatisLog::store).toList());
+    // A replica that is being deleted is no longer in logs, but counts until it is closed.
+    int groups = Math.max(stores, node.groupCount() + 1);
     node.useBudget(budget(groups <= shares ? shares : Math.max(shares, limits.replicasMax + 1)));
   }
 

@@ -26,21 +26,25 @@ import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Durability;
 import dev.partita.storage.format.ItemKeyFormat;
 import dev.partita.storage.format.KeyRange;
+import dev.partita.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Groups are added to and retired from the data directory of a single server. */
+/** Groups are added to and retired from the data directory of one node. */
 class GroupGrowthTest {
   private static final ReplicationGroupId ONE = new ReplicationGroupId(1);
   private static final ReplicationGroupId TWO = new ReplicationGroupId(2);
@@ -127,11 +131,41 @@ class GroupGrowthTest {
   }
 
   private void adopt() {
-    List<ClusterMember> members = List.of(ClusterMember.parse("a=127.0.0.1:7000"));
+    ClusterAdoption.run(clusterOfOne());
+  }
+
+  private NodeConfiguration clusterOfOne() {
+    List<ClusterMember> members = List.of(ClusterMember.parse("a=127.0.0.1:" + FreePorts.first(2)));
     ClusterConfiguration cluster =
         new ClusterConfiguration(
             new ClusterId("shop"), new NodeId("a"), members, 0, Duration.ofMinutes(10), null);
-    ClusterAdoption.run(NodeConfiguration.builder().dataDirectory(path).cluster(cluster).build());
+    return NodeConfiguration.builder().dataDirectory(path).cluster(cluster).build();
+  }
+
+  @Test
+  void aNinthReplicaOpensWhileAnotherIsBeingDeleted() throws Exception {
+    NodeConfiguration configuration = clusterOfOne();
+    NodeBasics basics = NodeBasics.of(configuration, Clock.SYSTEM, RandomSource.SYSTEM);
+    try (var _ = basics.scheduler();
+        DataDirectory directory = DataDirectory.open(path);
+        var network = ClusterLink.newNetwork(basics, configuration.cluster());
+        DataGroups groups =
+            new DataGroups(
+                basics,
+                directory,
+                new ClusterLink(basics, directory, network),
+                ChangeListener.NONE);
+        ExecutorService background = Executors.newSingleThreadExecutor()) {
+      ClusterReplicas replicas = groups.replicas();
+      IntStream.rangeClosed(2, 8).forEach(replicas::open);
+      Future<?> deletion = background.submit(() -> replicas.delete(1));
+      while (replicas.members(1) != null && !deletion.isDone()) {
+        Thread.yield();
+      }
+      replicas.open(9);
+      deletion.get();
+      assertEquals(Set.of(2, 3, 4, 5, 6, 7, 8, 9), replicas.groups());
+    }
   }
 
   @Test

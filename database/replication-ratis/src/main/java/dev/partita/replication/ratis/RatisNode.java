@@ -1,6 +1,7 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.Invariant;
 import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.RandomSource;
@@ -253,6 +254,12 @@ public final class RatisNode implements AutoCloseable {
       log.store().close();
       throw e;
     }
+  }
+
+  /** The replicas that count against {@link LogBudget#groupsMax}, including closing ones. */
+  @Internal
+  public int groupCount() {
+    return groups.size();
   }
 
   /** Leaves the first election of a group that was just founded to another node, if it comes. */
