@@ -89,7 +89,7 @@ final class MemberLoop {
       return;
     }
     // A change can copy a replica for hours. A handover aborts it, and the next leader retries.
-    if (avoidBrokenLinks(self, present, wanted) || wasChanging) {
+    if (avoidBrokenLinks(self, present, wanted) || wasChanging || isOutdated(membership)) {
       couldLeadSince = 0;
       return;
     }
@@ -115,6 +115,21 @@ final class MemberLoop {
     } else {
       giveToFirst(self, wanted.getFirst(), membership);
     }
+  }
+
+  /**
+   * Whether a voter has joined after the last change that this node knows, and would be mistaken
+   * for a lost one. An unreachable one does not count: a recovered catalog may never learn of it.
+   */
+  private boolean isOutdated(Membership membership) {
+    for (Replica voter : members.voters()) {
+      ClusterNode known = membership.find(voter.node());
+      if ((known == null || known.incarnation() < voter.incarnation())
+          && isReachable.test(voter.node())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

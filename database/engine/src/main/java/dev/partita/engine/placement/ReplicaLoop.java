@@ -25,6 +25,9 @@ final class ReplicaLoop {
   /** Groups whose replica is being opened or deleted. */
   private final Set<Integer> busy = ConcurrentHashMap.newKeySet();
 
+  /** Groups whose deletion is incomplete. After a failure, they are no longer listed as open. */
+  private final Set<Integer> deleting = ConcurrentHashMap.newKeySet();
+
   /** Groups whose last attempt failed because the disk was full. */
   private final Set<Integer> waitingForSpace = ConcurrentHashMap.newKeySet();
 
@@ -56,7 +59,9 @@ final class ReplicaLoop {
           || membership.state(group) == GroupStatus.State.FOUNDING) {
         continue;
       }
-      if (placed.getValue().nodes().contains(here)) {
+      if (deleting.contains(group)) {
+        run(group, () -> delete(group));
+      } else if (placed.getValue().nodes().contains(here)) {
         if (!isHere) {
           run(group, () -> replicas.open(group));
         }
@@ -69,9 +74,15 @@ final class ReplicaLoop {
   private void deleteIfRemoved(int group, Placement placement, Membership membership) {
     GroupMembers members = replicas.members(group);
     if (members != null && members.isRemoved(MemberLoop.nodes(placement.nodes(), membership))) {
-      replicas.delete(group);
-      logger.info("group {} has no replica here any more", group);
+      delete(group);
     }
+  }
+
+  private void delete(int group) {
+    deleting.add(group);
+    replicas.delete(group);
+    deleting.remove(group);
+    logger.info("group {} has no replica here any more", group);
   }
 
   private void run(int group, Runnable change) {

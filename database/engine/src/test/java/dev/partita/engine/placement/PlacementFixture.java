@@ -43,6 +43,11 @@ abstract class PlacementFixture {
   final Set<NodeId> slow = new HashSet<>();
   boolean isCopyingForever;
 
+  /** So many deletions fail after they have closed their replica. */
+  int failingDeletions;
+
+  final Set<Integer> undeleted = new HashSet<>();
+
   /** What all replicas of a group agree on. */
   static final class FakeGroup {
     Set<Replica> voters = Set.of();
@@ -168,7 +173,12 @@ abstract class PlacementFixture {
     @Override
     public void delete(int group) {
       assertFalse(isMember(group, here), "still votes");
-      assertTrue(open.remove(group));
+      assertTrue(open.remove(group) || undeleted.remove(group));
+      if (failingDeletions > 0) {
+        failingDeletions--;
+        undeleted.add(group);
+        throw new IllegalStateException("the disk is stalled");
+      }
     }
 
     @Override

@@ -18,6 +18,8 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes come, go and are lost; the replicas of two groups follow. */
 class PlacementKeeperTest extends PlacementFixture {
@@ -102,6 +104,37 @@ class PlacementKeeperTest extends PlacementFixture {
     in(State.DRAINING, "b");
     pass(Duration.ofMinutes(2));
     assertTrue(voters(0).matches("cde|cef"), voters(0));
+  }
+
+  @Test
+  void aFailedDeletionIsRetried() {
+    failingDeletions = 3;
+    start("d", "c", Set.of());
+    in(State.DRAINING, "c");
+    pass(Duration.ofMinutes(2));
+    assertEquals(Set.of(), undeleted);
+    assertEquals(0, failingDeletions);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"d, 1", "c, 2"})
+  void aVoterThatIsNewerThanTheCatalogStays(String name, int incarnation) {
+    Set<Replica> voters = votersWith(new Replica(new NodeId(name), incarnation));
+    pass(Duration.ofMinutes(2));
+    assertEquals(voters, group(1).voters);
+  }
+
+  @Test
+  void aLostVoterThatARecoveredCatalogLacksIsReplaced() {
+    votersWith(new Replica(new NodeId("d"), 1));
+    unreachable.add(new NodeId("d"));
+    pass(Duration.ofMinutes(2));
+    assertEquals("abc", voters(1));
+  }
+
+  private Set<Replica> votersWith(Replica third) {
+    group(1).voters = Set.of(Replica.of(node("a", "a")), Replica.of(node("b", "b")), third);
+    return group(1).voters;
   }
 
   @Test
