@@ -261,13 +261,7 @@ public final class RocksDbStore implements WritableStore {
   List<byte @Nullable []> multiGet(ColumnFamily family, ReadOptions read, List<byte[]> keys) {
     int lease = leases.enter();
     try {
-      // Not multiGetAsList: it reports damaged keys as absent. It is faster only for many keys of
-      // which most are absent: 1.3 us of CPU time per key instead of 2.0 us.
-      List<byte @Nullable []> values = new ArrayList<>(keys.size());
-      for (byte[] key : keys) {
-        values.add(database.get(families[family.id()], read, key));
-      }
-      return values;
+      return new MultiGet(database, families[family.id()], read).read(keys);
     } catch (RocksDBException e) {
       throw unreadable(family, e);
     } finally {

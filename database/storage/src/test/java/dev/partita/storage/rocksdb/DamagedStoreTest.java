@@ -1,6 +1,7 @@
 package dev.partita.storage.rocksdb;
 
 import static dev.partita.storage.rocksdb.OpenedStore.bytes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,7 +109,42 @@ class DamagedStoreTest {
         boolean isData = position < whole.length - 20_000;
         assertTrue(!isData || (refused > 0 && refused < ITEMS / 10), message + ": " + refused);
         assertEquals(refused > 0, scanMeetsDamage(opened, message), message);
+        assertEquals(refused > 0, adjacentReadsMeetDamage(opened, message), message);
       }
+    }
+  }
+
+  @Test
+  void adjacentReadsNeverReturnTheValuesBelowADamagedFile() throws IOException {
+    try (OpenedStore opened = new OpenedStore(store, Durability.ASYNC)) {
+      for (int item = 1; item < ITEMS; item++) {
+        opened.put(key(item), value(item) + value(-item));
+      }
+      opened.store.flush();
+    }
+    Path newer = largestDataFile();
+    byte[] damaged = Files.readAllBytes(newer);
+    damaged[damaged.length / 2] ^= 1;
+    for (int length : List.of(damaged.length, 100)) {
+      Files.write(newer, Arrays.copyOf(damaged, length));
+      try (OpenedStore opened = new OpenedStore(store)) {
+        // The first key must be readable, or no iterator is used.
+        opened.put(key(0), value(0));
+        assertTrue(adjacentReadsMeetDamage(opened, length + " bytes"));
+      }
+    }
+  }
+
+  private static boolean adjacentReadsMeetDamage(OpenedStore opened, String message) {
+    List<byte[]> keys = IntStream.range(0, ITEMS).mapToObj(item -> bytes(key(item))).toList();
+    try {
+      assertArrayEquals(
+          IntStream.range(0, ITEMS).mapToObj(item -> bytes(value(item))).toArray(),
+          opened.store.multiGet(ColumnFamily.ITEMS, keys).toArray(),
+          message);
+      return false;
+    } catch (DamagedFileException _) {
+      return true;
     }
   }
 
