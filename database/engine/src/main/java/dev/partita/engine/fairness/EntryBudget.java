@@ -16,7 +16,7 @@ public final class EntryBudget {
   private static final int WORK_TO_FIXED = 8;
 
   /** Bulk work fills an entry this many times as fast, because no client waits for it. */
-  private static final int BULK_WEIGHT = 3;
+  private static final int BULK_WEIGHT = 4;
 
   private static final long WORK_NANOS_MIN = 500_000;
   private static final int UNITS_MIN = 32;

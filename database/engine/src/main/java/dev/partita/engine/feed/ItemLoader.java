@@ -44,6 +44,7 @@ public final class ItemLoader<T> {
 
   private static final int ITEM_OVERHEAD_BYTES = 200;
   private static final int IN_FLIGHT_MAX = 4;
+  private static final int PACED_IN_FLIGHT_MAX = 2;
   private static final long RETRY_MILLIS = 20;
   private static final int FAILED_ATTEMPTS_MAX = 1_500;
 
@@ -124,8 +125,9 @@ public final class ItemLoader<T> {
   }
 
   private void send() throws IOException {
+    int chunksMax = chunkBytes == PACED_CHUNK_BYTES ? PACED_IN_FLIGHT_MAX : IN_FLIGHT_MAX;
     // Outcomes with images can be large.
-    while (inFlight.size() >= (images.equals(Images.NONE) ? IN_FLIGHT_MAX : 1)) {
+    while (inFlight.size() >= (images.equals(Images.NONE) ? chunksMax : 1)) {
       receive();
     }
     TableDescriptor table = catalog.find(target.tableId());

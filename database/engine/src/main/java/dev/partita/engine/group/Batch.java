@@ -52,9 +52,6 @@ final class Batch {
   /** Bytes of the stored items that its commands have read. */
   long readBytes;
 
-  /** Bytes that loads have added to the write set. */
-  long loadedBytes;
-
   /** Whether the batch needs a log entry even without writes, to make its time durable. */
   boolean needsEntry;
 
@@ -100,6 +97,18 @@ final class Batch {
 
   List<Answer> answers() {
     return answers;
+  }
+
+  /** The part of the write set that is due to bulk commands, estimated by their share of work. */
+  long bulkBytes() {
+    long units = 0;
+    long bulkUnits = 0;
+    for (Answer answer : answers) {
+      int work = CommandCost.units(answer.command());
+      units += work;
+      bulkUnits += CommandCost.isBulk(answer.command()) ? work : 0;
+    }
+    return writeSet.byteSize() * bulkUnits / units;
   }
 
   /** What this batch has for a key, or else the newest batch in flight that has something. */

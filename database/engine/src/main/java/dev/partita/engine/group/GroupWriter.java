@@ -396,17 +396,20 @@ final class GroupWriter {
       clientsExpectedUntilNanos = systemClock.monotonicNanos() + CLIENTS_EXPECTED_NANOS;
     }
     List<Batch.Answer> bulk = new ArrayList<>();
+    boolean hasBulk = false;
     for (Batch.Answer answer : batch.answers()) {
+      boolean isBulk = CommandCost.isBulk(answer.command());
+      hasBulk |= isBulk;
       if (isHeld(answer)) {
         heldAnswers.hold(answer.recorded(), () -> release(answer));
-      } else if (CommandCost.isBulk(answer.command())) {
+      } else if (isBulk) {
         bulk.add(answer);
       } else {
         answer(answer.command(), answer.outcome());
       }
     }
-    if (!bulk.isEmpty()) {
-      answerPaced(bulk, batch.loadedBytes);
+    if (hasBulk) {
+      answerPaced(bulk, batch.bulkBytes());
     }
   }
 

@@ -44,7 +44,6 @@ final class LoadEvaluator {
 
   Outcome apply(GroupCommand.ApplyItems command, Batch batch) {
     List<Outcome> outcomes = new ArrayList<>(command.items().size());
-    int bytesBefore = batch.writeSet.byteSize();
     boolean areNew = isEmptyRange(command.items());
     for (TransactionItem item : command.items()) {
       try {
@@ -53,7 +52,6 @@ final class LoadEvaluator {
         outcomes.add(new Outcome.Damaged(damage));
       }
     }
-    batch.loadedBytes += batch.writeSet.byteSize() - bytesBefore;
     return new Outcome.ItemsApplied(outcomes);
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LoadWindowTest {
   @ParameterizedTest
   @CsvSource({"1, false, 512", "1, true, 96", "3, true, 96"})
-  void fourChunksAreInFlight(int groups, boolean hasClients, int chunkKibibytes) throws Exception {
+  void fewChunksAreInFlight(int groups, boolean hasClients, int chunkKibibytes) throws Exception {
     try (TestNode node = new TestNode(groups)) {
       node.catalog.useFormat(Formats.CURRENT.newest());
       node.create("Loaded");
@@ -40,7 +40,7 @@ class LoadWindowTest {
         unanswered.add(number);
         loader.add(key, TestWrites.COUNT, 8_000, number);
       }
-      assertEquals(4, unanswered.size() * 8 / chunkKibibytes);
+      assertEquals(hasClients ? 2 : 4, unanswered.size() * 8 / chunkKibibytes);
       loader.flush();
       assertEquals(Set.of(), unanswered);
       assertEquals(1_000, node.size(ColumnFamily.ITEMS));

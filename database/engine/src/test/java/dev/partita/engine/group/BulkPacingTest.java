@@ -52,7 +52,7 @@ class BulkPacingTest extends TransactionEvaluation {
       }
       budget.logged(units, 1_000_000 + 10_000 * units);
     }
-    assertEquals(800 / 3.0, (double) units, 13);
+    assertEquals(800 / 4.0, (double) units, 13);
   }
 
   @Test

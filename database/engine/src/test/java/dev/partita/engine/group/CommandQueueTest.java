@@ -51,8 +51,12 @@ class CommandQueueTest {
   }
 
   private static GroupCommand refresh(int table) {
+    return refresh(table, 128);
+  }
+
+  private static GroupCommand refresh(int table, int keys) {
     return new GroupCommand.RefreshItems(
-        PARTITION, table, 1, Collections.nCopies(128, new byte[16]), 1_000, _ -> {});
+        PARTITION, table, 1, Collections.nCopies(keys, new byte[16]), 1_000, _ -> {});
   }
 
   /** Takes and logs one entry. */
@@ -154,10 +158,10 @@ class CommandQueueTest {
     while (!queue.isEmpty()) {
       entry();
     }
-    for (int chunk = 0; chunk < 10; chunk++) {
-      assertTrue(queue.offer(refresh(BUSY)));
+    for (int chunk = 0; chunk < 100; chunk++) {
+      assertTrue(queue.offer(refresh(BUSY, 8)));
     }
-    assertEquals(ofClients / 3.0, 128.0 * entry().size(), 128);
+    assertEquals(ofClients / 4.0, 8.0 * entry().size(), 16);
   }
 
   @Test

@@ -277,10 +277,12 @@ class DerivedWritesTest {
     put("a", "1", item("a", "1", 100, "v"));
     install(new PartitionSchema(KEY, List.of(), new ChangeCapture(true, 0, true, true), "x"));
     List<Outcome> outcomes = new ArrayList<>();
+    assertEquals(0, store.bulkBytes.get());
     group.submit(
         new GroupCommand.RefreshItems(
             PARTITION, TABLE, 1, List.of(key("a", "1"), key("a", "2")), 10, outcomes::add));
     run();
+    assertTrue(store.bulkBytes.get() > 0, "the store paces the flushes of a backfill");
     assertApplied(outcomes.getFirst());
     List<LoggedChange> changes = group.changes(PARTITION, 0, 100, 1 << 20);
     assertEquals(1, changes.size());

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,8 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
   private volatile Predicate<byte[]> isCached = _ -> true;
   private volatile Consumer<byte[]> readFromDisk = _ -> {};
 
+  final AtomicLong bulkBytes = new AtomicLong();
+
   private volatile Consumer<Runnable> afterFlush = Runnable::run;
 
   /** From now on a flush is in progress, and {@code waiting} gets the steps that wait for it. */
@@ -49,6 +52,7 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
 
   @Override
   public void whenReadyForBulk(long bytes, boolean expectsClients, Runnable step) {
+    bulkBytes.addAndGet(bytes);
     if (expectsClients) {
       afterFlush.accept(step);
     } else {

@@ -16,6 +16,9 @@ final class BackgroundRate implements AutoCloseable {
   /** Above the write amplification of a store of a terabyte. */
   static final int AMPLIFICATION_MAX = 32;
 
+  /** Covers the flush of paced bytes, and a part of their compaction. */
+  private static final double PACED_AMPLIFICATION_MIN = 1.25;
+
   /** Pending compactions may be completed within this time. */
   static final int CATCH_UP_SECONDS = 30;
 
@@ -69,8 +72,9 @@ final class BackgroundRate implements AutoCloseable {
     recentBytes = recentBytes * kept + writtenBytes;
     recentPacedBytes = recentPacedBytes * kept + newPacedBytes;
     newPacedBytes = 0;
-    int pacedAmplification =
-        Math.clamp(1L + level0Files - LEVEL_0_FILES_USUAL, 1, AMPLIFICATION_MAX);
+    double pacedAmplification =
+        Math.clamp(
+            1.0 + level0Files - LEVEL_0_FILES_USUAL, PACED_AMPLIFICATION_MIN, AMPLIFICATION_MAX);
     double demand =
         AMPLIFICATION_MAX * Math.max(0, recentBytes - recentPacedBytes)
             + pacedAmplification * recentPacedBytes;

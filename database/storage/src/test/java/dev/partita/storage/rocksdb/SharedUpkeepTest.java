@@ -97,7 +97,7 @@ class SharedUpkeepTest {
         rate.paced(10 * MIB);
         rate.update(tenth * SECOND / 10, 11 * MIB, 0, 4);
       }
-      assertEquals(64 + 100 + 320, (double) rate.limiter.getBytesPerSecond() / MIB, 20);
+      assertEquals(64 + 125 + 320, (double) rate.limiter.getBytesPerSecond() / MIB, 20);
       rate.update(10 * SECOND, 0, 0, 11);
       assertEquals(64 + 500 + 320, (double) rate.limiter.getBytesPerSecond() / MIB, 20);
     }

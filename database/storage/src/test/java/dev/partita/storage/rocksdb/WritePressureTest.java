@@ -10,12 +10,15 @@ import dev.partita.base.Formats;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Durability;
 import dev.partita.storage.StoreStatistics;
+import dev.partita.storage.WriteSet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
@@ -62,6 +65,38 @@ class WritePressureTest {
         database.put(items, new byte[1], new byte[1 << 20]);
         assertTrue(withRoom.isHigh(true));
       }
+      database.continueBackgroundWork();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40, 0, false", "45, 0, true", "1, 30, true"})
+  void aFlushAlsoBecomesDueByTheLogAndByOtherStores(
+      int flushingMebibytes, int otherMebibytes, boolean isDue, @TempDir Path second)
+      throws Exception {
+    List<ColumnFamilyHandle> handles = new ArrayList<>();
+    try (SharedMemory memory = new SharedMemory(8 << 20, 96 << 20);
+        RocksDbStore other = RocksDbStore.open(second, Durability.NONE, memory, Clock.SYSTEM);
+        StoreOptions options =
+            new StoreOptions(directory, Durability.NONE, memory, -1, Formats.CURRENT.newest());
+        RocksDB database =
+            RocksDB.open(options.database, directory.toString(), options.descriptors(), handles);
+        FlushOptions flush = new FlushOptions().setAllowWriteStall(true).setWaitForFlush(false)) {
+      ColumnFamilyHandle[] families = handles.toArray(ColumnFamilyHandle[]::new);
+      ColumnFamilyHandle items = families[ColumnFamily.ITEMS.id()];
+      UncompactedFamilies none = new UncompactedFamilies(directory, database, families, null);
+      WritePressure pressure =
+          new WritePressure(database, families, new Leases("test"), none, memory);
+      database.pauseBackgroundWork();
+      database.put(items, options.write, new byte[1], new byte[flushingMebibytes << 20]);
+      database.flush(flush, items);
+      WriteSet buffered = new WriteSet();
+      buffered.put(ColumnFamily.ITEMS, new byte[1], new byte[otherMebibytes << 20]);
+      other.write(buffered, new WriteSet());
+      while (memory.upkeep().bufferedBytesExcept(database) < (long) otherMebibytes << 20) {
+        Thread.sleep(5);
+      }
+      assertEquals(isDue, pressure.isHigh(true));
       database.continueBackgroundWork();
     }
   }
