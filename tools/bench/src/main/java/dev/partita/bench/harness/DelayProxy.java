@@ -1,5 +1,6 @@
 package dev.partita.bench.harness;
 
+import dev.partita.base.Clock;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Recorder;
 
 /** Forwards TCP connections, and delays their bytes in both directions. */
 // A failed write or connection closes both channels.
@@ -44,6 +46,7 @@ public final class DelayProxy implements AutoCloseable {
   private static final int DELAYED_BYTES_MAX = 4 << 20;
 
   private volatile long delayNanos;
+  private final Recorder heldNanos = new Recorder(/* numberOfSignificantValueDigits= */ 3);
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(
           1,
@@ -58,6 +61,11 @@ public final class DelayProxy implements AutoCloseable {
   /** Changes the delay of all connections. */
   public void setDelay(Duration delay) {
     delayNanos = delay.toNanos();
+  }
+
+  /** The median time for which bytes were held since the last call. Timers fire late. */
+  public long takeMedianDelayNanos() {
+    return heldNanos.getIntervalHistogram().getValueAtPercentile(50);
   }
 
   /**
@@ -147,7 +155,13 @@ public final class DelayProxy implements AutoCloseable {
     /** The steps keep their order, even if the delay shrinks. */
     private void later(ChannelHandlerContext in, Runnable step) {
       steps.add(step);
-      in.executor().schedule(() -> steps.remove().run(), delayNanos, TimeUnit.NANOSECONDS);
+      long receivedNanos = Clock.SYSTEM.monotonicNanos();
+      Runnable next =
+          () -> {
+            heldNanos.recordValue(Clock.SYSTEM.monotonicNanos() - receivedNanos);
+            steps.remove().run();
+          };
+      in.executor().schedule(next, delayNanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -35,7 +35,8 @@ final class IdleBackfill {
     double writeRate = items.count() * 1e9 / (server.clock.monotonicNanos() - start);
     rounds.rest(sheet);
     StoreWatch watch = new StoreWatch(server);
-    Background.Outcome backfill = new RepeatedJobs(server, items, RepeatedJobs.Kind.BACKFILL).end();
+    Background.Outcome backfill =
+        new RepeatedJobs(server, items, RepeatedJobs.Kind.BACKFILL).start().end();
     backfill.problem().ifPresent(sheet::problem);
     sheet.ratio("backfill against writes", backfill.itemsPerSecond(), writeRate);
     sheet.add("backfill, MB/s", 1, backfill.itemsPerSecond() * ITEM_BYTES / 1e6);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Puts and gets on a quiet table, first alone and then beside work on a busy table. */
@@ -66,7 +67,7 @@ final class Neighbours {
             }
             sheet.say("warming up");
             Background work = start(row, server);
-            quiet(server, QUIET_RATE, rounds.warmUp(2));
+            quietBeside(work, server, rounds.warmUp(2));
             var _ = end(work);
           });
       rounds.repeat(
@@ -94,10 +95,7 @@ final class Neighbours {
   private Quiet beside(Background work, String name, Server server, Sheet sheet)
       throws IOException, InterruptedException {
     double stalled = server.stallSeconds();
-    Quiet quiet =
-        work instanceof RepeatedJobs jobs
-            ? quietDuring(jobs, server)
-            : quiet(server, QUIET_RATE, rounds.duration());
+    Quiet quiet = quietBeside(work, server, rounds.duration());
     sheet.add(name + ", write stalls, ms", 0, 1_000 * (server.stallSeconds() - stalled));
     Background.Outcome outcome = end(work);
     outcome.problem().ifPresent(sheet::problem);
@@ -142,13 +140,33 @@ final class Neighbours {
     return new Quiet(puts.join(), gets);
   }
 
-  /** Measures for at least a round, and to the end of the last job. */
-  private Quiet quietDuring(RepeatedJobs jobs, Server server)
+  /**
+   * Measures for {@code duration}. Jobs start within the measurement, and extend it to their end.
+   */
+  private static Quiet quietBeside(Background work, Server server, Duration duration)
       throws IOException, InterruptedException {
-    long deadline =
-        server.clock.monotonicNanos() + rounds.duration().plus(Server.SETTLE_MAX).toNanos();
+    if (!(work instanceof RepeatedJobs jobs)) {
+      return quiet(server, QUIET_RATE, duration);
+    }
+    long deadline = server.clock.monotonicNanos() + duration.plus(Server.SETTLE_MAX).toNanos();
     BooleanSupplier isOver = () -> server.clock.monotonicNanos() - deadline >= 0 && jobs.stop();
-    return quiet(server, calls -> server.pacedUntil(calls, QUIET_RATE, isOver));
+    AtomicBoolean isOtherMeasuring = new AtomicBoolean();
+    Runnable onMeasuring =
+        () -> {
+          if (isOtherMeasuring.getAndSet(true)) {
+            jobs.start();
+          }
+        };
+    return quiet(
+        server,
+        calls -> {
+          try {
+            return server.pacedUntil(calls, QUIET_RATE, onMeasuring, isOver);
+          } finally {
+            // If this load has failed, the other would wait for the jobs forever.
+            jobs.start();
+          }
+        });
   }
 
   private Background start(LatencyRow row, Server server) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 
 /** Jobs of the server over a whole table, one after another until the measurement ends. */
 final class RepeatedJobs implements Background {
@@ -19,6 +20,7 @@ final class RepeatedJobs implements Background {
   private final Kind kind;
   private final String source;
   private final List<String> results = new ArrayList<>();
+  private final CountDownLatch started = new CountDownLatch(1);
   private final Parallel<Double> running;
   private volatile boolean isStopped;
   private volatile boolean endedEarly;
@@ -53,10 +55,15 @@ final class RepeatedJobs implements Background {
     this.running = new Parallel<>(this::repeat);
   }
 
+  /** Starts the first job. */
+  RepeatedJobs start() {
+    started.countDown();
+    return this;
+  }
+
   /** Returns the seconds that all jobs took. */
   private double repeat() throws IOException, InterruptedException {
-    // The measurement beside the jobs opens its connections first.
-    Thread.sleep(Server.SETTLE_MAX);
+    started.await();
     long start = server.clock.monotonicNanos();
     do {
       String name = "job" + results.size();

@@ -24,6 +24,9 @@ final class RoundTrips {
   private final Rounds rounds;
   private final DelayProxy proxy;
 
+  /** The latency of a put, and the delay of the proxy in one direction. */
+  private record Medians(long putNanos, long delayNanos) {}
+
   RoundTrips(Rounds rounds, DelayProxy proxy) {
     this.rounds = rounds;
     this.proxy = proxy;
@@ -48,33 +51,41 @@ final class RoundTrips {
   }
 
   private void measure(Server server, Sheet sheet) throws IOException, InterruptedException {
-    Map<String, Long> near = medians(server, sheet, 0);
-    near.forEach((load, nanos) -> sheet.millis(load + ": p50 without delay", nanos));
+    Map<String, Medians> near = medians(server, sheet, 0);
+    near.forEach((load, medians) -> sheet.millis(load + ": p50 without delay", medians.putNanos));
     for (int millis : DELAY_MILLIS) {
-      Map<String, Long> far = medians(server, sheet, millis);
-      near.forEach((load, nanos) ->
-          sheet.ratio(
-              load + ": round trips at " + millis + " ms",
-              (double) (Objects.requireNonNull(far.get(load)) - nanos),
-              2e6 * millis));
+      medians(server, sheet, millis)
+          .forEach((load, far) -> {
+            Medians reference = Objects.requireNonNull(near.get(load));
+            long roundTripNanos = 2 * (far.delayNanos - reference.delayNanos);
+            sheet.ratio(
+                load + ": round trips at " + millis + " ms",
+                (double) (far.putNanos - reference.putNanos),
+                2e6 * millis);
+            sheet.millis(load + ": added by the proxy at " + millis + " ms", roundTripNanos);
+          });
     }
   }
 
-  private Map<String, Long> medians(Server server, Sheet sheet, int delayMillis)
+  private Map<String, Medians> medians(Server server, Sheet sheet, int delayMillis)
       throws IOException, InterruptedException {
     proxy.setDelay(Duration.ofMillis(delayMillis));
     // A shorter delay shows with the next ping.
     Thread.sleep(delayMillis == 0 ? SETTLE.dividedBy(3) : SETTLE);
-    Map<String, Long> medians = new LinkedHashMap<>();
+    var _ = proxy.takeMedianDelayNanos();
+    Map<String, Medians> medians = new LinkedHashMap<>();
     Server leader = node(server, true);
     for (Server node : List.of(leader, node(server, false))) {
       String role = node.equals(leader) ? "leader" : "follower";
       BenchmarkReport closed =
           node.saturated(ITEMS.puts(node.random()), CONNECTIONS, rounds.duration());
-      medians.put(role + ", 8 connections", sheet.latency(closed).p50());
+      medians.put(
+          role + ", 8 connections",
+          new Medians(sheet.latency(closed).p50(), proxy.takeMedianDelayNanos()));
       BenchmarkReport open =
           node.paced(ITEMS.puts(node.random()), RATE, Server.CONNECTIONS, rounds.duration());
-      medians.put(role + ", 500/s", sheet.latency(open).p50());
+      medians.put(
+          role + ", 500/s", new Medians(sheet.latency(open).p50(), proxy.takeMedianDelayNanos()));
     }
     if (!leader.equals(node(server, true))) {
       sheet.problem("the leader changed");

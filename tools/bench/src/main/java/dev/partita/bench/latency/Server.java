@@ -190,9 +190,11 @@ final class Server {
     return load(Optional.of(rate), connections, duration).measure(calls);
   }
 
-  /** Measures an open loop from {@link #SETTLE_MAX} on, until a condition holds. */
-  BenchmarkReport pacedUntil(CheckedCalls calls, double rate, BooleanSupplier isOver)
+  /** Measures an open loop until a condition holds. Calls {@code onMeasuring} once it records. */
+  BenchmarkReport pacedUntil(
+      CheckedCalls calls, double rate, Runnable onMeasuring, BooleanSupplier isOver)
       throws IOException, InterruptedException {
+    long firstMeasured = 2 + (long) (rate * SETTLE_MAX.toMillis() / 1e3);
     CheckedCalls ending =
         new CheckedCalls() {
           private long responses;
@@ -204,8 +206,7 @@ final class Server {
 
           @Override
           public boolean isExhausted() {
-            // At least one call is measured.
-            return responses > 1 + rate * SETTLE_MAX.toMillis() / 1e3 && isOver.getAsBoolean();
+            return responses >= firstMeasured && isOver.getAsBoolean();
           }
 
           @Override
@@ -216,6 +217,9 @@ final class Server {
           @Override
           public void finished(Call call, @Nullable String error) {
             responses++;
+            if (responses == firstMeasured) {
+              onMeasuring.run();
+            }
             calls.finished(call, error);
           }
         };

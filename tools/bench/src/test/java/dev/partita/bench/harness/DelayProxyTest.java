@@ -40,6 +40,7 @@ class DelayProxyTest {
         client.getOutputStream().write(7);
         assertEquals(sent[0], (byte) client.getInputStream().read());
         assertTrue(System.nanoTime() - start >= 60_000_000);
+        assertTrue(proxy.takeMedianDelayNanos() >= 30_000_000);
         assertArrayEquals(
             Arrays.copyOfRange(sent, 1, sent.length), client.getInputStream().readAllBytes());
       }
