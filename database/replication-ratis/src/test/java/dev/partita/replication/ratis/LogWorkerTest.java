@@ -8,12 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.storage.StorageException;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,8 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class LogWorkerTest {
-  private final CompletableFuture<Void> released = new CompletableFuture<>();
-  private final AtomicBoolean isStalled = new AtomicBoolean();
+  private StalledLog stalled;
   private TestCluster cluster;
   private RatisLog log;
   private RaftServer.Division division;
@@ -42,22 +38,14 @@ class LogWorkerTest {
     log = cluster.replica((cluster.leaderIndex() + 1) % 3).log;
     division = log.leadership().member().division;
     worker = SegmentCache.read(division.getRaftLog(), "fileLogWorker");
-    Field afterFlush = worker.getClass().getDeclaredField("submitUpdateCommitEvent");
-    afterFlush.setAccessible(true);
-    Runnable stall =
-        () -> {
-          isStalled.set(true);
-          released.join();
-          isStalled.set(false);
-        };
-    afterFlush.set(worker, stall);
+    stalled = new StalledLog(division.getRaftLog());
     cluster.put("second", "2");
-    TestCluster.await(isStalled::get);
+    TestCluster.await(stalled::isStalled);
   }
 
   @AfterEach
   void recover() {
-    released.complete(null);
+    stalled.close();
     try {
       cluster.put("third", "3");
       cluster.awaitEqualPositions();
@@ -69,7 +57,7 @@ class LogWorkerTest {
   }
 
   private boolean restart() throws IOException {
-    log.attendance().restart(() -> assertFalse(isStalled.get(), "the files are still in use"));
+    log.attendance().restart(() -> assertFalse(stalled.isStalled(), "the files are still in use"));
     return true;
   }
 
@@ -82,7 +70,7 @@ class LogWorkerTest {
     // Ratis gives up after three seconds, and frees the worker's buffer.
     assertFalse(thread.join(Duration.ofSeconds(7)), "the restart did not wait");
 
-    released.complete(null);
+    stalled.close();
     assertTrue(restart.get());
   }
 

@@ -1,9 +1,11 @@
 package dev.partita.replication.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,7 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -198,6 +201,32 @@ class ReplicaOrderTest {
     assertEquals(1, division.getRaftLog().getFlushIndex());
     assertTrue(truncation.join().getServerReply().getSuccess());
     assertTrue(heartbeat.join().getServerReply().getSuccess());
+  }
+
+  /** Each term has a segment of its own, and the cache keeps only one closed segment. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEvictedSegmentIsReadableWhileItIsTruncated(boolean isOrdered) throws Exception {
+    useOrder(isOrdered);
+    RaftLog entries = division.getRaftLog();
+    append(2, null, -1, configuration(1, 0), configuration(2, 1), configuration(2, 2)).join();
+    append(3, TermIndex.valueOf(2, 2), -1, configuration(3, 3)).join();
+    Method evict = entries.getClass().getDeclaredMethod("checkAndEvictCache");
+    evict.setAccessible(true);
+    evict.invoke(entries);
+
+    try (StalledLog stalled = new StalledLog(entries)) {
+      var _ = append(3, TermIndex.valueOf(3, 3), -1, configuration(3, 4));
+      TestCluster.await(stalled::isStalled);
+      var _ = append(4, TermIndex.valueOf(2, 1), -1, configuration(4, 2));
+      assertEquals(configuration(1, 0), entries.get(0));
+      evict.invoke(entries);
+      if (isOrdered) {
+        assertEquals(configuration(2, 1), entries.get(1));
+      } else {
+        assertThrows(IOException.class, () -> entries.get(1));
+      }
+    }
   }
 
   private CompletableFuture<AppendEntriesReplyProto> append(

@@ -28,6 +28,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.SegmentPin;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +113,10 @@ public final class ReplicaOrder {
         !entries.isEmpty() && entries.getFirst().getIndex() < server.getRaftLog().getNextIndex();
     long conflictIndex = overlaps ? firstConflict(entries) : RaftLog.INVALID_LOG_INDEX;
     check.run(conflictIndex);
+    SegmentPin pin =
+        conflictIndex == RaftLog.INVALID_LOG_INDEX
+            ? null
+            : SegmentPin.beforeTruncation(server.getRaftLog(), conflictIndex);
     if (server.getInfo().isListener()
         && entries.stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
       suspendListenerRole();
@@ -127,6 +132,9 @@ public final class ReplicaOrder {
       }
       return reply;
     } finally {
+      if (pin != null) {
+        var _ = truncation.whenComplete((_, _) -> pin.release());
+      }
       MemberCare.takeRole(server);
     }
   }
