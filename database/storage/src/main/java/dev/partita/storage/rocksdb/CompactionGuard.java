@@ -10,13 +10,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractEventListener;
-import org.rocksdb.BackgroundErrorReason;
 import org.rocksdb.CompactionJobInfo;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
-import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,45 +35,11 @@ final class CompactionGuard extends AbstractEventListener {
   private final CountDownLatch opened = new CountDownLatch(1);
 
   private volatile @Nullable UncompactedFamilies uncompacted;
-  private volatile boolean endsWrites;
-  private volatile @Nullable RocksDBException failed;
 
   /** The guard of the store in {@code directory}, which is about to be opened. */
   CompactionGuard(Path directory) {
-    super(EnabledEventCallback.ON_COMPACTION_BEGIN, EnabledEventCallback.ON_BACKGROUND_ERROR);
+    super(EnabledEventCallback.ON_COMPACTION_BEGIN);
     this.directory = directory;
-  }
-
-  /**
-   * Refuses writes after a failed one. RocksDB does not do that for a store opened despite damage.
-   */
-  void endWritesAfterFailure() {
-    endsWrites = true;
-  }
-
-  /** Throws the failure after which no write is allowed, if there was one. */
-  void checkWrites() throws RocksDBException {
-    RocksDBException failure = failed;
-    if (failure != null) {
-      throw failure;
-    }
-  }
-
-  /** Records that a write has failed. */
-  void writeFailed(RocksDBException failure) {
-    if (endsWrites) {
-      failed = failure;
-    }
-  }
-
-  /**
-   * Ends writes, because buffered data may never reach a data file. Failed compactions are retried.
-   */
-  @Override
-  public void onBackgroundError(BackgroundErrorReason reason, Status status) {
-    if (reason != BackgroundErrorReason.COMPACTION) {
-      writeFailed(new RocksDBException(status));
-    }
   }
 
   /** Call this once the store is open. */

@@ -196,6 +196,7 @@ public final class RocksDbStore implements WritableStore {
     options.tolerateDamage();
     try {
       RocksDbStore store = open(opening, options);
+      options.failures.start(store.database);
       store.uncompacted.addUnreadable();
       return store;
     } catch (RocksDBException stillRefused) {
@@ -341,7 +342,7 @@ public final class RocksDbStore implements WritableStore {
     try {
       upkeep.flush();
     } catch (RocksDBException e) {
-      throw RocksDbErrors.translate(directory, e);
+      throw RocksDbErrors.translate(directory, options.failures.failed(e));
     } finally {
       leases.exit(lease);
     }
@@ -429,7 +430,7 @@ public final class RocksDbStore implements WritableStore {
     byte[] batch = WriteBatches.of(first, second);
     int lease = leases.enter();
     try (WriteBatch nativeBatch = new WriteBatch(batch)) {
-      options.guard.checkWrites();
+      options.failures.checkWrites();
       heads.beginWrite(first, second);
       cache.beginWrite(first, second);
       database.write(options.write, nativeBatch);
@@ -438,8 +439,7 @@ public final class RocksDbStore implements WritableStore {
       smallFiles.wrote(batch.length);
       logBytes.addAndGet(hasWriteAheadLog(durability) ? batch.length : 0);
     } catch (RocksDBException e) {
-      options.guard.writeFailed(e);
-      throw RocksDbErrors.translate(directory, e);
+      throw RocksDbErrors.translate(directory, options.failures.failed(e));
     } finally {
       heads.endWrite();
       cache.endWrite();
@@ -465,6 +465,7 @@ public final class RocksDbStore implements WritableStore {
       // All acknowledged writes are in a log; the next start replays it.
       LOGGER.warn("store {} was not flushed at close: {}", directory, e.getMessage());
     }
+    options.failures.stop();
     for (ColumnFamilyHandle family : families) {
       family.close();
     }

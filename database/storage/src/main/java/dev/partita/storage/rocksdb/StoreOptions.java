@@ -66,6 +66,7 @@ final class StoreOptions implements AutoCloseable {
   private final ColumnFamilyOptions pointFamily;
 
   final CompactionGuard guard;
+  final FailureGuard failures = new FailureGuard();
   final WrittenFiles written = new WrittenFiles();
   final PacedDeletion deletion;
   final DBOptions database = new DBOptions();
@@ -174,11 +175,10 @@ final class StoreOptions implements AutoCloseable {
 
   /**
    * Lets a store open although data files cannot be read. RocksDB then no longer refuses writes
-   * after a failed write or flush; the guard does it instead.
+   * after a failed write or flush; {@link #failures} does it instead.
    */
   void tolerateDamage() {
-    database.setParanoidChecks(false);
-    guard.endWritesAfterFailure();
+    database.setParanoidChecks(false).setListeners(List.of(guard, written, failures));
   }
 
   /** One descriptor per column family, in the order of their ids. */
@@ -210,6 +210,7 @@ final class StoreOptions implements AutoCloseable {
     database.close();
     deletion.close();
     guard.close();
+    failures.close();
     written.close();
     pointFamily.close();
     family.close();

@@ -13,6 +13,7 @@ import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DamagedRange;
 import dev.partita.storage.Direction;
 import dev.partita.storage.Durability;
+import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +29,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Damage to data files and to RocksDB's own records about them. */
 class DamagedStoreTest {
@@ -193,6 +198,42 @@ class DamagedStoreTest {
     checkOnlyNewItemsAreServed(file);
     Files.delete(file);
     checkOnlyNewItemsAreServed(file);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SYNC, true", "LOGGED, true", "SYNC, false", "LOGGED, false"})
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aFailedFlushEndsWritesUntilTheNextOpen(Durability durability, boolean isDamaged)
+      throws IOException {
+    if (isDamaged) {
+      Files.delete(largestDataFile());
+    }
+    List<Path> obstacles = new ArrayList<>();
+    try (OpenedStore opened = new OpenedStore(store, durability)) {
+      opened.put("zzz", "new");
+      for (int number = 0; number < 200; number++) {
+        Path file = store.resolve("%06d.sst".formatted(number));
+        if (Files.notExists(file)) {
+          obstacles.add(Files.createDirectory(file));
+        }
+      }
+      for (Executable refused :
+          List.<Executable>of(opened.store::flush, () -> opened.put("zzz", "refused"))) {
+        String message = assertThrows(StorageException.class, refused).getMessage();
+        assertTrue(message.contains(".sst"), message);
+      }
+      assertEquals("new", opened.get("zzz"));
+    }
+    for (Path obstacle : obstacles) {
+      Files.delete(obstacle);
+    }
+    try (OpenedStore opened = new OpenedStore(store, durability)) {
+      if (durability == Durability.SYNC) {
+        assertEquals("new", opened.get("zzz"));
+      }
+      opened.put("zzz", "later");
+      opened.store.flush();
+    }
   }
 
   private void checkOnlyNewItemsAreServed(Path file) {
