@@ -30,6 +30,8 @@ final class MemberLoop {
   /** The reports of a node's failure arrive at different times, and look like a broken link. */
   private static final long LINK_CONFIRMATION_NANOS = 2_500_000_000L;
 
+  private static final long CATALOG_AGE_MILLIS_MAX = 5_000;
+
   private final int group;
   private final NodeId here;
   private final GroupMembers members;
@@ -46,6 +48,7 @@ final class MemberLoop {
   /** Counts the attempts to leave a broken link, so that each tries another voter. */
   private int linkHandOvers;
 
+  private boolean isAwaitingCatalog;
   private volatile boolean isChanging;
   private volatile boolean isHandingOver;
 
@@ -64,8 +67,12 @@ final class MemberLoop {
     this.calmNanos = settings.calm().toNanos();
   }
 
-  /** Looks once. Not thread-safe. */
-  void look(Membership membership) {
+  /**
+   * Looks once. Not thread-safe.
+   *
+   * @param millisBehind how old {@code membership} may be
+   */
+  void look(Membership membership, long millisBehind) {
     Placement placement = membership.placements().get(group);
     ClusterNode self = membership.find(here);
     boolean leads = members.isLeading();
@@ -89,7 +96,9 @@ final class MemberLoop {
       return;
     }
     // A change can copy a replica for hours. A handover aborts it, and the next leader retries.
-    if (avoidBrokenLinks(self, present, wanted) || wasChanging || isOutdated(membership)) {
+    if (avoidBrokenLinks(self, present, wanted)
+        || wasChanging
+        || awaitsCatalog(membership, millisBehind)) {
       couldLeadSince = 0;
       return;
     }
@@ -117,11 +126,21 @@ final class MemberLoop {
     }
   }
 
+  /** Following an old placement would undo a move. */
+  private boolean awaitsCatalog(Membership membership, long millisBehind) {
+    boolean isBehind = millisBehind > CATALOG_AGE_MILLIS_MAX || hasNewerVoter(membership);
+    if (isBehind && !isAwaitingCatalog) {
+      LOGGER.info("group {} keeps its replicas until this node's catalog has caught up", group);
+    }
+    isAwaitingCatalog = isBehind;
+    return isBehind;
+  }
+
   /**
    * Whether a voter has joined after the last change that this node knows, and would be mistaken
    * for a lost one. An unreachable one does not count: a recovered catalog may never learn of it.
    */
-  private boolean isOutdated(Membership membership) {
+  private boolean hasNewerVoter(Membership membership) {
     for (Replica voter : members.voters()) {
       ClusterNode known = membership.find(voter.node());
       if ((known == null || known.incarnation() < voter.incarnation())

@@ -86,6 +86,7 @@ public final class PlacementKeeper {
   }
 
   private void look() {
+    long millisBehind = catalog.millisBehind();
     Membership membership = catalog.membership();
     ClusterNode self = membership.find(here);
     if (self == null || !self.isMember()) {
@@ -105,7 +106,7 @@ public final class PlacementKeeper {
         memberLoops
             .computeIfAbsent(
                 group, _ -> new MemberLoop(group, here, members, isReachable, clock, settings))
-            .look(membership);
+            .look(membership, millisBehind);
       }
     }
   }

@@ -107,6 +107,18 @@ class PlacementKeeperTest extends PlacementFixture {
   }
 
   @Test
+  void membersChangeOnlyWhileTheCatalogIsCurrent() {
+    metadata.metadataLog.fallBehind(60_000);
+    start("d", "c", Set.of());
+    in(State.DRAINING, "c");
+    pass(Duration.ofMinutes(2));
+    assertEquals("abc", voters(1));
+    metadata.metadataLog.fallBehind(0);
+    pass(Duration.ofMinutes(2));
+    assertEquals("abd", voters(1));
+  }
+
+  @Test
   void aFailedDeletionIsRetried() {
     failingDeletions = 3;
     start("d", "c", Set.of());
