@@ -11,6 +11,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.rocksdb.TableFileCreationInfo;
 import org.rocksdb.TableFileCreationReason;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Ends the writes of a store that was opened despite damage, once a write or a flush has failed.
@@ -18,6 +20,8 @@ import org.rocksdb.TableFileCreationReason;
  * compactions are retried.
  */
 final class FailureGuard extends AbstractEventListener {
+  private static final Logger LOGGER = LoggerFactory.getLogger(FailureGuard.class);
+
   private final AtomicReference<@Nullable RocksDBException> firstFailure = new AtomicReference<>();
 
   /** Null unless the store is guarded. */
@@ -46,11 +50,21 @@ final class FailureGuard extends AbstractEventListener {
 
   /** Records a failed write or flush, and returns the cause to report. */
   synchronized RocksDBException failed(RocksDBException failure) {
-    if (database != null && firstFailure.compareAndSet(null, failure)) {
+    if (database != null && firstFailure.compareAndSet(null, permanent(failure))) {
+      LOGGER.error(
+          "store {} refuses writes until a restart: {}", database.getName(), failure.getMessage());
       // Releases the threads that wait for a flush or in a write stall. Reads continue.
+      // Without the option avoid_flush_during_shutdown, this call would itself wait for a flush.
       database.cancelAllBackgroundWork(/* wait= */ false);
     }
     return requireNonNullElse(firstFailure.get(), failure);
+  }
+
+  /** Callers would otherwise wait for free space, which does not end this failure. */
+  private static RocksDBException permanent(RocksDBException failure) {
+    return RocksDbErrors.isNoSpace(failure)
+        ? new RocksDBException("its disk became full while it was damaged; free space and restart")
+        : failure;
   }
 
   /** A flush that has nothing to write reports its file as aborted. */

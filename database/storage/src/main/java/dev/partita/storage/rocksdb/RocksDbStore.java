@@ -381,6 +381,7 @@ public final class RocksDbStore implements WritableStore {
   public void checkpoint(Path target) {
     int lease = leases.enter();
     try {
+      options.failures.checkWrites();
       StoreCheckpoint.create(database, directory, target);
     } catch (IOException e) {
       throw new StorageException("failed to create checkpoint " + target + ": " + e, e);

@@ -4,6 +4,7 @@ import static dev.partita.storage.rocksdb.OpenedStore.bytes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Bytes;
@@ -12,6 +13,7 @@ import dev.partita.storage.Cursor;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DamagedRange;
 import dev.partita.storage.Direction;
+import dev.partita.storage.Directories;
 import dev.partita.storage.Durability;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -211,17 +215,10 @@ class DamagedStoreTest {
     List<Path> obstacles = new ArrayList<>();
     try (OpenedStore opened = new OpenedStore(store, durability)) {
       opened.put("zzz", "new");
-      for (int number = 0; number < 200; number++) {
-        Path file = store.resolve("%06d.sst".formatted(number));
-        if (Files.notExists(file)) {
-          obstacles.add(Files.createDirectory(file));
-        }
+      for (Path file : nextDataFiles()) {
+        obstacles.add(Files.createDirectory(file));
       }
-      for (Executable refused :
-          List.<Executable>of(opened.store::flush, () -> opened.put("zzz", "refused"))) {
-        String message = assertThrows(StorageException.class, refused).getMessage();
-        assertTrue(message.contains(".sst"), message);
-      }
+      checkWritesFail(opened, ".sst");
       assertEquals("new", opened.get("zzz"));
     }
     for (Path obstacle : obstacles) {
@@ -233,6 +230,41 @@ class DamagedStoreTest {
       }
       opened.put("zzz", "later");
       opened.store.flush();
+    }
+  }
+
+  /** Callers retry after a NoSpaceException, but free space does not revive this store. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aDamagedStoreThatFillsItsDiskAsksForARestart() throws IOException {
+    Files.delete(largestDataFile());
+    try (OpenedStore opened = new OpenedStore(store)) {
+      opened.put("zzz", "new");
+      for (Path file : nextDataFiles()) {
+        Files.createSymbolicLink(file, Path.of("/dev/full"));
+      }
+      checkWritesFail(opened, "restart");
+    } finally {
+      Directories.deleteTree(store);
+    }
+  }
+
+  private List<Path> nextDataFiles() {
+    return IntStream.range(0, 200)
+        .mapToObj(number -> store.resolve("%06d.sst".formatted(number)))
+        .filter(Files::notExists)
+        .toList();
+  }
+
+  private void checkWritesFail(OpenedStore opened, String cause) {
+    for (Executable refused :
+        List.<Executable>of(
+            opened.store::flush,
+            () -> opened.put("zzz", "refused"),
+            () -> opened.store.checkpoint(temporary.resolve("checkpoint")))) {
+      String message = assertThrowsExactly(StorageException.class, refused).getMessage();
+      assertTrue(message.contains(cause), message);
     }
   }
 
