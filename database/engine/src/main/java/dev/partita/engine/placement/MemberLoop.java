@@ -30,7 +30,7 @@ final class MemberLoop {
   /** The reports of a node's failure arrive at different times, and look like a broken link. */
   private static final long LINK_CONFIRMATION_NANOS = 2_500_000_000L;
 
-  private static final long CATALOG_AGE_MILLIS_MAX = 5_000;
+  private static final long CATALOG_AGE_NANOS_MAX = 5_000_000_000L;
 
   private final int group;
   private final NodeId here;
@@ -48,6 +48,8 @@ final class MemberLoop {
   /** Counts the attempts to leave a broken link, so that each tries another voter. */
   private int linkHandOvers;
 
+  private boolean wasLeading;
+  private long leadsSinceNanos;
   private boolean isAwaitingCatalog;
   private volatile boolean isChanging;
   private volatile boolean isHandingOver;
@@ -70,9 +72,9 @@ final class MemberLoop {
   /**
    * Looks once. Not thread-safe.
    *
-   * @param millisBehind how old {@code membership} may be
+   * @param currentAtNanos {@code membership} has all changes up to this monotonic time
    */
-  void look(Membership membership, long millisBehind) {
+  void look(Membership membership, long currentAtNanos) {
     Placement placement = membership.placements().get(group);
     ClusterNode self = membership.find(here);
     boolean leads = members.isLeading();
@@ -80,7 +82,10 @@ final class MemberLoop {
     boolean wasChanging = isChanging;
     if (!leads) {
       worseConnectedSince = 0;
+    } else if (!wasLeading) {
+      leadsSinceNanos = clock.monotonicNanos();
     }
+    wasLeading = leads;
     if (isHandingOver || placement == null || self == null || !leads) {
       couldLeadSince = 0;
       return;
@@ -98,7 +103,7 @@ final class MemberLoop {
     // A change can copy a replica for hours. A handover aborts it, and the next leader retries.
     if (avoidBrokenLinks(self, present, wanted)
         || wasChanging
-        || awaitsCatalog(membership, millisBehind)) {
+        || awaitsCatalog(membership, currentAtNanos)) {
       couldLeadSince = 0;
       return;
     }
@@ -127,13 +132,16 @@ final class MemberLoop {
   }
 
   /** Following an old placement would undo a move. */
-  private boolean awaitsCatalog(Membership membership, long millisBehind) {
-    boolean isBehind = millisBehind > CATALOG_AGE_MILLIS_MAX || hasNewerVoter(membership);
+  private boolean awaitsCatalog(Membership membership, long currentAtNanos) {
+    boolean isBehind =
+        clock.monotonicNanos() - currentAtNanos > CATALOG_AGE_NANOS_MAX
+            || hasNewerVoter(membership);
     if (isBehind && !isAwaitingCatalog) {
       LOGGER.info("group {} keeps its replicas until this node's catalog has caught up", group);
     }
     isAwaitingCatalog = isBehind;
-    return isBehind;
+    // The previous leader may have followed a placement that this node has yet to receive.
+    return isBehind || currentAtNanos - leadsSinceNanos < 0;
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.partita.engine.task.TaskSettings;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,7 +87,8 @@ public final class PlacementKeeper {
   }
 
   private void look() {
-    long millisBehind = catalog.millisBehind();
+    long currentAtNanos =
+        clock.monotonicNanos() - TimeUnit.MILLISECONDS.toNanos(catalog.millisBehind());
     Membership membership = catalog.membership();
     ClusterNode self = membership.find(here);
     if (self == null || !self.isMember()) {
@@ -106,7 +108,7 @@ public final class PlacementKeeper {
         memberLoops
             .computeIfAbsent(
                 group, _ -> new MemberLoop(group, here, members, isReachable, clock, settings))
-            .look(membership, millisBehind);
+            .look(membership, currentAtNanos);
       }
     }
   }

@@ -113,7 +113,10 @@ class PlacementKeeperTest extends PlacementFixture {
     in(State.DRAINING, "c");
     pass(Duration.ofMinutes(2));
     assertEquals("abc", voters(1));
-    metadata.metadataLog.fallBehind(0);
+    group(1).leader = new NodeId("b");
+    metadata.metadataLog.fallBehind(4_500);
+    pass(Duration.ofSeconds(4));
+    assertEquals("abc", voters(1), "the previous leader may have known a later placement");
     pass(Duration.ofMinutes(2));
     assertEquals("abd", voters(1));
   }
