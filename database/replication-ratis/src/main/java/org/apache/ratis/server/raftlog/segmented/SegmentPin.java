@@ -62,7 +62,7 @@ public final class SegmentPin extends CacheInvalidationPolicy.CacheInvalidationP
       LogSegmentList segments,
       int maxCachedSegments) {
     long lastIndex = Math.min(safeEvictIndex, lastEvictableIndex);
-    return super.evict(
-        followerNextIndices, lastIndex, lastAppliedIndex, segments, maxCachedSegments);
+    long[] followers = followerNextIndices == null ? new long[0] : followerNextIndices;
+    return super.evict(followers, lastIndex, lastAppliedIndex, segments, maxCachedSegments);
   }
 }
