@@ -13,12 +13,12 @@ public final class EntryBudget {
   private static final long QUIET_NANOS = 2_000_000_000;
 
   /** An entry's work may take this many times its fixed cost. */
-  private static final int WORK_TO_FIXED = 8;
+  private static final int WORK_TO_FIXED = 4;
 
   /** Bulk work fills an entry this many times as fast, because no client waits for it. */
-  private static final int BULK_WEIGHT = 4;
+  private static final int BULK_WEIGHT = 2;
 
-  private static final long WORK_NANOS_MIN = 500_000;
+  private static final long WORK_NANOS_MIN = 250_000;
   private static final int UNITS_MIN = 32;
 
   /** An entry with at most this much work shows the fixed cost. */
@@ -96,7 +96,7 @@ public final class EntryBudget {
   public long evaluationNanosUnderOverload(long usualNanos) {
     return fixedNanos == 0
         ? usualNanos
-        : Math.clamp(WORK_TO_FIXED * fixedNanos / 2, usualNanos / 4, usualNanos);
+        : Math.clamp(WORK_TO_FIXED * fixedNanos, usualNanos / 4, usualNanos);
   }
 
   /** Records how long an entry took from its evaluation to its answers. */

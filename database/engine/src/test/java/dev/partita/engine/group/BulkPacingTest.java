@@ -52,7 +52,7 @@ class BulkPacingTest extends TransactionEvaluation {
       }
       budget.logged(units, 1_000_000 + 10_000 * units);
     }
-    assertEquals(800 / 4.0, (double) units, 13);
+    assertEquals(400 / 2.0, (double) units, 13);
   }
 
   @Test
@@ -60,7 +60,7 @@ class BulkPacingTest extends TransactionEvaluation {
     EntryBudget budget = new EntryBudget();
     budget.logged(1, 1_000_000);
     budget.logged(100, 2_000_000);
-    assertEquals(800, budget.next(0, true, 500));
+    assertEquals(400, budget.next(0, true, 500));
     budget.logged(100, 5_000_000);
     assertEquals(0, budget.next(0, true, 500));
     budget.logged(1, 5_000_000);

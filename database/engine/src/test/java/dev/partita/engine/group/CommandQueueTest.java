@@ -112,9 +112,9 @@ class CommandQueueTest {
       queue.offer(quiet);
       List<GroupCommand> logged = entry();
       waitNanos += clock.monotonicNanos() - began;
-      assertTrue(waitNanos <= 2 * fixedNanos + 401 * unitNanos, "waited " + waitNanos + " ns");
+      assertTrue(waitNanos <= 2 * fixedNanos + 201 * unitNanos, "waited " + waitNanos + " ns");
       assertEquals(quiet, logged.getFirst());
-      assertTrue(logged.size() <= 270, "writes before it is acknowledged " + logged.size());
+      assertTrue(logged.size() <= 135, "writes before it is acknowledged " + logged.size());
     }
 
     clock.advance(Duration.ofSeconds(3));
@@ -161,7 +161,7 @@ class CommandQueueTest {
     for (int chunk = 0; chunk < 100; chunk++) {
       assertTrue(queue.offer(refresh(BUSY, 8)));
     }
-    assertEquals(ofClients / 4.0, 8.0 * entry().size(), 16);
+    assertEquals(ofClients / 2.0, 8.0 * entry().size(), 16);
   }
 
   @Test
