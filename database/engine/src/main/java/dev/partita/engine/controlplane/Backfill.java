@@ -37,6 +37,7 @@ final class Backfill {
   private static final Logger LOGGER = LoggerFactory.getLogger(Backfill.class);
   private static final long ITEMS_BETWEEN_POSITIONS = 20_000;
   private static final long BYTES_BETWEEN_POSITIONS = 16 << 20;
+  private static final long COUNT_RETRY_MILLIS = 500;
 
   /** Receives progress on threads of the scheduler; it must not block. */
   interface Listener {
@@ -120,11 +121,17 @@ final class Backfill {
       scheduler.execute(() -> listener.finished(this));
       return;
     }
-    groups.look(
-        PartitionInstaller.ofTable(table),
-        installed -> itemsTotal = installed.itemCount(table),
-        _ -> {});
+    countItems();
     waiting.keySet().forEach(this::startNext);
+  }
+
+  private void countItems() {
+    if (!isCancelled() && unfinished.get() > 0) {
+      groups.look(
+          PartitionInstaller.ofTable(table),
+          installed -> itemsTotal = installed.itemCount(table),
+          _ -> schedule(this::countItems, COUNT_RETRY_MILLIS));
+    }
   }
 
   private void startNext(ReplicationGroupId group) {
