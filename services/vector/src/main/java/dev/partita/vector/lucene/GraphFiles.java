@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.logging.Level;
 import org.apache.lucene.codecs.KnnVectorsFormat;
@@ -49,6 +50,7 @@ public final class GraphFiles implements Closeable {
   private final Directory directory;
   private final IndexWriter writer;
   private final ReaderManager readers;
+  private Map<String, String> committedBeams;
 
   /** Opens or creates a graph. Verifies all checksums, and deletes what was never committed. */
   public GraphFiles(Path path, VectorSchema schema, GraphBudget budget, RecallPolicy recall)
@@ -62,7 +64,10 @@ public final class GraphFiles implements Closeable {
       Checksums.verify(directory);
       opened = new IndexWriter(directory, configuration(schema, budget));
       this.writer = opened;
+      beams.restore(opened.getLiveCommitData());
+      this.committedBeams = beams.commitData();
       this.readers = new ReaderManager(opened);
+      updateBeams();
     } catch (IOException | RuntimeException | InternalError failure) {
       IOUtils.closeWhileHandlingException(opened, directory);
       throw failure;
@@ -112,10 +117,25 @@ public final class GraphFiles implements Closeable {
   /** Makes all changes and finished merges visible to new views. */
   public void publish() throws IOException {
     readers.maybeRefreshBlocking();
+    updateBeams();
+  }
+
+  private void updateBeams() throws IOException {
+    DirectoryReader reader = readers.acquire();
+    try {
+      beams.update(reader);
+    } finally {
+      readers.release(reader);
+    }
   }
 
   /** Saves the changes, so that less is repeated after a restart. */
   public void commit() throws IOException {
+    Map<String, String> measured = beams.commitData();
+    if (!measured.equals(committedBeams)) {
+      writer.setLiveCommitData(measured.entrySet(), /* doIncrementVersion= */ false);
+      committedBeams = measured;
+    }
     if (writer.hasUncommittedChanges()) {
       writer.commit();
     }

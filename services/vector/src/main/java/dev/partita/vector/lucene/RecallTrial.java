@@ -56,7 +56,8 @@ final class RecallTrial {
 
   /** Runs one query. Returns null until the trial has ended. */
   @Nullable Beam step(LeafReader segment) throws IOException {
-    if (!GraphSearch.walks(segment, segment.numDocs(), width)) {
+    // Lucene builds no graph for a small segment, and scans it.
+    if (!GraphSearch.walks(segment, segment.numDocs(), width) || graph(segment).size() == 0) {
       return new Beam(Beams.SCAN, 1);
     }
     if (scanned == walked && scanned < QUERIES) {

@@ -1,6 +1,7 @@
 package dev.partita.vector.lucene;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.engine.index.VectorSchema;
@@ -32,6 +33,7 @@ class RecallTest {
   private static final VectorSchema SCHEMA =
       new VectorSchema("v", DIMENSIONS, DistanceFunction.EUCLIDEAN, List.of());
   private static final List<float[]> ROWS = vectors(1, 4_000);
+  private static final RecallPolicy NARROW = new RecallPolicy(10, 0.97);
 
   @TempDir static Path directory;
 
@@ -49,23 +51,34 @@ class RecallTest {
         .toList();
   }
 
-  private static GraphFiles open(RecallPolicy policy) throws IOException {
+  private static GraphFiles open(Path directory, RecallPolicy policy) throws IOException {
     GraphBudget budget = GraphBudget.of(16 << 20, 16 << 20, 1, () -> Long.MAX_VALUE, () -> {});
     return new GraphFiles(directory, SCHEMA, budget, policy);
   }
 
   @BeforeAll
   static void build() throws IOException {
-    try (GraphFiles files = open(new RecallPolicy(40, 0))) {
-      for (int row = 0; row < ROWS.size(); row++) {
-        GraphChanges changes = files.changes();
-        changes.put(
-            ByteBuffer.allocate(16).putInt(12, row).array(),
-            Item.of(Map.of("v", VectorSchema.pack(ROWS.get(row)))),
-            null);
-        changes.apply();
-      }
+    try (GraphFiles files = open(directory, new RecallPolicy(40, 0))) {
+      add(files, 0, ROWS.size());
       files.commit();
+    }
+  }
+
+  private static void add(GraphFiles files, int from, int to) throws IOException {
+    for (int row = from; row < to; row++) {
+      GraphChanges changes = files.changes();
+      changes.put(
+          ByteBuffer.allocate(16).putInt(12, row).array(),
+          Item.of(Map.of("v", VectorSchema.pack(ROWS.get(row)))),
+          null);
+      changes.apply();
+    }
+    files.publish();
+  }
+
+  private static void measure(GraphFiles files) throws IOException {
+    while (files.measureRecall()) {
+      // Each call runs one query.
     }
   }
 
@@ -73,12 +86,18 @@ class RecallTest {
    * Returns the recall for queries that are not in the graph, which the measured one must match.
    */
   private static double recall(RecallPolicy policy) throws IOException {
-    try (GraphFiles files = open(policy);
-        GraphView view = files.view()) {
+    try (GraphFiles files = open(directory, policy)) {
       assertEquals(OptionalDouble.empty(), files.recall());
-      while (files.measureRecall()) {
-        // Each call runs one query.
-      }
+      measure(files);
+      double recall = recall(files);
+      // A hidden row also takes its links away, so the measurement tends to be too low.
+      assertEquals(recall - 0.04, files.recall().orElseThrow(), 0.06);
+      return recall;
+    }
+  }
+
+  private static double recall(GraphFiles files) throws IOException {
+    try (GraphView view = files.view()) {
       int hits = 0;
       for (float[] query : vectors(2, QUERIES)) {
         Set<Integer> nearest = nearest(query);
@@ -87,10 +106,7 @@ class RecallTest {
           hits += nearest.contains(ByteBuffer.wrap(found.key()).getInt(12)) ? 1 : 0;
         }
       }
-      double recall = (double) hits / (QUERIES * TOP_K);
-      // A hidden row also takes its links away, so the measurement tends to be too low.
-      assertEquals(recall - 0.04, files.recall().orElseThrow(), 0.06);
-      return recall;
+      return (double) hits / (QUERIES * TOP_K);
     }
   }
 
@@ -119,5 +135,49 @@ class RecallTest {
   @Test
   void aTargetThatWalksCannotReachLeadsToAScan() throws IOException {
     assertEquals(1, recall(RecallPolicy.of(10, OptionalDouble.of(0.999))));
+  }
+
+  @Test
+  void anUnmeasuredGraphIsSearchedWidely() throws IOException {
+    try (GraphFiles files = open(directory, NARROW)) {
+      assertEquals(1, recall(files), 0.05);
+    }
+  }
+
+  @Test
+  void aGraphThatOutgrowsItsMeasurementKeepsItsRecallButReportsNone(@TempDir Path path)
+      throws IOException {
+    try (GraphFiles files = open(path, NARROW)) {
+      add(files, 0, 300);
+      measure(files);
+      assertTrue(files.recall().isPresent());
+      add(files, 300, ROWS.size());
+      assertEquals(1, recall(files), 0.05);
+      assertEquals(OptionalDouble.empty(), files.recall());
+    }
+  }
+
+  @Test
+  void measurementsSurviveARestartWithTheSameSettings(@TempDir Path path) throws IOException {
+    OptionalDouble measured;
+    double actual;
+    RecallPolicy policy = new RecallPolicy(10, 0.9);
+    try (GraphFiles files = open(path, policy)) {
+      add(files, 0, ROWS.size());
+      files.commit();
+      measure(files);
+      files.commit();
+      measured = files.recall();
+      actual = recall(files);
+    }
+    try (GraphFiles files = open(path, policy)) {
+      assertEquals(actual, recall(files));
+      assertEquals(measured, files.recall());
+      assertFalse(files.measureRecall());
+    }
+    try (GraphFiles files = open(path, NARROW)) {
+      assertEquals(OptionalDouble.empty(), files.recall());
+      assertTrue(files.measureRecall());
+    }
   }
 }
