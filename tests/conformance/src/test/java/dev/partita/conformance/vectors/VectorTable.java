@@ -402,7 +402,7 @@ final class VectorTable {
         .sum();
   }
 
-  /** Waits until the table has graphs that hold all its rows. */
+  /** Waits until the table has complete and measured graphs. Until then, small ones are scanned. */
   VectorTable awaitGraphs(Supplier<String> metrics) {
     Patience.await(
         () ->
@@ -416,7 +416,7 @@ final class VectorTable {
                       line.startsWith("partita_vector_graph_ready")
                           && line.contains("\"" + name + "\""))
                   .count();
-          return graphs > 0 && metric(now, "ready") == graphs && metric(now, "pending_rows") == 0;
+          return graphs > 0 && metric(now, "settled") == graphs;
         });
     return this;
   }
