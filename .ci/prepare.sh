@@ -5,6 +5,7 @@
 # await_test_servers, which must precede slow tests.
 needed=" $* "
 installer=
+has_package_lists=
 # Pins indirect npm dependencies: a new one can be published before the packages that it needs.
 # Advance this date when a direct dependency is updated.
 export npm_config_before=2026-12-22
@@ -20,7 +21,15 @@ install_packages() {
     echo "$* is missing and there is no apt-get to install it" >&2
     return 1
   fi
-  $sudo apt-get update -qq && $sudo apt-get install -y -qq --no-install-recommends "$@"
+  [[ -n $has_package_lists ]] || $sudo apt-get update -qq || return 1
+  has_package_lists=yes
+  (($# == 0)) || $sudo apt-get install -y -qq --no-install-recommends "$@"
+}
+
+# The headless shell needs half the processor time of the browser.
+install_browser() {
+  command -v chromium-headless-shell || install_packages chromium-headless-shell ||
+    command -v chromium || command -v google-chrome || install_packages chromium
 }
 
 # Only unpacks it: installing the package prometheus would start a server. Newer distributions
@@ -51,14 +60,6 @@ if [[ -z ${MAVEN_OPTS:-} && $(uname -s) == Linux ]]; then
   export MAVEN_OPTS="-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m"
   MAVEN_OPTS+=" -XX:+UseTransparentHugePages -Xlog:pagesize=off"
 fi
-command -v mvn >/dev/null || install_packages maven || fail "no Maven"
-command -v gcc >/dev/null || install_packages gcc libc6-dev || fail "no C compiler"
-command -v shellcheck >/dev/null || install_packages shellcheck || fail "no shellcheck"
-command -v pyflakes3 >/dev/null || install_packages pyflakes3 || fail "no pyflakes"
-command -v mypy >/dev/null || install_packages mypy || fail "no mypy"
-command -v npm >/dev/null || install_packages npm || fail "no npm"
-[[ $needed != *" lint "* && $needed != *" slow "* ]] ||
-  command -v promtool >/dev/null || unpack_promtool || fail "no promtool"
 # Only root on Linux can run every test: full disks need mounts, network faults need nft.
 # With CI=true, tests fail instead of skipping when they cannot mount or preload.
 privileged=
@@ -66,28 +67,40 @@ unset CI
 if [[ $(uname -s) == Linux && $(id -u) == 0 ]]; then
   privileged=yes
   export CI=true
-  command -v nft >/dev/null || install_packages nftables || fail "no nft"
-  command -v curl >/dev/null || install_packages curl || fail "no curl"
-  # The headless shell needs half the processor time of the browser.
-  command -v chromium-headless-shell >/dev/null || install_packages chromium-headless-shell ||
-    command -v chromium >/dev/null || command -v google-chrome >/dev/null ||
-    install_packages chromium || fail "no browser"
-  # Only the slow tier needs these, so they download during the build.
+fi
+
+# One installation for all: each run of apt-get takes several seconds.
+missing=()
+require() { command -v "$1" >/dev/null || missing+=("${@:2}"); }
+require mvn maven
+require gcc gcc libc6-dev
+require shellcheck shellcheck
+require pyflakes3 pyflakes3
+require mypy mypy
+require npm npm
+if [[ -n $privileged ]]; then
+  require nft nftables
+  require curl curl
+  require ps procps
+  /usr/bin/python3 -c 'import ensurepip, xdist' 2>/dev/null || missing+=(python3-venv python3-pytest-xdist)
+fi
+((${#missing[@]} == 0)) || install_packages "${missing[@]}" || fail "failed to install ${missing[*]}"
+
+[[ $needed != *" lint "* && $needed != *" slow "* ]] ||
+  command -v promtool >/dev/null || unpack_promtool || fail "no promtool"
+if [[ -n $privileged ]]; then
+  # Only the slow tier needs these, so they are installed during the earlier stages.
   if [[ $needed == *" slow "* ]]; then
-    .ci/tools "$work/tools" >"$work/tools.log" 2>&1 &
+    { install_browser && .ci/tools "$work/tools"; } >"$work/tools.log" 2>&1 &
     installer=$!
     PATH=$PATH:$work/tools/bin
   fi
   # The distributions' own packages are too old for the API that the manual uses.
   if ! aws --version || ! python3 -c 'import boto3, sys; sys.exit(int(boto3.__version__.split(".")[1]) < 41)'; then
-    install_packages python3-venv || fail "no Python"
     python3 -m venv "$work/python"
     "$work/python/bin/pip" install -q awscli==1.45.11 -r examples/pytest/requirements.txt || fail "no AWS CLI or boto3"
     PATH=$work/python/bin:$PATH
   fi
-  /usr/bin/python3 -c 'import ensurepip, xdist' 2>/dev/null ||
-    install_packages python3-venv python3-pytest-xdist || fail "no pytest-xdist"
-  command -v ps >/dev/null || install_packages procps || fail "no ps"
 fi
 if [[ $(git rev-parse --is-shallow-repository) == true ]]; then
   git fetch --quiet --unshallow || fail "failed to fetch the history, which has the releases"
