@@ -97,10 +97,6 @@ final class GroupKeys {
     return all(HANDOVER);
   }
 
-  static KeyRange allEndedMoves() {
-    return all(ENDED_MOVE);
-  }
-
   /** The keys of all descriptors. */
   static KeyRange allDescriptors() {
     return all(DESCRIPTOR);
