@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** Whole runs of JUnit with {@code partita.advise}. */
+@Tag("slow")
 class AdviceReportTest {
   private static final String LAUNCHER = "org.junit.platform.launcher.";
 

@@ -36,6 +36,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -227,6 +228,7 @@ class DaxNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void threeNodesShareListsAndInvalidationsAndReplaceTheirLeader() throws Exception {
     List<ClusterMember> members = Stream.of("a", "b", "c").map(DaxNodeTest::address).toList();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {

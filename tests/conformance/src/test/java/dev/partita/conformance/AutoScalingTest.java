@@ -313,6 +313,7 @@ class AutoScalingTest {
   }
 
   @Test
+  @Tag("slow")
   void listsAreFilteredAndScheduledActionsLimited() {
     create();
     done("RegisterScalableTarget", triple + ",'MinCapacity':1,'MaxCapacity':9");

@@ -24,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.cloudwatch.CloudWatchClient;
@@ -31,6 +32,7 @@ import software.amazon.awssdk.services.cloudwatch.model.MetricAlarm;
 import software.amazon.awssdk.services.cloudwatch.model.StateValue;
 
 /** Invalid alarms and scaling settings are rejected; stored ones do not affect the others. */
+@Tag("slow")
 class InvalidMonitoringRecordsTest {
   private static final String METRIC = "'Namespace':'AWS/DynamoDB','MetricName':'AccountMaxReads'";
   private static final String LATENCY =

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RemoteGroupTest {
@@ -63,6 +64,7 @@ class RemoteGroupTest {
    * cannot let go of its items would leave them to recovery, and the next request would meet it.
    */
   @Test
+  @Tag("slow")
   void clientsGetTheSameAnswersWhereverTheLeaderIs() {
     node.network.delayMillisMax = 10;
     node.network.repeated = 100;

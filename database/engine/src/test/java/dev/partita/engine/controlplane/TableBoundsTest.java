@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many tables there may be, and how many changes of tables may wait. */
@@ -82,6 +83,7 @@ class TableBoundsTest {
   }
 
   @Test
+  @Tag("slow")
   void thereMayBeTenThousandTables() {
     for (int number = 1; number < TABLES_MAX; number++) {
       memory.node.create("table" + number, 1, DerivedData.NONE);

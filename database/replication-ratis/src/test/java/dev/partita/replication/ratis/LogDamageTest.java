@@ -20,10 +20,12 @@ import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every bit flip and every truncation of the files of a real log. */
+@Tag("slow")
 class LogDamageTest {
   @TempDir static Path directory;
   private static Path log;

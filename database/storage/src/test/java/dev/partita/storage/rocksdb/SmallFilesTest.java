@@ -10,6 +10,7 @@ import dev.partita.storage.WriteSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class SmallFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void filesAreMergedWhileTheStoreIsWritten() throws Exception {
     try (OpenedStore opened = new OpenedStore(directory, Durability.ASYNC)) {
       // Lets the pass that follows the start end.

@@ -12,11 +12,13 @@ import dev.partita.server.BackupSettings;
 import dev.partita.server.access.AccessSettings;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /** Disaster recovery of a database with access control: what protects the tables returns. */
+@Tag("slow")
 class ClosedRecoveryTest {
   private static final String TABLES = "arn:aws:dynamodb:us-east-1:000000000000:table/";
   private static final String ORDERS =

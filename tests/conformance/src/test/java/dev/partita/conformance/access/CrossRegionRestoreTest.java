@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /** Restores from the recovery archive of another region or database. */
+@Tag("slow")
 class CrossRegionRestoreTest {
   private static final String US = "us-east-1";
   private static final String EU = "eu-west-1";

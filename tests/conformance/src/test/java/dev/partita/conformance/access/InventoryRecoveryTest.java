@@ -27,11 +27,13 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /** Disaster recovery of identities, alarms and auto scaling. */
+@Tag("slow")
 class InventoryRecoveryTest {
   private static final String SCALING = "application-autoscaling:";
   private static final String TARGET =

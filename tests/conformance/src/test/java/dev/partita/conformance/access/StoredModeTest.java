@@ -25,11 +25,13 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /** The mode and the identities across restarts, resets and salvage. */
+@Tag("slow")
 class StoredModeTest {
   private static final String MISSING = "MissingAuthenticationTokenException";
 

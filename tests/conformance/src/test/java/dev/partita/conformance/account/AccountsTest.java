@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -289,6 +290,7 @@ class AccountsTest {
   }
 
   @Test
+  @Tag("slow")
   void backupsOfManyAccountsShareTheHeap() {
     Random random = new Random(1);
     byte[] noise = new byte[150_000];

@@ -92,6 +92,7 @@ class DaxTierTest {
   }
 
   @Test
+  @Tag("slow")
   void aClientKeepsWorkingOverTlsThroughARestart() throws Exception {
     DaxProcesses.createTable(http, "restart", false);
     int port = FreePorts.first(1);
@@ -117,6 +118,7 @@ class DaxTierTest {
   }
 
   @Test
+  @Tag("slow")
   void aReplacedCertificateEndsItsConnections() throws Exception {
     DaxProcesses.createTable(http, "replaced", false);
     TrustedCertificate other =
@@ -279,6 +281,7 @@ class DaxTierTest {
   }
 
   @Test
+  @Tag("slow")
   void benchSendsEveryKindOfRequest() throws Exception {
     String command =
         "bench --operation get=1,put=1,query=1,update=1,transact=1 --keys 40 --connections 1"

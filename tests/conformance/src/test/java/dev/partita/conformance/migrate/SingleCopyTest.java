@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plans, refusals before the start, and {@code --once}. */
@@ -142,6 +143,7 @@ class SingleCopyTest extends MigrationFixture {
   }
 
   @Test
+  @Tag("slow")
   void unmaskedValuesReachNeitherTheTargetNorTheDisk() throws Exception {
     String table = source.create("");
     for (int item = 0; item < 40; item++) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -163,6 +164,7 @@ class JobPermissionsTest {
   }
 
   @Test
+  @Tag("slow")
   void aBulkPutActsAsItsCallerUntilItLosesThePermission() throws IOException {
     String list = s3("Allow", "ListBucket", "");
     String read = s3("Allow", "GetObject", "/*");

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disaster recovery when databases and regions share a bucket. */
+@Tag("slow")
 class SharedBucketTest {
   private static final String US = "us-east-1";
   private static final String EU = "eu-west-1";

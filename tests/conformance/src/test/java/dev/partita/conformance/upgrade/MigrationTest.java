@@ -63,6 +63,7 @@ class MigrationTest {
   }
 
   @Test
+  @Tag("slow")
   void everyStepLeavesTheOldDataOrTheNew() throws IOException {
     Path reference = Files.createDirectory(root.resolve("reference"));
     FIXTURE.extract(reference);

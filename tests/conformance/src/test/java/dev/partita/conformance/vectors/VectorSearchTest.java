@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class VectorSearchTest {
 
   @ParameterizedTest
   @EnumSource(names = {"COSINE", "EUCLIDEAN", "DOT_PRODUCT"})
+  @Tag("slow")
   void randomFiltersMatchTheModel(VectorDistanceFunction distance) {
     VectorTable table = table(10, distance).create(ALL, SCOPED).put(IntStream.range(0, 300));
     table.awaitGraphs(this::metrics).checkFilters(60, ALL, SCOPED);
@@ -96,6 +98,7 @@ class VectorSearchTest {
 
   @ParameterizedTest
   @EnumSource(names = {"COSINE", "EUCLIDEAN", "DOT_PRODUCT"})
+  @Tag("slow")
   void extremeVectorsHaveFiniteScoresInOrder(VectorDistanceFunction distance) {
     VectorTable table = table(3, distance).create(ALL);
     float[] values = {0, 1, -1, Float.MAX_VALUE, -Float.MAX_VALUE, Float.MIN_VALUE, 1e-30f};
@@ -272,6 +275,7 @@ class VectorSearchTest {
   }
 
   @Test
+  @Tag("slow")
   void theLargestItemsAndVectors() {
     VectorTable table = table(4_096, VectorDistanceFunction.COSINE).create(ALL);
     for (int id = 0; id < 50; id++) {
