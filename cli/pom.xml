@@ -70,6 +70,8 @@
   </dependencies>
 
   <properties>
+    <!-- No other module builds beside this one. -->
+    <test.forks>2</test.forks>
     <cyclonedx.skip>false</cyclonedx.skip>
     <maven.compiler.release/>
     <maven.compiler.source>25</maven.compiler.source>

@@ -10,6 +10,11 @@
   <artifactId>partita-server</artifactId>
   <description>The composition root: one node of Partita.</description>
 
+  <properties>
+    <!-- No other module builds beside this one. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-engine</artifactId></dependency>

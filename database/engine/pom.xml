@@ -11,6 +11,12 @@
   <artifactId>partita-engine</artifactId>
   <description>The database: operations, router, partitions, items, metadata.</description>
 
+  <properties>
+    <!-- Most other modules wait for this one, so its tests use two cores. -->
+    <test.concurrent>true</test.concurrent>
+    <test.class-mode>concurrent</test.class-mode>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-model</artifactId></dependency>
     <dependency><groupId>dev.partita</groupId><artifactId>partita-replication</artifactId></dependency>
@@ -40,10 +46,16 @@
         <dependency><groupId>dev.partita</groupId><artifactId>partita-protocol</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>
-    <!-- The simulations run long enough for the optimizing compiler to pay off. -->
+    <!-- The simulations run long enough for the optimizing compiler to pay off, if it inlines little. -->
     <profile>
       <id>slow</id>
-      <properties><test.jit/></properties>
+      <properties><test.jit>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</test.jit></properties>
+    </profile>
+    <!-- The large cases of the nightly run get the whole heap. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><test.concurrent>false</test.concurrent></properties>
     </profile>
   </profiles>
 </project>
