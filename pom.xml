@@ -105,9 +105,7 @@
     <test.class-mode>same_thread</test.class-mode>
     <test.tags>!slow</test.tags>
     <!-- Whether the servers of black-box tests share a class data archive, which takes a minute to build. -->
-    <test.class-archive>false</test.class-archive>
-    <!-- Whether black-box tests run with Linux's SCHED_BATCH policy. Nightly runs keep the default. -->
-    <test.batch-scheduling>true</test.batch-scheduling>
+    <test.class-archive>true</test.class-archive>
     <!-- Except in the long tier, tests end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Only cli's bill of materials is shipped, and each one hashes all libraries. -->
@@ -233,7 +231,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${test.pages} -Dpartita.class-archive=${test.class-archive} -Dpartita.batch-scheduling=${test.batch-scheduling} ${test.jit} ${test.jvm.options}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${test.pages} -Dpartita.class-archive=${test.class-archive} ${test.jit} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- The same on every file system, so that a long class is never left to run alone at the end. -->
           <runOrder>alphabetical</runOrder>
@@ -324,23 +322,23 @@
     <!-- All test tiers. -->
     <profile>
       <id>full</id>
-      <properties><test.tags/><test.jit/><test.class-archive>true</test.class-archive></properties>
+      <properties><test.tags/><test.jit/></properties>
     </profile>
     <!-- The tests that CI runs after `mvn verify`. -->
     <profile>
       <id>slow</id>
-      <properties><test.tags>slow &amp; !long</test.tags><test.class-archive>true</test.class-archive></properties>
+      <properties><test.tags>slow &amp; !long</test.tags></properties>
     </profile>
     <!-- Further variants of slow tests, which run every night. -->
     <profile>
       <id>long</id>
-      <properties><test.tags>long</test.tags><test.jit/><test.class-archive>true</test.class-archive><test.batch-scheduling>false</test.batch-scheduling></properties>
+      <properties><test.tags>long</test.tags><test.jit/></properties>
     </profile>
     <!-- -Dtest=NAME runs that test once, whatever its tier. -->
     <profile>
       <id>selected-tests</id>
       <activation><property><name>test</name></property></activation>
-      <properties><test.tags/><test.jit/><test.class-archive>false</test.class-archive><test.batch-scheduling>false</test.batch-scheduling></properties>
+      <properties><test.tags/><test.jit/><test.class-archive>false</test.class-archive></properties>
     </profile>
     <!-- Tests the classes of the previous build without compiling. -->
     <profile>
