@@ -20,9 +20,9 @@ public interface ReplicationLog extends AutoCloseable {
   void start(LeadershipListener listener);
 
   /**
-   * Whether this replica has certainly been the leader until now, so that no other replica can have
-   * logged anything that an earlier read of this store missed. Call it after reading and before
-   * returning the result. Cheap.
+   * Whether this replica is certainly the leader now, in any term. Cheap. This confirms an earlier
+   * read only if the leadership in which it began has not ended when this returns: the listener
+   * hears of that end before a later term has a lease.
    */
   boolean holdsLease();
 
@@ -32,6 +32,12 @@ public interface ReplicationLog extends AutoCloseable {
    */
   default boolean awaitLease() {
     return holdsLease();
+  }
+
+  /** Whether other replicas may write. If not, the store is current even between leaderships. */
+  @Internal
+  default boolean isReplicated() {
+    return true;
   }
 
   /**

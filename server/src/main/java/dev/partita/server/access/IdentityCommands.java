@@ -20,6 +20,7 @@ import dev.partita.engine.leadercall.LeaderRequest;
 import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.AccessRecords;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
@@ -265,7 +266,7 @@ final class IdentityCommands {
       throw CommandException.conflict(OLD_FORMAT);
     }
     host.catalog().resume();
-    if (!host.catalog().isUpToDate()) {
+    if (!new MetadataLeadership(host.catalog()).isUpToDate()) {
       throw new CommandException(UNAVAILABLE, NOT_LEADER);
     }
     writing.lock();

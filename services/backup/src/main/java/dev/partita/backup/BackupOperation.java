@@ -2,6 +2,7 @@ package dev.partita.backup;
 
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.store.ObjectStoreException;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
@@ -71,19 +72,20 @@ public abstract class BackupOperation<R> implements Operation<R> {
 
   private void respond(
       RequestContext context, R request, BackupService service, ApiCallback callback) {
+    MetadataLeadership leadership = new MetadataLeadership(host.engine().catalog());
     ApiResponse response;
     try {
       response = run(context, request, service);
     } catch (IOException | RuntimeException failure) {
-      callback.failed(translate(failure));
+      callback.failed(translate(failure, leadership));
       return;
     }
     callback.completed(response);
   }
 
-  private ApiError translate(Exception failure) {
+  private ApiError translate(Exception failure, MetadataLeadership leadership) {
     return switch (failure) {
-      case ApiException rejected when mayBeStale(rejected.error()) ->
+      case ApiException rejected when mayBeStale(rejected.error(), leadership) ->
           new ApiError(
               ErrorType.SERVICE_UNAVAILABLE, name + " failed: the metadata group has no leader");
       case ApiException rejected -> rejected.error();
@@ -99,10 +101,8 @@ public abstract class BackupOperation<R> implements Operation<R> {
   }
 
   /** Without a known leader, a node handles the request itself, with a catalog that may lag. */
-  private boolean mayBeStale(ApiError error) {
-    return changesTables()
-        && CATALOG_ERRORS.contains(error.type())
-        && !host.engine().catalog().isUpToDate();
+  private boolean mayBeStale(ApiError error, MetadataLeadership leadership) {
+    return changesTables() && CATALOG_ERRORS.contains(error.type()) && !leadership.isUpToDate();
   }
 
   /** An error for the client. */

@@ -19,10 +19,17 @@ import dev.partita.backup.restore.Restores;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
+import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiResponse;
+import dev.partita.model.api.ErrorType;
+import dev.partita.model.member.Slots;
+import dev.partita.model.member.StructureBinding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -155,6 +162,45 @@ class FailoverTest {
                 fault.run();
                 return "started";
               }));
+    }
+  }
+
+  @Test
+  void aMissingTableIsNotReportedAcrossAFailover() throws Exception {
+    try (BackupHost host = backups.newHost(backups.node.scheduler)) {
+      BackupOperation<String> operation =
+          new BackupOperation<>(host, "CreateBackup") {
+            @Override
+            public StructureBinding<String> bind(Slots slots) {
+              return slots.tableName("TableName")::require;
+            }
+
+            @Override
+            protected ApiResponse run(String table, BackupService running) {
+              backups.failOver();
+              throw error(ErrorType.TABLE_NOT_FOUND, table);
+            }
+          };
+      CompletableFuture<ApiError> failure = new CompletableFuture<>();
+      operation.execute(
+          "missing",
+          new ApiCallback() {
+            @Override
+            public void completed(ApiResponse response) {
+              failure.completeExceptionally(new AssertionError(response));
+            }
+
+            @Override
+            public void failed(ApiError error) {
+              failure.complete(error);
+            }
+
+            @Override
+            public boolean isAbandoned() {
+              return false;
+            }
+          });
+      assertEquals(ErrorType.SERVICE_UNAVAILABLE, failure.get().type());
     }
   }
 

@@ -6,6 +6,7 @@ import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.leadercall.CallResult;
 import dev.partita.engine.leadercall.LeaderCall;
 import dev.partita.engine.leadercall.LeaderRequest;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
@@ -58,11 +59,14 @@ public final class TableNews implements Database {
 
   private void answer(Consumer<byte[]> end) {
     // Finding out whether it still leads can take a moment.
-    Thread.startVirtualThread(() ->
-        end.accept(
-            ByteBuffer.allocate(Long.BYTES)
-                .putLong(0, catalog.isUpToDate() ? catalog.version() : NOT_LEADING)
-                .array()));
+    Thread.startVirtualThread(() -> {
+      MetadataLeadership leadership = new MetadataLeadership(catalog);
+      long version = catalog.version();
+      end.accept(
+          ByteBuffer.allocate(Long.BYTES)
+              .putLong(0, leadership.isUpToDate() ? version : NOT_LEADING)
+              .array());
+    });
   }
 
   private static CallResult<Long> version(byte[] answer) {

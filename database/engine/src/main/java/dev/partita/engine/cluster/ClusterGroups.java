@@ -131,6 +131,6 @@ public final class ClusterGroups extends Groups {
   @Override
   public boolean isFresh(ReplicationGroup replica) {
     return (stalenessMillisMax > 0 && replica.isBehindAtMost(stalenessMillisMax))
-        || replica.holdsLease();
+        || replica.leadership().holdsLease();
   }
 }

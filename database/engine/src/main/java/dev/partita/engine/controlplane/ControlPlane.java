@@ -149,8 +149,13 @@ public final class ControlPlane implements AutoCloseable {
           admitNew(tableName);
         }
       } catch (ApiException refused) {
+        // A rejection logs nothing, so only the lease shows that the catalog was current.
+        boolean isConfirmed = turn.writer().isUpToDate();
         turn.end();
-        fail(refused.error());
+        fail(
+            isConfirmed
+                ? refused.error()
+                : unavailable("this node does not lead the metadata group"));
         return;
       }
       jobs.store(
@@ -169,9 +174,7 @@ public final class ControlPlane implements AutoCloseable {
                       () -> answer(() -> callback.completed(change.response())));
               case StepOutcome.Unavailable(String reason) -> {
                 turn.end();
-                fail(
-                    new ApiError(
-                        ErrorType.SERVICE_UNAVAILABLE, "Tables cannot be changed now: " + reason));
+                fail(unavailable(reason));
               }
             }
           });
@@ -194,6 +197,10 @@ public final class ControlPlane implements AutoCloseable {
       LOGGER.error("table operation failed", defect);
       fail(new ApiError(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error"));
     }
+  }
+
+  private static ApiError unavailable(String reason) {
+    return new ApiError(ErrorType.SERVICE_UNAVAILABLE, "Tables cannot be changed now: " + reason);
   }
 
   /** Tags and time to live show no transient status of the table or its indexes. */

@@ -1,5 +1,6 @@
 package dev.partita.engine.group;
 
+import dev.partita.storage.KeyValueStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupLeader {
   final Leadership leadership;
+  final KeyValueStore store;
   final GroupState state;
   final HeldAnswers heldAnswers;
   final GroupWriter writer;
@@ -36,7 +38,8 @@ final class GroupLeader {
    */
   GroupLeader(
       long term, GroupState state, GroupParts parts, BiConsumer<GroupCommand, Outcome> turnedAway) {
-    this.leadership = new Leadership(term);
+    this.leadership = new Leadership(term, parts.log());
+    this.store = parts.store();
     this.state = state;
     state.transactions.pending().forEach(each -> inheritedTransactions.add(each.id()));
     state.transactions.committed().forEach(each -> inheritedTransactions.add(each.id()));

@@ -81,7 +81,7 @@ final class GroupTasks {
 
     @Override
     public void confirm() throws IOException {
-      if (!group.awaitLease() || isOver()) {
+      if (!leadership.awaitLease() || isOver()) {
         throw new IOException("the leader of group " + group.id().value() + " has changed");
       }
     }

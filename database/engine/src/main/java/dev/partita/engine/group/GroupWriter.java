@@ -208,7 +208,8 @@ final class GroupWriter {
       evaluate(isShortOfSpace);
       scheduleStep();
     } catch (RuntimeException broken) {
-      if (!evaluating.isEmpty() && (broken instanceof StoreClosedException || !log.holdsLease())) {
+      if (!evaluating.isEmpty()
+          && (broken instanceof StoreClosedException || !leadership.holdsLease())) {
         // Another leader has changed the store while its state here stood still, or this replica
         // goes on with another store.
         endLeadership.run();
@@ -270,7 +271,9 @@ final class GroupWriter {
     // The changes of a control command are in no overlay, so it fills the pipeline.
     long bytes = isControl ? Pipeline.BYTES_MAX : batch.writeSet.byteSize() + batch.readBytes;
     // What changes nothing tells the state that was met: only the leader knows that it is so.
-    if (batch.writeSet.isEmpty() && !batch.needsEntry && (log.holdsLease() || isSweep(batch))) {
+    if (batch.writeSet.isEmpty()
+        && !batch.needsEntry
+        && (leadership.holdsLease() || isSweep(batch))) {
       pipeline.appendNothing(batch, bytes, outcome -> complete(batch, outcome));
     } else {
       pacer.started(beganNanos);

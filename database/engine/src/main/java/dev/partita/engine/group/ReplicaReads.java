@@ -24,14 +24,13 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of one replica. Each looks only afterwards whether it read what it should: the partition
- * may have gone to another group meanwhile, and the leadership to another node.
+ * Reads of one replica. Each checks afterwards that its partition is still here. A strongly
+ * consistent one also confirms the {@link Leadership} that it took before reading.
  */
 public final class ReplicaReads {
   private static final int SIZES_AT_ONCE = 10;
 
   private final KeyValueStore store;
-  private final ReplicationLog log;
   private final Supplier<GroupLeader> leader;
   private final StoredPartitions stored;
   private final ItemReader items;
@@ -44,13 +43,11 @@ public final class ReplicaReads {
    */
   ReplicaReads(
       KeyValueStore store,
-      ReplicationLog log,
       Supplier<GroupLeader> leader,
       StoredPartitions stored,
       Capacities capacities) {
     this.capacities = capacities;
     this.store = store;
-    this.log = log;
     this.leader = leader;
     this.stored = stored;
     this.items = new ItemReader(store);
@@ -71,7 +68,7 @@ public final class ReplicaReads {
       return found == null
               || present.leadership.isOver()
               || !found.descriptor.range().contains(key)
-              || (consistent && !log.holdsLease())
+              || (consistent && !(present.store == store && present.leadership.holdsLease()))
           ? CachedItem.NOT_CACHED
           : charged(read, found.meter(), key, consistent);
     } catch (StoreClosedException | DamagedFileException retriedWithoutCache) {
@@ -148,7 +145,7 @@ public final class ReplicaReads {
 
   /** See {@link ReplicationLog#leaseRenewal}. */
   public @Nullable CompletableFuture<Boolean> leaseRenewal() {
-    return log.leaseRenewal();
+    return leader.get().leadership.leaseRenewal();
   }
 
   /** An eventually consistent read that another replica charges, and throttles if necessary. */
@@ -161,6 +158,7 @@ public final class ReplicaReads {
 
   /** Reads items of the present state, or of a past one. */
   List<@Nullable StoredItem> read(List<PlacedKey> keys, ItemReader asked, boolean consistent) {
+    Leadership leadership = begin(consistent);
     List<PartitionMeter> meters = admit(keys);
     ItemReader state =
         keys.isEmpty() ? asked : usable(asked, ItemKeyFormat.tableId(keys.getFirst().key()));
@@ -172,7 +170,7 @@ public final class ReplicaReads {
       read = state.read(keys.stream().map(PlacedKey::key).toList());
     }
     check(keys);
-    checkLeads(consistent);
+    confirm(leadership);
     long now = capacities.nanos();
     for (int place = 0; place < read.size(); place++) {
       charge(meters.get(place), keys.get(place).key(), read.get(place), consistent, now);
@@ -184,15 +182,20 @@ public final class ReplicaReads {
     if (!request.fetchesItems()) {
       return read(request, items);
     }
+    Leadership leadership = begin(request.consistent());
     // Before the snapshot, which must not show a range that is still moving in.
     holding(request.partition(), request.range());
     // Items are read at the moment at which their rows were.
     try (GroupSnapshot moment = new GroupSnapshot(store.snapshot())) {
-      return read(request, moment.items());
+      return read(request, moment.items(), leadership);
     }
   }
 
   PagePart read(PageRequest request, ItemReader state) {
+    return read(request, state, begin(request.consistent()));
+  }
+
+  private PagePart read(PageRequest request, ItemReader state, @Nullable Leadership leadership) {
     PartitionDescriptor descriptor = holding(request.partition(), request.range());
     PartitionMeter meter =
         request.charge() == PageRequest.Charge.BEGINS
@@ -202,7 +205,7 @@ public final class ReplicaReads {
         new PageWalk(request, usable(state, descriptor.tableId()), descriptor)
             .read(() -> {
               holding(request.partition(), request.range());
-              checkLeads(request.consistent());
+              confirm(leadership);
             });
     if (request.charge() != PageRequest.Charge.FREE) {
       double units = CapacityUnits.read(part.scannedBytes(), request.consistent());
@@ -223,24 +226,31 @@ public final class ReplicaReads {
   }
 
   List<@Nullable PartitionFigures> figures(List<PartitionId> partitions, boolean consistent) {
+    return figures(partitions, begin(consistent));
+  }
+
+  private List<@Nullable PartitionFigures> figures(
+      List<PartitionId> partitions, @Nullable Leadership leadership) {
     List<@Nullable PartitionFigures> figures = new ArrayList<>(partitions.size());
     for (PartitionId partition : partitions) {
       PartitionState found = find(partition);
       figures.add(found == null ? null : PartitionFigures.of(found));
     }
-    checkLeads(consistent);
+    confirm(leadership);
     return figures;
   }
 
   ChangesPart changes(PartitionId partition, long firstSequence, int recordsMax, long bytesMax) {
-    PartitionFigures before = presentFigures(partition);
+    Leadership leadership = begin(/* consistent= */ true);
+    PartitionFigures before = presentFigures(partition, leadership);
     // Also beyond the last sequence: the store shows a write before the figures do.
     List<LoggedChange> changes =
         LoggedChange.read(store, partition, firstSequence, recordsMax, bytesMax);
-    return new ChangesPart(before, changes, presentFigures(partition));
+    return new ChangesPart(before, changes, presentFigures(partition, leadership));
   }
 
   KeysPart keys(PartitionId partition, KeyRange range, int itemsMax, long bytesMax) {
+    Leadership leadership = begin(/* consistent= */ true);
     List<byte[]> keys = new ArrayList<>();
     long itemBytes = 0;
     holding(partition, range);
@@ -256,19 +266,20 @@ public final class ReplicaReads {
       }
     }
     holding(partition, range);
-    PartitionFigures figures = presentFigures(partition);
+    PartitionFigures figures = presentFigures(partition, leadership);
     return new KeysPart(
         keys, itemBytes, figures.counters().lastSequence(), unindexedAfter(partition, figures));
   }
 
   VersionsPart versions(PartitionId partition, KeyRange range, long bytesMax) {
+    Leadership leadership = begin(/* consistent= */ true);
     int tableId = holding(partition, range).tableId();
     VersionsPart part;
     try (Snapshot snapshot = store.snapshot()) {
       part = VersionsPart.read(snapshot, tableId, range, bytesMax);
     }
     holding(partition, range);
-    checkLeads(/* consistent= */ true);
+    confirm(leadership);
     return part;
   }
 
@@ -294,8 +305,8 @@ public final class ReplicaReads {
   }
 
   /** Those that the leader knows, after what was read before. */
-  private PartitionFigures presentFigures(PartitionId partition) {
-    PartitionFigures figures = figures(List.of(partition), true).getFirst();
+  private PartitionFigures presentFigures(PartitionId partition, @Nullable Leadership leadership) {
+    PartitionFigures figures = figures(List.of(partition), leadership).getFirst();
     if (figures == null) {
       throw new WrongPartitionException();
     }
@@ -331,7 +342,7 @@ public final class ReplicaReads {
     check(placed);
     // A leader that is over knows neither the locks nor the deletions of the next.
     long term =
-        log.awaitLease() && !observer.leadership.isOver()
+        observer.store == store && observer.leadership.awaitLease() && !observer.leadership.isOver()
             ? observer.leadership.term()
             : ObservedItem.NO_TERM;
     List<ObservedItem> observed = new ArrayList<>(keys.size());
@@ -363,8 +374,20 @@ public final class ReplicaReads {
     return deletions;
   }
 
-  private void checkLeads(boolean consistent) {
-    if (consistent && !log.awaitLease()) {
+  /** The leadership to {@link #confirm} after the read; null if it is eventually consistent. */
+  private @Nullable Leadership begin(boolean consistent) {
+    if (!consistent) {
+      return null;
+    }
+    GroupLeader present = leader.get();
+    if (present.store != store || !present.leadership.isUninterrupted()) {
+      throw new NotLeadingException();
+    }
+    return present.leadership;
+  }
+
+  private static void confirm(@Nullable Leadership leadership) {
+    if (leadership != null && !leadership.awaitLease()) {
       throw new NotLeadingException();
     }
   }

@@ -76,7 +76,7 @@ public final class ReplicationGroup implements Group {
     this.id = id;
     this.stored = new StoredPartitions(() -> this.store, capacities);
     this.store = store;
-    this.reads = new ReplicaReads(store, log, () -> leader, stored, capacities);
+    this.reads = new ReplicaReads(store, () -> leader, stored, capacities);
     this.parts =
         new GroupParts(
             store,
@@ -125,7 +125,7 @@ public final class ReplicationGroup implements Group {
   /** Reads of the store before come to their end or meet {@code StoreClosedException}. */
   private void goOnWith(KeyValueStore next) {
     parts = parts.over(next);
-    reads = new ReplicaReads(next, parts.log(), () -> leader, stored, parts.capacities());
+    reads = new ReplicaReads(next, () -> leader, stored, parts.capacities());
     store = next;
     replacements.incrementAndGet();
   }
@@ -208,7 +208,12 @@ public final class ReplicationGroup implements Group {
     return leader.leadership;
   }
 
-  /** Whether no other replica can have become the leader before this call. May wait. */
+  /**
+   * Whether no other replica can have become the leader before this call. May wait.
+   *
+   * @deprecated Confirms no earlier read. Use {@link Leadership#awaitLease}.
+   */
+  @Deprecated
   public boolean awaitLease() {
     return parts.log().awaitLease();
   }
@@ -219,9 +224,11 @@ public final class ReplicationGroup implements Group {
   }
 
   /**
-   * Whether reads of this replica before the call saw the latest state. Cheap; called after
-   * strongly consistent reads, before they are answered.
+   * Whether this replica certainly leads now.
+   *
+   * @deprecated Confirms no earlier read. Use {@link Leadership#holdsLease}.
    */
+  @Deprecated
   public boolean holdsLease() {
     return parts.log().holdsLease();
   }

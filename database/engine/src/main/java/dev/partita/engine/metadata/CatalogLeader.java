@@ -44,6 +44,9 @@ final class CatalogLeader {
 
   private volatile boolean over;
 
+  /** The last entry that this leader has loaded or applied. */
+  private volatile long appliedVersion;
+
   /**
    * A change of the catalog.
    *
@@ -65,12 +68,27 @@ final class CatalogLeader {
     this.contents = contents;
     this.log = log;
     this.clock = new HybridLogicalClock(clock, log.position().hybridTime());
+    this.appliedVersion = log.position().batchNumber();
     this.random = random;
     this.whenOver = whenOver;
   }
 
   long term() {
     return term;
+  }
+
+  long appliedVersion() {
+    return appliedVersion;
+  }
+
+  /**
+   * Whether this leadership has certainly lasted until now; the log's lease may be a later one's.
+   */
+  boolean awaitLease() {
+    if (over) {
+      return false;
+    }
+    return log.awaitLease() && !over;
   }
 
   /** Whether the leadership is over; it never resumes. */
@@ -203,7 +221,10 @@ final class CatalogLeader {
 
   private void answer(List<Change> changes, long version, AppendOutcome outcome) {
     switch (outcome) {
-      case AppendOutcome.Applied _ -> changes.forEach(change -> change.apply.accept(version));
+      case AppendOutcome.Applied _ -> {
+        changes.forEach(change -> change.apply.accept(version));
+        appliedVersion = version;
+      }
       case AppendOutcome.NotAppended _ -> {}
       case AppendOutcome.Unknown _ -> end();
     }

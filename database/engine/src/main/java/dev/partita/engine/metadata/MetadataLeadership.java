@@ -15,12 +15,10 @@ import java.io.IOException;
  * access the record.
  */
 public final class MetadataLeadership implements Ownership {
-  private final TableCatalog catalog;
   private final CatalogLeader leader;
 
   /** The latest leadership, which may have ended. */
   public MetadataLeadership(TableCatalog catalog) {
-    this.catalog = catalog;
     this.leader = catalog.leader();
   }
 
@@ -37,7 +35,7 @@ public final class MetadataLeadership implements Ownership {
 
   /** Whether it has certainly lasted until this call. May wait for the lease. */
   public boolean isUpToDate() {
-    return catalog.isUpToDate() && !isOver();
+    return leader.awaitLease();
   }
 
   /** Throws unless {@link #isUpToDate}. */

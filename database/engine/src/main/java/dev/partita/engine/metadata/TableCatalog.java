@@ -225,9 +225,12 @@ public final class TableCatalog {
   /**
    * Whether this replica certainly knows every change of the catalog that is done: it leads, and no
    * other one can. May wait as for the disk.
+   *
+   * @deprecated Confirms no earlier read. Use {@link MetadataLeadership#isUpToDate}.
    */
+  @Deprecated
   public boolean isUpToDate() {
-    return isLed() && log.awaitLease();
+    return leader.awaitLease();
   }
 
   /** The node that leads the metadata group if this one does not; null if it is not known. */
@@ -247,7 +250,10 @@ public final class TableCatalog {
 
   /** Grows with each change of the catalog. Nodes with the same version know the same tables. */
   public long version() {
-    return leader.isOver() ? followed : log.position().batchNumber();
+    CatalogLeader present = leader;
+    return present.isOver()
+        ? Math.max(followed, present.appliedVersion())
+        : log.position().batchNumber();
   }
 
   CatalogLeader leader() {

@@ -6,6 +6,7 @@ import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.membership.Placement;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.model.api.ApiException;
 import dev.partita.storage.format.FieldReader;
@@ -113,12 +114,13 @@ public final class OwnerChannel {
     return new FieldWriter().text(FAILURE, brief).toRecord();
   }
 
+  /** Checked before the handler reads, which then sees every change before the request. */
   private boolean leads(int group) {
     if (group == TableOwners.METADATA_GROUP) {
-      return catalog.isUpToDate();
+      return new MetadataLeadership(catalog).isUpToDate();
     }
     ReplicationGroup replica = owners.replica(group);
-    return replica != null && replica.isLeading() && replica.awaitLease();
+    return replica != null && replica.isLeading() && replica.leadership().awaitLease();
   }
 
   private void awaitCatalog(FieldReader message) throws IOException {

@@ -159,12 +159,10 @@ public final class TableOwners {
   }
 
   private final class OfGroup extends AtHome {
-    private final ReplicationGroup group;
     private final Leadership leadership;
 
     OfGroup(String tableName, int home, ReplicationGroup group) {
       super(tableName, home);
-      this.group = group;
       this.leadership = group.leadership();
     }
 
@@ -186,7 +184,7 @@ public final class TableOwners {
 
     @Override
     public void checkLease() throws IOException {
-      require(group.awaitLease());
+      require(leadership.awaitLease());
     }
 
     @Override

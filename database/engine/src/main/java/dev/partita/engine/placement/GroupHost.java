@@ -3,7 +3,7 @@ package dev.partita.engine.placement;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.group.Groups;
-import dev.partita.engine.group.NotLeadingException;
+import dev.partita.engine.group.Leadership;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.membership.ClusterNode;
@@ -106,8 +106,8 @@ public final class GroupHost implements GroupHosts {
     if (replica == null || !stores.isEstablished(group)) {
       return ReplicaState.ABSENT;
     }
-    long leaderships = replica.counts().leaderships();
-    if (!replica.isLeading()) {
+    Leadership leadership = replica.leadership();
+    if (leadership.isOver()) {
       return ReplicaState.FOLLOWING;
     }
     // In the order in which a transaction passes through them; an idle writer has none in between.
@@ -116,16 +116,8 @@ public final class GroupHost implements GroupHosts {
             && replica.pendingTransactions().isEmpty()
             && replica.isIdle()
             && replica.committedTransactions().isEmpty();
-    return isEmpty && hasLease(replica) && replica.counts().leaderships() == leaderships
+    return isEmpty && leadership.awaitLease() && !leadership.isOver()
         ? ReplicaState.LEADING_EMPTY
         : ReplicaState.LEADING;
-  }
-
-  private static boolean hasLease(ReplicationGroup replica) {
-    try {
-      return replica.figures(List.of(), /* consistent= */ true).isDone() && replica.isLeading();
-    } catch (NotLeadingException replaced) {
-      return false;
-    }
   }
 }

@@ -12,6 +12,7 @@ import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiException;
 import dev.partita.model.api.EmptyResponse;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.IndexStatus;
@@ -191,5 +192,37 @@ class MetadataLeadershipTest {
   private IndexStatus indexStatus() {
     TableDescriptor table = node.table("abc");
     return table.derived().propagatedIndexes().getFirst().status();
+  }
+
+  @Test
+  void aRejectionNeedsTheLeadershipInWhichTheCatalogWasRead() {
+    assertEquals(ErrorType.RESOURCE_IN_USE, reject(() -> {}));
+    assertEquals(ErrorType.SERVICE_UNAVAILABLE, reject(node.metadataLog::loseLease));
+    node.metadataLog.follow(null);
+    assertEquals(ErrorType.SERVICE_UNAVAILABLE, reject(node.metadataLog::lead));
+    assertEquals(ErrorType.RESOURCE_IN_USE, reject(() -> {}));
+  }
+
+  private ErrorType reject(Runnable afterRead) {
+    Answer answer = new Answer();
+    node.controlPlane.submit(
+        "abc",
+        _ -> {
+          afterRead.run();
+          throw new ApiException(new ApiError(ErrorType.RESOURCE_IN_USE, "it exists"));
+        },
+        answer);
+    node.runSideFlows(0);
+    return answer.error().type();
+  }
+
+  @Test
+  void theCatalogVersionSurvivesAnUnknownOutcome() {
+    node.create("abc");
+    long version = node.catalog.version();
+    node.metadataLog.hold();
+    submitCreation("def");
+    node.metadataLog.lose(false);
+    assertEquals(version, node.catalog.version());
   }
 }

@@ -15,6 +15,7 @@ import dev.partita.model.AttributeValue;
 import dev.partita.model.AttributeValue.StringValue;
 import dev.partita.model.Item;
 import dev.partita.replication.AppendOutcome;
+import dev.partita.storage.Direction;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.format.ItemKeyFormat;
 import dev.partita.storage.format.KeyRange;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two replicas over one store, of which one leads at a time. */
 class LeadershipTest {
@@ -32,6 +35,8 @@ class LeadershipTest {
   private static final int TABLE = 1;
   private static final byte[] KEY =
       ItemKeyFormat.encode(TABLE, "a".getBytes(StandardCharsets.UTF_8), new byte[0]);
+  private static final KeyRange RANGE =
+      KeyRange.of(ItemKeyFormat.hashBoundary(TABLE, 0), ItemKeyFormat.tableEnd(TABLE));
   private static final Item ITEM =
       Item.of(Map.<String, AttributeValue>of("v", new StringValue("1")));
 
@@ -60,13 +65,7 @@ class LeadershipTest {
   void installPartition() {
     group.submit(
         new GroupCommand.InstallPartition(
-            new PartitionDescriptor(
-                PARTITION,
-                TABLE,
-                1,
-                1,
-                KeyRange.of(ItemKeyFormat.hashBoundary(TABLE, 0), ItemKeyFormat.tableEnd(TABLE)),
-                PartitionSchema.PLAIN),
+            new PartitionDescriptor(PARTITION, TABLE, 1, 1, RANGE, PartitionSchema.PLAIN),
             _ -> {}));
     run();
   }
@@ -237,5 +236,102 @@ class LeadershipTest {
             outcomes::add);
     group.submit(
         new GroupCommand.WriteItem(PARTITION, TABLE, 1, KEY, TestWrites.put(ITEM), 10, broken));
+  }
+
+  enum ConsistentRead {
+    ITEMS,
+    PAGE,
+    PAGE_WITH_FETCHES,
+    FIGURES,
+    CHANGES,
+    KEYS,
+    VERSIONS
+  }
+
+  private static Object read(ReplicaReads reads, ConsistentRead kind) {
+    return switch (kind) {
+      case ITEMS -> reads.read(List.of(new PlacedKey(PARTITION, KEY)), true);
+      case PAGE, PAGE_WITH_FETCHES ->
+          reads.read(
+              new PageRequest(
+                  PARTITION,
+                  RANGE,
+                  Direction.FORWARD,
+                  PageRequest.ITEMS,
+                  kind == ConsistentRead.PAGE_WITH_FETCHES,
+                  null,
+                  null,
+                  List.of(),
+                  new PageRequest.Bounds(10, 1_000, 1_000, 1_000),
+                  /* consistent= */ true,
+                  PageRequest.Charge.FREE));
+      case FIGURES -> reads.figures(List.of(PARTITION), true);
+      case CHANGES -> reads.changes(PARTITION, 1, 10, 1_000);
+      case KEYS -> reads.keys(PARTITION, RANGE, 10, 1_000);
+      case VERSIONS -> reads.versions(PARTITION, RANGE, 1_000);
+    };
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aReadThatBeganOnAFollowerIsRejectedAlthoughItLeadsByTheEnd(ConsistentRead kind) {
+    log.follow("node-2");
+    log.beforeNextLeaseCheck(log::lead);
+    assertThrows(NotLeadingException.class, () -> read(group.reads(), kind));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theLeaseOfALaterLeadershipConfirmsNoRead(ConsistentRead kind) {
+    reelectBeforeLeaseCheck();
+    assertThrows(NotLeadingException.class, () -> read(group.reads(), kind));
+    assertNotNull(read(group.reads(), kind));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aLeadershipConfirmsNoReadOfAReplacedStore(ConsistentRead kind) {
+    MemoryLog behind = log.follower();
+    ReplicationGroup follower = replica(behind);
+    ReplicaReads replaced = follower.reads();
+    behind.copy(log);
+    behind.lead();
+    assertThrows(NotLeadingException.class, () -> read(replaced, kind));
+    assertEquals(CachedItem.NOT_CACHED, replaced.readCached(PARTITION, KEY, true));
+    assertEquals(
+        ObservedItem.NO_TERM,
+        replaced.observe(List.of(new PlacedKey(PARTITION, KEY)), true).getFirst().term());
+    assertNotNull(read(follower.reads(), kind));
+  }
+
+  @Test
+  void theLeaseOfALaterLeadershipConfirmsNoCachedRead() {
+    reelectBeforeLeaseCheck();
+    assertEquals(CachedItem.NOT_CACHED, group.readCached(PARTITION, KEY, true));
+    assertEquals(CachedItem.ABSENT, group.readCached(PARTITION, KEY, true));
+  }
+
+  @Test
+  void theLeaseOfALaterLeadershipConfirmsNoFailedCondition() {
+    reelectBeforeLeaseCheck();
+    submit(group, TestWrites.FAIL);
+    run();
+    assertInstanceOf(Outcome.NotLeader.class, outcomes.getFirst());
+  }
+
+  @Test
+  void anEvaluationThatBrokeInAnEarlierLeadershipDoesNotHaltTheNode() {
+    reelectBeforeLeaseCheck();
+    submitBroken();
+    steps.remove().run();
+    assertEquals(List.of(), fatal);
+  }
+
+  private void reelectBeforeLeaseCheck() {
+    log.loseLease();
+    log.beforeNextLeaseCheck(() -> {
+      log.follow("node-2");
+      log.lead();
+    });
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class MemoryLog implements ReplicationLog {
   private long millisBehind;
   private long gatheringNanos;
   private int entries;
+  private final AtomicReference<@Nullable Runnable> beforeLeaseCheck = new AtomicReference<>();
   private int lastEntryBytes;
 
   /** What readers wait for; null for nothing. */
@@ -160,6 +162,11 @@ public final class MemoryLog implements ReplicationLog {
     leased = false;
   }
 
+  /** Runs {@code step} once, as if the next thread that checks the lease had been paused. */
+  public void beforeNextLeaseCheck(Runnable step) {
+    beforeLeaseCheck.set(step);
+  }
+
   /** This replica has not heard of the leader for so long. */
   public void fallBehind(long millis) {
     millisBehind = millis;
@@ -203,6 +210,10 @@ public final class MemoryLog implements ReplicationLog {
 
   @Override
   public boolean holdsLease() {
+    Runnable step = beforeLeaseCheck.getAndSet(null);
+    if (step != null) {
+      step.run();
+    }
     return leased;
   }
 

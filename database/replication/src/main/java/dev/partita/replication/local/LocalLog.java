@@ -100,6 +100,11 @@ public final class LocalLog implements ReplicationLog {
   }
 
   @Override
+  public boolean isReplicated() {
+    return false;
+  }
+
+  @Override
   public boolean holdsLease() {
     return true;
   }

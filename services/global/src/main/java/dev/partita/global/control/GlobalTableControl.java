@@ -6,6 +6,7 @@ import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.leadercall.LeaderCall;
 import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.metadata.GlobalTable;
+import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.operation.OperationErrors;
@@ -161,7 +162,7 @@ public final class GlobalTableControl implements Replicas.Control, AutoCloseable
 
   /** A deposed leader could deny a table that exists. */
   private void checkLeader() throws IOException {
-    if (!host.catalog().isUpToDate()) {
+    if (!new MetadataLeadership(host.catalog()).isUpToDate()) {
       throw new IOException(RemovalRequests.NOT_LEADER);
     }
   }
