@@ -136,7 +136,7 @@ final class DirectAppends implements DirectLink {
     }
     try {
       group.beforeReply(request, reply);
-      return reply.toByteArray();
+      return group.withTime(reply).toByteArray();
     } catch (IOException | RuntimeException failed) {
       LOGGER.debug("Failed to record an append", failed);
       return DECLINED;

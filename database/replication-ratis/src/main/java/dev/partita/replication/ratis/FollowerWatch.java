@@ -2,6 +2,7 @@ package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.replication.ratis.integrity.ReplicaRecord;
+import dev.partita.replication.ratis.transport.FollowerTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -83,8 +84,14 @@ final class FollowerWatch implements RequestGuard.Group {
         .append(request, conflictIndex -> check(request, member, conflictIndex))
         .thenApply(reply -> {
           awaitDurable(member, reply.getMatchIndex());
-          return reply;
+          return withTime(reply);
         });
+  }
+
+  /** Adds this replica's time, from which the leader dates its next requests. */
+  AppendEntriesReplyProto withTime(AppendEntriesReplyProto reply) {
+    FollowerTime now = freshness.timeOfReply(node.clock().monotonicNanos());
+    return reply.toBuilder().setUnknownFields(now.toFields()).build();
   }
 
   private void check(AppendEntriesRequestProto request, RaftMember member, long conflictIndex)
@@ -149,7 +156,10 @@ final class FollowerWatch implements RequestGuard.Group {
       ByteString id = info.getServer().getId();
       if (id.equals(route.getRequestorId())) {
         freshness.reported(
-            append.getLeaderTerm(), info.getCommitIndex(), node.clock().monotonicNanos());
+            append.getLeaderTerm(),
+            info.getCommitIndex(),
+            FollowerTime.of(append.getUnknownFields()),
+            node.clock().monotonicNanos());
         freshness.applied(replica.applied());
       } else if (!isConfirmed && id.equals(route.getReplyId())) {
         long last = ReplicationProgress.lastEntry(member.division).getIndex();

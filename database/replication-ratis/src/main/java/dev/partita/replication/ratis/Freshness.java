@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.transport.FollowerTime;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,7 @@ final class Freshness {
   static final long UNKNOWN_MILLIS = 86_400_000;
 
   private final long electionNanos;
+  private final long clockId;
 
   /** Everything that was committed at this time is applied. In the future for a live leader. */
   private volatile long freshAtNanos;
@@ -18,11 +20,16 @@ final class Freshness {
   private @Nullable Report latest;
   private long trustedFromNanos;
 
-  private record Report(long term, long commitIndex, long receivedAtNanos) {}
+  /** The part of {@link #freshAtNanos} that holds only while this replica leads. */
+  private long leasedNanos;
 
-  Freshness(int electionMillis, long nowNanos) {
+  /** All writes that were acknowledged at {@code dateNanos} are within {@code commitIndex}. */
+  private record Report(long term, long commitIndex, long dateNanos, long receivedAtNanos) {}
+
+  Freshness(int electionMillis, long clockId, long nowNanos) {
+    this.clockId = clockId;
     electionNanos = electionMillis * 1_000_000L;
-    freshAtNanos = nowNanos - UNKNOWN_MILLIS * 1_000_000;
+    freshAtNanos = unknown(nowNanos);
     trustedFromNanos = nowNanos;
   }
 
@@ -30,13 +37,24 @@ final class Freshness {
     return Math.max(0, (nowNanos - freshAtNanos + 999_999) / 1_000_000);
   }
 
-  /** A message of the leader of {@code term} has arrived. */
-  synchronized void reported(long term, long commitIndex, long nowNanos) {
+  private static long unknown(long nowNanos) {
+    return nowNanos - UNKNOWN_MILLIS * 1_000_000;
+  }
+
+  /** The time for a reply, from which the leader dates its next messages. */
+  FollowerTime timeOfReply(long nowNanos) {
+    return new FollowerTime(clockId, nowNanos);
+  }
+
+  /**
+   * A message of the leader of {@code term} has arrived.
+   *
+   * @param date null if the leader runs an older release
+   */
+  synchronized void reported(
+      long term, long commitIndex, @Nullable FollowerTime date, long nowNanos) {
+    follows();
     Report before = latest;
-    if (before != null && nowNanos - before.receivedAtNanos > electionNanos) {
-      // After a pause or a partition, the first messages are old ones from socket buffers.
-      trustedFromNanos = nowNanos + electionNanos / 2;
-    }
     // Heartbeats and entries use separate connections and can overtake each other.
     latest =
         new Report(
@@ -44,10 +62,26 @@ final class Freshness {
             before == null || before.term != term
                 ? commitIndex
                 : Math.max(commitIndex, before.commitIndex),
+            date == null ? dateByArrival(nowNanos) : localDate(date, nowNanos),
             nowNanos);
     if (pending == null) {
       pending = latest;
     }
+  }
+
+  private long localDate(FollowerTime date, long nowNanos) {
+    return date.clockId() == clockId
+        ? nowNanos - Math.max(0, nowNanos - date.nanos())
+        : unknown(nowNanos);
+  }
+
+  /** Misses the delay of a slow link, but keeps followers in service during an upgrade. */
+  private long dateByArrival(long nowNanos) {
+    if (latest != null && nowNanos - latest.receivedAtNanos > electionNanos) {
+      // After a pause or a partition, the first messages are old ones from socket buffers.
+      trustedFromNanos = nowNanos + electionNanos / 2;
+    }
+    return nowNanos - trustedFromNanos >= 0 ? nowNanos : unknown(nowNanos);
   }
 
   /** The replica has applied the log through {@code applied}. */
@@ -66,33 +100,34 @@ final class Freshness {
         || applied.getTerm() < report.term) {
       return false;
     }
-    if (report.receivedAtNanos - trustedFromNanos >= 0
-        && report.receivedAtNanos - freshAtNanos > 0) {
-      freshAtNanos = report.receivedAtNanos;
+    if (report.dateNanos - freshAtNanos > 0) {
+      freshAtNanos = report.dateNanos;
     }
     return true;
   }
 
   /**
-   * This replica leads, and a quorum has responded to requests sent at {@code contactNanos}. Those
-   * voters elect no other leader for an election timeout.
+   * This replica leads.
+   *
+   * @param exclusiveNanos for how much longer no other leader can acknowledge a write; may be
+   *     negative
    */
-  synchronized void leads(long contactNanos) {
-    freshAtNanos = contactNanos + electionNanos;
+  synchronized void leads(long nowNanos, long exclusiveNanos) {
+    freshAtNanos = nowNanos + exclusiveNanos;
+    leasedNanos = Math.max(0, exclusiveNanos);
     pending = null;
     latest = null;
   }
 
   /** This replica does not lead. */
-  synchronized void follows(long nowNanos) {
-    if (freshAtNanos - nowNanos > 0) {
-      freshAtNanos = nowNanos;
-    }
+  synchronized void follows() {
+    freshAtNanos -= leasedNanos;
+    leasedNanos = 0;
   }
 
   /** The store was replaced, possibly by an older one. */
   synchronized void reset(long nowNanos) {
-    freshAtNanos = nowNanos - UNKNOWN_MILLIS * 1_000_000;
+    freshAtNanos = unknown(nowNanos);
     pending = null;
     latest = null;
   }

@@ -1,6 +1,7 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.integrity.ReplicaRecord;
+import dev.partita.replication.ratis.transport.LeaderAuthority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * What Ratis calls of a group: hands everything on to its log and its replica. Made anew whenever
  * Ratis begins with the group.
  */
-final class GroupStateMachine extends BaseStateMachine {
+final class GroupStateMachine extends BaseStateMachine implements LeaderAuthority {
   private static final CompletableFuture<Message> DONE =
       CompletableFuture.completedFuture(Message.EMPTY);
 
@@ -36,11 +37,18 @@ final class GroupStateMachine extends BaseStateMachine {
   private final Replica replica;
   private final EntryPipeline entries;
   private final ReplicaRecord record;
+  private final LeaderWatch leaderWatch;
 
   /** Of the last configuration that was applied. */
   private volatile long configurationTerm;
 
-  GroupStateMachine(RatisLog log, Replica replica, EntryPipeline entries, ReplicaRecord record) {
+  GroupStateMachine(
+      RatisLog log,
+      Replica replica,
+      EntryPipeline entries,
+      ReplicaRecord record,
+      LeaderWatch leaderWatch) {
+    this.leaderWatch = leaderWatch;
     this.entries = entries;
     this.record = record;
     this.log = log;
@@ -164,6 +172,11 @@ final class GroupStateMachine extends BaseStateMachine {
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLog) {
     return log.fellBehind(firstInLog.getIndex());
+  }
+
+  @Override
+  public long unconfirmedNanos(RaftPeerId follower) {
+    return leaderWatch.unconfirmedNanos(follower);
   }
 
   /** A failure to write the record counts as a failure to write the log. */

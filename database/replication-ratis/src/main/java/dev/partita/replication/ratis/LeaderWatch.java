@@ -1,8 +1,10 @@
 package dev.partita.replication.ratis;
 
+import dev.partita.replication.ratis.transport.LeaderAuthority;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -49,9 +51,27 @@ final class LeaderWatch {
         .orElse(0);
   }
 
+  /** Implements {@link LeaderAuthority}. */
+  long unconfirmedNanos(RaftPeerId follower) {
+    RaftMember member = Objects.requireNonNull(log.leadership().member());
+    return ReplicationProgress.isQuorum(member.division, List.of(follower))
+        ? 0
+        : Math.max(0, -exclusiveNanos(member));
+  }
+
+  /** For how much longer no other leader can acknowledge a write; negative once one could. */
+  private long exclusiveNanos(RaftMember member) {
+    long ageMillis = member.quorumContactAgeMillis();
+    // Tests lengthen the election timeout, and with it the time between contacts.
+    long extraMillis = Math.max(0, node.settings().electionMillis() - NodeSettings.ELECTION_MILLIS);
+    // A successor waits until the lease has expired, except after a handover.
+    long leaseNanos = log.leads() ? Lease.NANOS + extraMillis * 1_000_000 : 0;
+    return leaseNanos - (ageMillis < 0 ? Freshness.UNKNOWN_MILLIS : ageMillis) * 1_000_000;
+  }
+
   void tick(RaftMember member, long nowNanos, boolean isCareDue) {
     if (!log.leads()) {
-      freshness.follows(nowNanos);
+      freshness.follows();
       slow.reset();
       return;
     }
@@ -59,10 +79,7 @@ final class LeaderWatch {
       quorumRoundTripNanos =
           quorumRoundTripNanos(member.members().voters(), node.self(), node.peers());
     }
-    long ageMillis = member.quorumContactAgeMillis();
-    if (ageMillis >= 0) {
-      freshness.leads(nowNanos - ageMillis * 1_000_000);
-    }
+    freshness.leads(nowNanos, exclusiveNanos(member));
     long lastIndex = member.lastEntry().getIndex();
     Map<RaftPeerId, Long> durable = new HashMap<>();
     durable.put(member.division.getId(), member.durableIndex());

@@ -84,7 +84,11 @@ public final class RatisLog implements ReplicationLog {
     this.upkeep = new LogUpkeep(node, groupId, replica, seat.record(), copies, this);
     this.scrub = new Scrub(node, groupId, replica, seat, this);
     this.comparison = new ReplicaComparison(node, groupId, replica, this);
-    this.freshness = new Freshness(node.settings().electionMillis(), node.clock().monotonicNanos());
+    this.freshness =
+        new Freshness(
+            node.settings().electionMillis(),
+            node.random().nextLong(),
+            node.clock().monotonicNanos());
     this.followerWatch = new FollowerWatch(node, groupId, replica, seat, this, freshness);
     this.leaderWatch = new LeaderWatch(node, this, freshness);
     this.spaceWatch = new SpaceWatch(node, this);
@@ -195,7 +199,7 @@ public final class RatisLog implements ReplicationLog {
 
   /** Creates the callbacks for one run of the group in Ratis. */
   GroupStateMachine newStateMachine() {
-    return new GroupStateMachine(this, replica, entries, seat.record());
+    return new GroupStateMachine(this, replica, entries, seat.record(), leaderWatch);
   }
 
   /** Ratis has applied a message. */

@@ -2,15 +2,16 @@ package dev.partita.replication.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.partita.replication.ratis.transport.FollowerTime;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
 class FreshnessTest {
   private static final long MILLI = 1_000_000;
-  private final Freshness freshness = new Freshness(1_000, 0);
+  private final Freshness freshness = new Freshness(1_000, 7, 0);
 
   private long behind(long millis, long term, long committed, long applied) {
-    freshness.reported(term, committed, millis * MILLI);
+    freshness.reported(term, committed, null, millis * MILLI);
     freshness.applied(TermIndex.valueOf(1, applied));
     return freshness.millisBehind(millis * MILLI);
   }
@@ -37,9 +38,36 @@ class FreshnessTest {
     assertEquals(500, behind(500, 2, 10, 10));
   }
 
+  private long behindAfter(FollowerTime date, long millis) {
+    freshness.reported(1, 10, FollowerTime.of(date.toFields()), millis * MILLI);
+    freshness.applied(TermIndex.valueOf(1, 10));
+    return freshness.millisBehind(millis * MILLI);
+  }
+
+  @Test
+  void aDatedMessageCountsFromItsDate() {
+    assertEquals(3_000, behindAfter(freshness.timeOfReply(1_000 * MILLI), 4_000));
+    assertEquals(3_100, behindAfter(freshness.timeOfReply(0), 4_100));
+    assertEquals(0, behindAfter(freshness.timeOfReply(9_000 * MILLI), 5_000));
+    assertEquals(1_000, freshness.millisBehind(6_000 * MILLI));
+  }
+
+  @Test
+  void aDateFromBeforeARestartProvesNothing() {
+    assertEquals(Freshness.UNKNOWN_MILLIS, behindAfter(new FollowerTime(8, 100 * MILLI), 100));
+  }
+
+  @Test
+  void aLeaderThatStepsDownLosesTheRestOfItsLease() {
+    freshness.leads(0, 250 * MILLI);
+    freshness.follows();
+    freshness.follows();
+    assertEquals(100, freshness.millisBehind(100 * MILLI));
+  }
+
   @Test
   void aLeaderWithoutAQuorumAges() {
-    freshness.leads(0);
+    freshness.leads(0, 1_000 * MILLI);
     assertEquals(0, freshness.millisBehind(900 * MILLI));
     assertEquals(7_000, freshness.millisBehind(8_000 * MILLI));
   }

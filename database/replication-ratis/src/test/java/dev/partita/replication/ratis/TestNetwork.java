@@ -8,9 +8,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The network between the nodes of a test: each reaches each other one through a forwarder of its
@@ -72,6 +75,16 @@ final class TestNetwork implements AutoCloseable {
     links[from][to].isStalled = isStalled;
   }
 
+  /** From now on, all calls to a node and their responses take this long. */
+  void delay(int to, long millis) {
+    appends.refused = 1_000;
+    for (Link[] from : links) {
+      if (from[to] != null) {
+        from[to].delayMillis = millis;
+      }
+    }
+  }
+
   private List<String> ids(int from, int to) {
     return List.of(members.get(from).id(), members.get(to).id());
   }
@@ -106,6 +119,7 @@ final class TestNetwork implements AutoCloseable {
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
     private volatile boolean isCut;
     private volatile boolean isStalled;
+    private volatile long delayMillis;
 
     Link(int target) {
       this.target = target;
@@ -160,10 +174,16 @@ final class TestNetwork implements AutoCloseable {
           to) {
         InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream();
+        CompletableFuture<?> delayed = CompletableFuture.completedFuture(null);
         for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
           TestCluster.await(() -> !isStalled);
-          if (!isCut && !silent.contains(from)) {
+          if (isCut || silent.contains(from)) {
+            continue;
+          }
+          if (delayMillis == 0) {
             out.write(buffer, 0, read);
+          } else {
+            delayed = writeLater(delayed, out, Arrays.copyOf(buffer, read));
           }
         }
       } catch (IOException closed) {
@@ -172,6 +192,20 @@ final class TestNetwork implements AutoCloseable {
         sockets.remove(from);
         sockets.remove(to);
       }
+    }
+
+    private CompletableFuture<?> writeLater(
+        CompletableFuture<?> previous, OutputStream out, byte[] bytes) {
+      return previous.runAfterBothAsync(
+          new CompletableFuture<>().completeOnTimeout(true, delayMillis, TimeUnit.MILLISECONDS),
+          () -> {
+            try {
+              out.write(bytes);
+            } catch (IOException closed) {
+              throw new UncheckedIOException(closed);
+            }
+          },
+          Thread::startVirtualThread);
     }
 
     private void closeSockets() {

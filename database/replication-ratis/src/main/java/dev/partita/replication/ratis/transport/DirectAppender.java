@@ -272,6 +272,7 @@ final class DirectAppender extends OnDemandAppender {
       getLeaderState().onFollowerSuccessAppendEntries(follower);
     }
     getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
+    getLeaderState().onAppendEntriesReply(this, reply);
   }
 
   private boolean hasQuorumWithoutPaced(long index) {

@@ -24,7 +24,8 @@ sealed class OnDemandAppender extends GrpcLogAppender permits DirectAppender {
   private final StickySignal signal = new StickySignal();
 
   OnDemandAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-    super(division, leader, follower);
+    super(
+        division, new DatedAppends(leader, (LeaderAuthority) division.getStateMachine()), follower);
   }
 
   @Override

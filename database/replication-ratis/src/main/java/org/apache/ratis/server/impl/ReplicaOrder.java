@@ -215,7 +215,7 @@ public final class ReplicaOrder {
     RaftServer.Division division = sender.getServer();
     RaftConfiguration members = division.getRaftConf();
     // Throws if the term has changed, so the configuration cannot be another leader's.
-    long term = ((LeaderStateImpl) sender.getLeaderState()).getCurrentTerm();
+    long term = ReplicationProgress.unwrap(sender.getLeaderState()).getCurrentTerm();
     return InstallSnapshotRequestProto.newBuilder()
         .setServerRequest(
             ClientProtoUtils.toRaftRpcRequestProtoBuilder(

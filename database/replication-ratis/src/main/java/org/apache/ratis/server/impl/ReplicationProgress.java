@@ -1,18 +1,32 @@
 package org.apache.ratis.server.impl;
 
+import dev.partita.base.Internal;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LeaderState.StepDownReason;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /** Reads and advances replication state for which Ratis 3.3 has no public API. */
 public final class ReplicationProgress {
+  /** Stands between an appender and Ratis's leader. */
+  @Internal
+  public interface DecoratedLeader extends LeaderState {
+    LeaderState delegate();
+  }
+
   private ReplicationProgress() {}
+
+  static LeaderStateImpl unwrap(LeaderState leader) {
+    return leader instanceof DecoratedLeader decorated
+        ? unwrap(decorated.delegate())
+        : (LeaderStateImpl) leader;
+  }
 
   private static RaftServerImpl server(RaftServer.Division division) {
     return (RaftServerImpl) division;
@@ -62,8 +76,7 @@ public final class ReplicationProgress {
   public static boolean stepDownFor(LogAppender appender, long term) {
     boolean isLater = term > appender.getServer().getInfo().getCurrentTerm();
     if (isLater) {
-      ((LeaderStateImpl) appender.getLeaderState())
-          .submitStepDownEvent(term, StepDownReason.HIGHER_TERM);
+      unwrap(appender.getLeaderState()).submitStepDownEvent(term, StepDownReason.HIGHER_TERM);
     }
     return isLater;
   }
