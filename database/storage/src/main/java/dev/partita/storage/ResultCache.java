@@ -15,6 +15,9 @@ public interface ResultCache {
   /** A private copy of the current result for {@code key}, from its position on; null if none. */
   @Nullable ByteBuffer get(byte[] key);
 
+  /** How often {@link #get} has returned a result. */
+  long hits();
+
   /** Notes a miss. Its result is worth caching if it is the second since the last write. */
   boolean admits(byte[] key);
 

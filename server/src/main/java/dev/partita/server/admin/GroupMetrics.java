@@ -98,6 +98,10 @@ final class GroupMetrics {
         "partita_group_log_bytes_total",
         "Size of the entries that this node has logged.",
         of -> of.group.counts().bytes());
+    counter(
+        "partita_overlapping_entries_total",
+        "Entries that this node appended while an earlier one was in flight.",
+        of -> of.group.counts().overlappingEntries());
   }
 
   private void store() {
@@ -130,6 +134,10 @@ final class GroupMetrics {
         "partita_group_damaged_files",
         "Data files that could not be read completely since the start.",
         of -> of.store.damagedFiles());
+    counter(
+        "partita_page_cache_hits_total",
+        "Query pages that were read from the cache.",
+        of -> of.group.reads().pageCacheHits());
     if (!groups.isEmpty()) {
       StoreStatistics shared = groups.getFirst().store;
       text.gauge("partita_block_cache_bytes", "Data in the block cache.", shared.blockCacheBytes());

@@ -277,6 +277,9 @@ final class GroupWriter {
       pipeline.appendNothing(batch, bytes, outcome -> complete(batch, outcome));
     } else {
       pacer.started(beganNanos);
+      if (pipeline.size() > 0) {
+        counts.overlapped();
+      }
       pipeline.append(batch, bytes, entry(batch, isShortOfSpace), whenLogged(batch, isWholeTake));
     }
   }

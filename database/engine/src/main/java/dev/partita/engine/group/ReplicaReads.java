@@ -1,5 +1,6 @@
 package dev.partita.engine.group;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.PartitionMeter;
 import dev.partita.engine.capacity.Throttle.Access;
@@ -11,6 +12,7 @@ import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.Direction;
 import dev.partita.storage.KeyValueStore;
+import dev.partita.storage.ResultCache;
 import dev.partita.storage.Snapshot;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.format.ItemKeyFormat;
@@ -141,6 +143,13 @@ public final class ReplicaReads {
 
   List<@Nullable StoredItem> read(List<PlacedKey> keys, boolean consistent) {
     return read(keys, items, consistent);
+  }
+
+  /** The pages that came from the cache since this store was opened. */
+  @Internal
+  public long pageCacheHits() {
+    ResultCache cache = store.cache();
+    return cache == null ? 0 : cache.hits();
   }
 
   /** See {@link ReplicationLog#leaseRenewal}. */

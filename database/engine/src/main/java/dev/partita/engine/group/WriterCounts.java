@@ -1,6 +1,7 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.DurationHistogram;
+import dev.partita.base.Internal;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What the writers of a group have done on this node since it started. Thread-safe. */
@@ -9,6 +10,7 @@ public final class WriterCounts {
   private final LongAdder commands = new LongAdder();
   private final LongAdder bytes = new LongAdder();
   private final LongAdder refusals = new LongAdder();
+  private final LongAdder overlaps = new LongAdder();
   private final LongAdder busyNanos = new LongAdder();
   private final DurationHistogram logRounds = new DurationHistogram();
 
@@ -31,6 +33,16 @@ public final class WriterCounts {
   /** The time spent evaluating commands, and waiting for the log with more than fit an entry. */
   public long busyNanos() {
     return busyNanos.sum();
+  }
+
+  void overlapped() {
+    overlaps.increment();
+  }
+
+  /** The entries that were appended while an earlier one was in flight. */
+  @Internal
+  public long overlappingEntries() {
+    return overlaps.sum();
   }
 
   void refused() {

@@ -117,6 +117,7 @@ class CachedPageTest {
       }
     }
     assertTrue(hits > 1_000, hits + " hits");
+    assertEquals(2L * hits, store.cache().hits(), "one for the lookup and one for the read");
   }
 
   @Test

@@ -46,6 +46,7 @@ class PipelinedWritesTest extends TransactionEvaluation {
   void aFailedConditionWaitsForTheWriteThatItRead() {
     send(putting("first"), IF_ABSENT, putting("last"));
     assertEquals(2, log.inFlight());
+    assertEquals(1, group.counts().overlappingEntries());
     assertEquals(List.of(), outcomes);
     assertNull(value("a"));
     applyOldest();

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class StoreCache implements ResultCache {
 
   private final ReadCache cache;
   private final long store;
+  private final LongAdder hits = new LongAdder();
 
   /** Null until the first lookup, so that other stores need not inspect their writes. */
   private volatile @Nullable AtomicLongArray stamps;
@@ -43,7 +45,16 @@ public final class StoreCache implements ResultCache {
 
   @Override
   public @Nullable ByteBuffer get(byte[] key) {
-    return closed ? null : cache.get(store, key, stamp(key));
+    ByteBuffer result = closed ? null : cache.get(store, key, stamp(key));
+    if (result != null) {
+      hits.increment();
+    }
+    return result;
+  }
+
+  @Override
+  public long hits() {
+    return hits.sum();
   }
 
   @Override
