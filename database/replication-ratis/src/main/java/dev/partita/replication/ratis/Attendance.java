@@ -1,8 +1,10 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.lifecycle.ReplicaEvent.Step;
+import dev.partita.replication.ratis.lifecycle.ReplicaLifeCycle;
+import dev.partita.replication.ratis.lifecycle.ReplicaState;
 import dev.partita.storage.NoSpaceException;
-import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreClosedException;
 import java.io.IOException;
 import java.util.HashSet;
@@ -11,37 +13,30 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a replica take part in its group again when Ratis has ended that: because the disk was full,
- * or because the group has other members, which may change. Only its node decides that it is over.
+ * Starts and stops a replica as its {@link ReplicaState} requires. It also restarts one that Ratis
+ * has closed, because the disk was full or because the group has other members, which may change.
  */
 final class Attendance {
   private static final Logger LOGGER = LoggerFactory.getLogger(Attendance.class);
-  private static final long FULL_DISK_PAUSE_MILLIS = 1_000;
-
-  /** How soon a replica that was removed can be taken back, or finds out again that it is out. */
-  private static final long REMOVED_PAUSE_MILLIS = 1_000;
+  private static final long RETRY_MILLIS = 1_000;
 
   private final NodeParts node;
   private final int groupId;
   private final RaftSeat seat;
   private final RatisLog log;
+  private final ReplicaLifeCycle lifeCycle;
 
   /** Held while the seat is taken or left. */
   private final ReentrantLock changing = new ReentrantLock();
 
-  /** Whether the replica will take its seat again. */
-  private final AtomicBoolean isAway = new AtomicBoolean();
+  private final AtomicBoolean isRetryScheduled = new AtomicBoolean();
 
-  private volatile boolean isFull;
-
-  private volatile boolean isOver;
-
-  Attendance(NodeParts node, int groupId, RaftSeat seat, RatisLog log) {
+  Attendance(NodeParts node, int groupId, RaftSeat seat, ReplicaLifeCycle lifeCycle, RatisLog log) {
+    this.lifeCycle = lifeCycle;
     this.log = log;
     this.node = node;
     this.groupId = groupId;
@@ -53,34 +48,32 @@ final class Attendance {
    * room again. Any other failure leaves unknown what is on disk.
    */
   void logFailed(Throwable cause) {
-    if (isOver) {
+    if (hasEnded()) {
       return;
     }
     if (!NoSpaceException.isCauseOf(cause)) {
       node.fatalErrorHandler().fatal("failed to write the Raft log", cause);
-    } else if (isAway.compareAndSet(false, true)) {
-      isFull = true;
+    } else if (lifeCycle.apply(Step.DISK_FULL)) {
       LOGGER.error("group {}: the disk of the Raft log is full, the group waits for room", groupId);
-      node.background().execute(() -> leaveFor(FULL_DISK_PAUSE_MILLIS));
+      restartLater();
     }
-  }
-
-  /** Whether the replica has left its group until its log can be written again. */
-  boolean isWaitingForSpace() {
-    return isFull && !isOver;
   }
 
   /** Notices that Ratis has ended the group here. */
-  void tick(@Nullable RaftMember member) {
-    if (member != null
-        && member.isClosed()
-        && !log.isFenced()
-        && !changing.isLocked()
-        && !isOver
-        && isAway.compareAndSet(false, true)) {
-      LOGGER.debug("group {}: this replica was removed from the group", groupId);
-      node.background().execute(() -> leaveFor(REMOVED_PAUSE_MILLIS));
+  void tick() {
+    if (lifeCycle.state().mayVote()) {
+      restartLater();
     }
+  }
+
+  private boolean needsRestart() {
+    ReplicaState state = lifeCycle.state();
+    RaftMember member = log.leadership().member();
+    return state.mayStart() || (state.mayVote() && member != null && member.isClosed());
+  }
+
+  private boolean hasEnded() {
+    return lifeCycle.state() instanceof ReplicaState.Ended;
   }
 
   /** Changes the files of a replica. */
@@ -92,15 +85,13 @@ final class Attendance {
   void restart(Maintenance maintenance) throws IOException {
     changing.lock();
     try {
-      if (isOver) {
+      if (hasEnded()) {
         throw new StoreClosedException("group " + groupId + " is closed");
       }
       leave();
       maintenance.run();
     } finally {
-      isAway.set(true);
-      takeAgain();
-      changing.unlock();
+      resumeAndUnlock();
     }
   }
 
@@ -108,27 +99,35 @@ final class Attendance {
   void take() {
     changing.lock();
     try {
-      Fault fault = log.isFenced() ? null : seat.take();
-      if (fault != null) {
-        log.repair().fence(fault);
+      if (lifeCycle.state().mayStart()) {
+        leave(); // An earlier start or stop may be incomplete.
+        if (lifeCycle.apply(Step.START)) {
+          start();
+        }
       }
     } finally {
       changing.unlock();
     }
   }
 
-  /** Waits for a start or stop in progress. Once it is false, a fenced replica stays stopped. */
-  boolean mayBeRunning() {
-    changing.lock();
+  private void start() {
+    boolean wasFull = lifeCycle.state().isWaitingForSpace();
     try {
-      return seat.mayBeRunning();
-    } finally {
-      changing.unlock();
+      Fault fault = seat.take();
+      if (fault != null) {
+        log.repair().fence(fault, true);
+      } else if (lifeCycle.apply(Step.STARTED) && wasFull) {
+        LOGGER.warn("group {}: the Raft log has room again", groupId);
+      }
+    } catch (RuntimeException failed) {
+      lifeCycle.apply(Step.STOP);
+      throw failed;
     }
   }
 
   /** Stops the replica. Afterwards no step of Raft touches its files. */
   private void leave() {
+    lifeCycle.apply(Step.STOP);
     seat.leave();
     RaftMember member = log.leadership().member();
     if (member != null) {
@@ -136,54 +135,60 @@ final class Attendance {
     }
   }
 
-  private void leaveFor(long millis) {
-    changing.lock();
-    try {
-      leave();
-    } catch (StorageException e) {
-      LOGGER.error("group {}: {}", groupId, e.getMessage());
-    } finally {
-      changing.unlock();
-    }
-    node.background().schedule(this::takeAgain, millis);
+  private void resumeAndUnlock() {
+    unlessBusy(this::takeIfRoom);
+    changing.unlock();
+    restartLater();
   }
 
-  private void takeAgain() {
-    // Whoever has the lock may wait for other nodes.
+  private void restartLater() {
+    if (needsRestart() && isRetryScheduled.compareAndSet(false, true)) {
+      node.background()
+          .execute(() -> {
+            unlessBusy(this::leave);
+            node.background().schedule(this::retry, RETRY_MILLIS);
+          });
+    }
+  }
+
+  private void retry() {
+    unlessBusy(this::takeIfRoom);
+    isRetryScheduled.set(false);
+    restartLater();
+  }
+
+  private void takeIfRoom() {
+    // The reserve need not be free: the group may need this replica for reads and deletes.
+    if (!(lifeCycle.state().isWaitingForSpace() || node.diskSpace().isLow()) || seat.hasRoom()) {
+      take();
+    }
+  }
+
+  /** Runs a step of a restart that is still needed. The lock's holder may wait for other nodes. */
+  private void unlessBusy(Runnable step) {
     if (changing.tryLock()) {
       try {
-        if (isOver) {
-          return;
+        if (needsRestart()) {
+          step.run();
         }
-        // The reserve need not be free: the group may need this replica for reads and deletes.
-        if (log.isFenced() || !(isFull || node.diskSpace().isLow()) || seat.hasRoom()) {
-          take();
-          if (isFull) {
-            LOGGER.warn("group {}: the Raft log has room again", groupId);
-          }
-          isFull = false;
-          isAway.set(false);
-          return;
-        }
-      } catch (RuntimeException e) {
-        LOGGER.error("group {}: {}", groupId, e.getMessage());
+      } catch (RuntimeException failed) {
+        LOGGER.error("group {}: {}", groupId, failed.getMessage());
       } finally {
         changing.unlock();
       }
     }
-    node.background().schedule(this::takeAgain, FULL_DISK_PAUSE_MILLIS);
   }
 
   /** As {@link RatisLog#isRemoved}. */
   boolean isRemoved(List<Member> others) {
-    if (isOver || others.isEmpty()) {
-      return isOver;
+    if (hasEnded() || others.isEmpty()) {
+      return hasEnded();
     }
     MembershipQuestion question = new MembershipQuestion(node, groupId, others);
     if (question.isRemoved()) {
       leaveIfRemoved(question);
     }
-    return isOver;
+    return hasEnded();
   }
 
   /**
@@ -191,7 +196,7 @@ final class Attendance {
    * deleted: so it promises nothing more, and asks again.
    */
   private void leaveIfRemoved(MembershipQuestion question) {
-    boolean wasHere = isAway.compareAndSet(false, true);
+
     changing.lock();
     try {
       leave();
@@ -200,19 +205,15 @@ final class Attendance {
           && answer.isRemoved()
           && log.divergence().compareBeforeRemoval(log.repair().history(), answer.leader())) {
         LOGGER.info("group {}: this replica was removed from the group", groupId);
-        isOver = true;
+        lifeCycle.apply(Step.REMOVE);
       }
     } finally {
-      changing.unlock();
-      if (wasHere && !isOver) {
-        node.background().execute(this::takeAgain);
-      }
+      resumeAndUnlock();
     }
   }
 
-  /** Ends it for good. */
+  /** Stops a replica that is closed. */
   void close() {
-    isOver = true;
     changing.lock();
     try {
       leave();

@@ -69,7 +69,7 @@ final class FollowerWatch implements RequestGuard.Group {
   /** The replica's division. Throws unless Ratis has finished starting it. */
   RaftMember startedMember() throws IOException {
     RaftMember member = log.leadership().member();
-    if (member == null || !seat.isTaken()) {
+    if (member == null || !log.isRunning()) {
       throw new IOException("the replica is stopped");
     }
     return member;
@@ -127,7 +127,7 @@ final class FollowerWatch implements RequestGuard.Group {
   @Override
   public boolean admits(Object request) throws IOException {
     RaftMember member = log.leadership().member();
-    if (member == null || !seat.isTaken() || member.isClosed()) {
+    if (member == null || !log.isRunning() || member.isClosed()) {
       return false;
     }
     if (request instanceof AppendEntriesRequestProto append

@@ -168,10 +168,15 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderAuthorit
     }
   }
 
+  /** The leader's log may begin behind what this replica has; a new member is always told so. */
   @Override
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLog) {
-    return log.fellBehind(firstInLog.getIndex());
+    if (replica.applied().getIndex() + 1 < firstInLog.getIndex()) {
+      log.repair().catchUp(firstInLog.getIndex() - 1);
+    }
+    // Ratis's own installation state does not survive a change of leader, so it is never entered.
+    return CompletableFuture.completedFuture(null);
   }
 
   @Override

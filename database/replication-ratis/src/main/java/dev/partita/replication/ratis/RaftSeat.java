@@ -42,8 +42,6 @@ final class RaftSeat {
   /** Null once the last log can no longer change its files. */
   private @Nullable LogWorker worker;
 
-  private volatile boolean isTaken;
-
   RaftSeat(NodeParts node, RaftServer server, int groupId, List<Member> founders, Replica replica) {
     this.node = node;
     this.server = server;
@@ -59,15 +57,6 @@ final class RaftSeat {
 
   List<Member> founders() {
     return founders;
-  }
-
-  boolean isTaken() {
-    return isTaken;
-  }
-
-  /** Also true after a start or stop whose outcome is unknown. */
-  boolean mayBeRunning() {
-    return start != null || worker != null;
   }
 
   /** Called by Ratis during a start, before it opens the log. */
@@ -86,16 +75,12 @@ final class RaftSeat {
   }
 
   /**
-   * Verifies the replica's files and starts the group, unless it is running.
+   * Verifies the replica's files and starts the group. {@link #leave} must have succeeded.
    *
    * @return why it must not start; null if it did
    * @throws StorageException if starting failed and can be retried
    */
   @Nullable Fault take() {
-    if (isTaken) {
-      return null;
-    }
-    leave(); // An earlier start or stop may be incomplete.
     LogCheck check = check();
     if (check.fault() != null) {
       return check.fault();
@@ -117,7 +102,7 @@ final class RaftSeat {
       throw new StorageException(
           "failed to open the log of group " + groupId + ": " + failed.getMessage(), failed);
     }
-    isTaken = true;
+
     return null;
   }
 
@@ -127,7 +112,7 @@ final class RaftSeat {
    * @throws StorageException if the log may still be written; the caller must not touch its files
    */
   void leave() {
-    isTaken = false;
+
     try {
       if (start != null) {
         get(start.handle((_, _) -> true));

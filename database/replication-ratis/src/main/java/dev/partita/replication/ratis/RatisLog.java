@@ -7,6 +7,9 @@ import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
 import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.lifecycle.ReplicaEvent.Step;
+import dev.partita.replication.ratis.lifecycle.ReplicaLifeCycle;
+import dev.partita.replication.ratis.lifecycle.ReplicaState;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StorageException;
@@ -19,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,7 +69,7 @@ public final class RatisLog implements ReplicationLog {
   private final Attendance attendance;
   private final Runnable closing;
 
-  private volatile boolean closed;
+  private final ReplicaLifeCycle lifeCycle;
   private volatile boolean hasCloseFailed;
 
   RatisLog(NodeParts node, int groupId, ReplicaStore store, RaftSeat seat, Runnable closing) {
@@ -76,8 +78,11 @@ public final class RatisLog implements ReplicationLog {
     this.replica = store.replica();
     this.seat = seat;
     this.closing = closing;
-    this.attendance = new Attendance(node, groupId, seat, this);
-    this.repair = new Repair(node, groupId, store, seat, this);
+    this.lifeCycle =
+        new ReplicaLifeCycle(
+            ReplicaState.initial(Divergence.load(node, groupId)), this::actOnFault);
+    this.attendance = new Attendance(node, groupId, seat, lifeCycle, this);
+    this.repair = new Repair(node, groupId, store, seat, lifeCycle, this);
     this.leadership = new Leadership(node, groupId, replica, this::isFenced);
     this.entries = new EntryPipeline(node, groupId, replica, this);
     this.copies = new StoreCopies(node, replica, node.path("copies", groupId));
@@ -97,9 +102,12 @@ public final class RatisLog implements ReplicationLog {
 
   /** Starts the replica and replays its committed entries, or fences it. */
   void open(@Nullable Fault storeFault) {
-    repair.resume();
     if (storeFault != null) {
-      repair.fence(storeFault);
+      repair.fence(storeFault, true);
+    }
+
+    if (isFenced()) {
+      actOnFault();
       return;
     }
     boolean isDamaged = replica.store().statistics().damagedFiles() > 0;
@@ -114,6 +122,11 @@ public final class RatisLog implements ReplicationLog {
         && node.clock().monotonicNanos() - start < REPLAY_NANOS_MAX) {
       LockSupport.parkNanos(REPLAY_POLL_NANOS);
     }
+  }
+
+  private void actOnFault() {
+    leadership.changed();
+    repair.start();
   }
 
   @Override
@@ -177,7 +190,7 @@ public final class RatisLog implements ReplicationLog {
 
   /** Whether this replica has stopped following its group until the disk has space. */
   public boolean isWaitingForSpace() {
-    return attendance.isWaitingForSpace() || entries.isWaitingForSpace();
+    return lifeCycle.state().isWaitingForSpace() || entries.isWaitingForSpace();
   }
 
   @Override
@@ -232,15 +245,6 @@ public final class RatisLog implements ReplicationLog {
     return new ReplicaRequests(this, replica, scrub, copies).answer(request);
   }
 
-  /** The leader's log may begin behind what this replica has; a new member is always told so. */
-  CompletableFuture<TermIndex> fellBehind(long firstInLog) {
-    if (replica.applied().getIndex() + 1 < firstInLog) {
-      repair.catchUp(firstInLog - 1);
-    }
-    // Ratis's own installation state does not survive a change of leader, so it is never entered.
-    return CompletableFuture.completedFuture(null);
-  }
-
   /**
    * Goes on with {@code store}.
    *
@@ -251,7 +255,7 @@ public final class RatisLog implements ReplicationLog {
   WritableStore replace(WritableStore store, Runnable makeCurrent) {
     replica.applying.lock();
     try {
-      if (closed) {
+      if (isClosed()) {
         throw new StoreClosedException("group " + groupId + " is closed");
       }
       WritableStore before = replica.store();
@@ -270,7 +274,7 @@ public final class RatisLog implements ReplicationLog {
   }
 
   boolean isClosed() {
-    return closed;
+    return lifeCycle.state() instanceof ReplicaState.Ended ended && ended.isClosed();
   }
 
   Attendance attendance() {
@@ -294,7 +298,7 @@ public final class RatisLog implements ReplicationLog {
   }
 
   boolean isRunning() {
-    return seat.isTaken();
+    return lifeCycle.state().mayVote();
   }
 
   boolean isFenced() {
@@ -379,8 +383,8 @@ public final class RatisLog implements ReplicationLog {
     entries.tick(nowNanos);
     leadership.tick(nowNanos);
     RaftMember member = leadership.member();
-    attendance.tick(member);
-    if (member != null && seat.isTaken() && !member.isClosed()) {
+    attendance.tick();
+    if (member != null && isRunning() && !member.isClosed()) {
       leaderWatch.tick(member, nowNanos, isCareDue);
       spaceWatch.tick(member, nowNanos);
       followerWatch.tick(member, nowNanos);
@@ -458,7 +462,7 @@ public final class RatisLog implements ReplicationLog {
 
   @Override
   public void close() {
-    if (closed && !hasCloseFailed) {
+    if (isClosed() && !hasCloseFailed) {
       return;
     }
     hasCloseFailed = false;
@@ -466,7 +470,7 @@ public final class RatisLog implements ReplicationLog {
     replica.applying.lock();
     try {
       // No store is replaced any more.
-      closed = true;
+      lifeCycle.apply(Step.CLOSE);
       leadership.close();
     } finally {
       replica.applying.unlock();

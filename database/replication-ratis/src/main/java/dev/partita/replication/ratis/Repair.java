@@ -3,6 +3,10 @@ package dev.partita.replication.ratis;
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.replication.ratis.integrity.LogCheck;
 import dev.partita.replication.ratis.integrity.Segment;
+import dev.partita.replication.ratis.lifecycle.Diverged;
+import dev.partita.replication.ratis.lifecycle.ReplicaEvent;
+import dev.partita.replication.ratis.lifecycle.ReplicaLifeCycle;
+import dev.partita.replication.ratis.lifecycle.ReplicaState;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreClosedException;
@@ -52,9 +56,8 @@ final class Repair {
   private final Replacement replacement;
   private final FetchedFiles fetched;
   private final Divergence divergence;
+  private final ReplicaLifeCycle lifeCycle;
   private final AtomicLong repairs = new AtomicLong();
-
-  private volatile @Nullable Fault fault;
 
   /** An index that the replica cannot reach from the log. */
   private volatile long neededIndex = NONE;
@@ -69,18 +72,21 @@ final class Repair {
   /** Whether the last attempt found no replica to rebuild from. */
   private volatile boolean isBlocked;
 
-  /** Whether the halted replica has stored its state and left the Raft server. */
-  private volatile boolean isHaltComplete;
-
   // Confined to the worker.
   private long barrierIndex = NONE;
   private @Nullable Fault attempted;
   private boolean hasSource;
-  private boolean isStopPending;
+
   private long nextReportNanos;
   private final Set<Member> suspects = new HashSet<>();
 
-  Repair(NodeParts node, int groupId, ReplicaStore store, RaftSeat seat, RatisLog log) {
+  Repair(
+      NodeParts node,
+      int groupId,
+      ReplicaStore store,
+      RaftSeat seat,
+      ReplicaLifeCycle lifeCycle,
+      RatisLog log) {
     this.node = node;
     this.groupId = groupId;
     this.replica = store.replica();
@@ -89,16 +95,8 @@ final class Repair {
     this.replacement = new Replacement(node, groupId, seat, log, store.directory());
     this.fetched = new FetchedFiles(node, groupId);
     this.idleSinceNanos = node.clock().monotonicNanos();
-    this.divergence = new Divergence(node, groupId, this::refence);
-  }
-
-  /** Fences the replica if it is halted or to be rebuilt, such as after a restart. */
-  void resume() {
-    Divergence.State state = divergence.state();
-    Fault stored = state == null ? null : state.fault();
-    if (stored != null) {
-      refence(stored);
-    }
+    this.lifeCycle = lifeCycle;
+    this.divergence = new Divergence(node, groupId, lifeCycle);
   }
 
   Divergence divergence() {
@@ -106,7 +104,7 @@ final class Repair {
   }
 
   @Nullable Fault fault() {
-    return fault;
+    return lifeCycle.state().fault();
   }
 
   long repairs() {
@@ -119,7 +117,7 @@ final class Repair {
 
   /** The index that a source must have applied; the maximum if only a quorum can help. */
   long sufficientIndex() {
-    Fault found = fault;
+    Fault found = fault();
     return found == null || found.isLogLost() ? Long.MAX_VALUE : sufficientIndex;
   }
 
@@ -136,23 +134,18 @@ final class Repair {
   }
 
   /** Stops the replica from serving at once, and rebuilds it in the background. Does not block. */
-  synchronized void fence(Fault found) {
-    Fault known = fault;
-    if (known == null || (found.isLogLost() && !known.isLogLost())) {
+  void fence(Fault found) {
+    fence(found, false);
+  }
+
+  /** As above; {@code isStopped} if the fault has prevented a start. */
+  void fence(Fault found, boolean isStopped) {
+    if (lifeCycle.apply(new ReplicaEvent.Damaged(found, isStopped))) {
       LOGGER.warn(
           "group {}: this replica is fenced until it is rebuilt from a healthy one: {}",
           groupId,
           found.reason());
-      refence(found);
     }
-  }
-
-  /** Replaces any earlier fault, and cancels its repair. */
-  private synchronized void refence(Fault found) {
-    fault = found;
-    isHaltComplete = false;
-    log.leadership().changed();
-    start();
   }
 
   /** Durably gives up the log, and any snapshot in transfer, whose history is being abandoned. */
@@ -173,7 +166,7 @@ final class Repair {
     log.attendance()
         .restart(() -> {
           LogCheck check = seat.check();
-          if (fault != null || check.fault() != null) {
+          if (fault() != null || check.fault() != null) {
             throw new IOException("the replica of group " + groupId + " is damaged");
           }
           neededIndex = NONE;
@@ -213,16 +206,18 @@ final class Repair {
     }
   }
 
-  private void start() {
+  /** Has the worker do what the replica's state requires. */
+  synchronized void start() {
     if (worker == null && !log.isClosed()) {
       worker = Thread.ofPlatform().daemon().name("repair-" + groupId).start(this::run);
     }
   }
 
   private boolean isNeeded() {
-    return !log.isClosed()
-        && !(isHaltComplete && divergence.isHalted())
-        && (fault != null || replica.applied().getIndex() < neededIndex);
+    ReplicaState state = lifeCycle.state();
+    return state.mustWithdraw()
+        || (state.mayBeReplaced()
+            && (state.fault() != null || replica.applied().getIndex() < neededIndex));
   }
 
   private synchronized boolean continues() {
@@ -272,30 +267,21 @@ final class Repair {
   }
 
   private void attempt() throws IOException {
-    Fault found = fault;
+    ReplicaState state = lifeCycle.state();
+    Fault found = state.fault();
     hasSource = false;
     if (!Objects.equals(found, attempted)) {
       attempted = found;
       barrierIndex = NONE;
       fetched.distrust();
     }
-    if (divergence.isHalted()) {
-      completeHalt();
+    if (found != null && state.mustWithdraw()) {
+      withdraw(found, state instanceof ReplicaState.Halted);
+    }
+    if (isCancelled(found)) {
       return;
     }
     divergence.store();
-    if (found != null && (isStopPending || log.attendance().mayBeRunning())) {
-      isStopPending = true;
-      log.newHandOver().abdicate();
-      log.attendance()
-          .restart(() -> {
-            if (found.isLogLost()) {
-              // A restart may not find a fault that arose while the replica was running.
-              seat.record().invalidate(found.reason());
-            }
-          });
-      isStopPending = false;
-    }
     replacement.cleanUp();
     if (node.diskSpace().isLow()) {
       fetched.discard();
@@ -311,14 +297,19 @@ final class Repair {
     suspects.clear();
   }
 
-  private void completeHalt() throws IOException {
+  /** Leaves the Raft server even if the fault cannot be recorded yet. */
+  private void withdraw(Fault found, boolean isHalted) throws IOException {
     try {
       divergence.store();
     } finally {
       log.newHandOver().abdicate();
       log.attendance().restart(() -> {});
     }
-    isHaltComplete = true;
+    if (found.isLogLost() && !isHalted) {
+      // A restart may not find a fault that arose while the replica was running.
+      log.attendance().restart(() -> seat.record().invalidate(found.reason()));
+    }
+    lifeCycle.apply(new ReplicaEvent.Withdrawn(found));
   }
 
   private StoreFetch.Snapshot fetch(@Nullable Fault found) throws IOException {
@@ -364,7 +355,8 @@ final class Repair {
   }
 
   private boolean isCancelled(@Nullable Fault found) {
-    return !isNeeded() || !Objects.equals(found, fault);
+    ReplicaState state = lifeCycle.state();
+    return !isNeeded() || !state.mayBeReplaced() || !Objects.equals(found, state.fault());
   }
 
   private StoreFetch.Snapshot fetchFrom(Member source, @Nullable Fault found) throws IOException {
@@ -436,24 +428,23 @@ final class Repair {
     if (found == null || !found.isLogLost()) {
       Fault ofLog = seat.check().fault();
       if (ofLog != null && ofLog.isLogLost()) {
-        fence(ofLog);
+        fence(ofLog, true);
       }
     }
     divergence.haltIfConflicting(
         replica.history(), snapshot.history(), "the snapshot of node " + snapshot.source().id());
     // Repeated catch-ups during one dispute must not fill the disk.
     boolean isExpendable = divergence.isCopy() && divergence.isQuarantineFull();
-    Divergence.State diverged = divergence.state();
-    Divergence.State inherited =
-        snapshot.isDisputed() ? divergence.inheritedFrom(snapshot.source()) : null;
-    if (isCancelled(found) || divergence.isHalted()) {
+    Diverged diverged = divergence.state();
+    Diverged inherited = snapshot.isDisputed() ? divergence.inheritedFrom(snapshot.source()) : null;
+    if (isCancelled(found)) {
       return;
     }
-    Divergence.State suspicion = diverged == null ? inherited : diverged;
+    Diverged suspicion = diverged == null ? inherited : diverged;
     replacement.keepFiles(snapshot, replica.applied(), found, isExpendable ? null : suspicion);
     // Only now, because a retry may replace a copy without preserving it.
     if (inherited != null) {
-      divergence.inherit(inherited);
+      divergence.record(inherited);
     }
     replacement.install(snapshot, found);
     if (diverged != null) {
@@ -462,14 +453,9 @@ final class Repair {
     attempted = null;
     barrierIndex = NONE;
     sufficientIndex = NONE;
-    synchronized (this) {
-      neededIndex = NONE;
-      if (found != null && found.equals(fault)) {
-        repairs.incrementAndGet();
-        fault = null;
-      }
-      // The operator may have asked for another rebuild during the installation.
-      resume();
+    neededIndex = NONE;
+    if (found != null && lifeCycle.apply(new ReplicaEvent.Repaired(found))) {
+      repairs.incrementAndGet();
     }
   }
 

@@ -5,6 +5,7 @@ import dev.partita.replication.ratis.integrity.LogCheck;
 import dev.partita.replication.ratis.integrity.LogMetadata;
 import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.replication.ratis.integrity.ReplicaRecord;
+import dev.partita.replication.ratis.lifecycle.Diverged;
 import dev.partita.storage.ChecksummedFile;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
@@ -36,7 +37,7 @@ final class Replacement {
   private final Path logDirectory;
   private volatile Path storeDirectory;
   private @Nullable WritableStore replaced;
-  private Divergence.@Nullable State preservedFor;
+  private @Nullable Diverged preservedFor;
   private @Nullable Fault keptFor;
 
   Replacement(NodeParts node, int groupId, RaftSeat seat, RatisLog log, Path storeDirectory) {
@@ -64,7 +65,7 @@ final class Replacement {
       StoreFetch.Snapshot snapshot,
       TermIndex applied,
       @Nullable Fault fault,
-      Divergence.@Nullable State diverged)
+      @Nullable Diverged diverged)
       throws IOException {
     if (diverged != null) {
       preserveOnce(diverged);
@@ -119,7 +120,7 @@ final class Replacement {
   }
 
   /** Retries of a failed installation would otherwise fill the quarantine. */
-  private void preserveOnce(Divergence.State diverged) throws IOException {
+  private void preserveOnce(Diverged diverged) throws IOException {
     if (!diverged.equals(preservedFor)) {
       log.divergence().preserve(this::copyStore, logDirectory, diverged.reason());
       preservedFor = diverged;

@@ -43,7 +43,7 @@ public record ReplicaHealth(
     return new ReplicaHealth(
         log.leads(),
         log.leads() || leadership.followsLeader(),
-        fault == null && seat.isTaken() && log.members().hasVoter(self),
+        fault == null && log.isRunning() && log.members().hasVoter(self),
         log.members(),
         member == null ? List.of() : member.previousVoters(),
         log.millisBehind(),

@@ -81,7 +81,7 @@ class LogConflictTest {
                 .formatted(members.get(1).id())
             + " has applied entry 1 of term 2",
         log.health().fault());
-    TestCluster.await(() -> !log.isRunning());
+    TestCluster.await(() -> log.leadership().member().isClosed());
   }
 
   private static LogEntryProto entry(long term, long index) {
