@@ -8,9 +8,9 @@ import java.net.SocketTimeoutException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
@@ -21,9 +21,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has other members follow a leader that is lost. If its process has ended, its connections are
- * closed and nothing listens any more: then at once. If it is only silent, after one and a half
- * election timeouts: by then no voter believes in it any more. The voters stand for election in
- * turn, so that they do not split the votes. Ratis alone could take four timeouts to miss a leader.
+ * closed and nothing listens any more: then at once, by a {@link Succession}. If it is only silent,
+ * after one and a half election timeouts: by then no voter believes in it any more. The voters
+ * stand for election in turn, so that they do not split the votes. Ratis alone could take four
+ * timeouts to miss a leader.
  */
 final class LostLeaders extends ServerTransportFilter {
   private static final Logger LOGGER = LoggerFactory.getLogger(LostLeaders.class);
@@ -31,30 +32,25 @@ final class LostLeaders extends ServerTransportFilter {
   /** Whoever runs answers within that time, or keeps the connection. */
   private static final int ANSWER_MILLIS_MAX = 200;
 
-  /** How long a voter leaves the election to the one before it. */
-  private static final int TURN_MILLIS = 300;
+  private static final int PROBES_MAX = 5;
+  private static final long PROBE_PAUSE_NANOS = 5_000_000;
 
   private static final Attributes.Key<Boolean> ESTABLISHED = Attributes.Key.create("established");
 
   private final Supplier<List<RaftMember>> members;
   private final int silentMillisMax;
-  private final Peers peers;
-  private final BooleanSupplier isDiskFull;
+  private final NodeParts node;
 
-  /**
-   * Looks after leaders.
-   *
-   * @param members the groups of this node
-   * @param electionMillis the shortest election timeout
-   */
-  LostLeaders(
-      Supplier<List<RaftMember>> members,
-      int electionMillis,
-      Peers peers,
-      BooleanSupplier isDiskFull) {
-    this.isDiskFull = isDiskFull;
-    this.peers = peers;
+  /** A process that ends closes several connections, but each loss gets one attempt at a time. */
+  private final Set<Loss> attempts = ConcurrentHashMap.newKeySet();
+
+  private record Loss(RaftMember member, long term) {}
+
+  /** {@code members} are the groups of this node. */
+  LostLeaders(NodeParts node, Supplier<List<RaftMember>> members) {
+    this.node = node;
     this.members = members;
+    int electionMillis = node.settings().electionMillis();
     this.silentMillisMax = electionMillis + electionMillis / 2;
   }
 
@@ -64,7 +60,7 @@ final class LostLeaders extends ServerTransportFilter {
       long over = member.silentMillis() - silentMillisMax;
       RaftPeer leader = over < 0 ? null : member.otherLeader();
       int place = leader == null ? -1 : place(member, leader);
-      if (leader != null && place >= 0 && over >= (long) place * TURN_MILLIS) {
+      if (leader != null && place >= 0 && over >= (long) place * Succession.TURN_MILLIS) {
         LOGGER.info(
             "group {}: starting an election: leader {} is silent",
             member.groupId(),
@@ -90,40 +86,50 @@ final class LostLeaders extends ServerTransportFilter {
   private void look() {
     Map<RaftPeer, Boolean> gone = new HashMap<>();
     for (RaftMember member : members.get()) {
+      // The term first: paired with an earlier leader, a later term would depose its successor.
+      Loss loss = new Loss(member, member.term());
       RaftPeer leader = member.otherLeader();
-      if (leader != null && gone.computeIfAbsent(leader, this::isGone)) {
-        Thread.startVirtualThread(() -> follow(leader, member));
+      if (leader != null && gone.computeIfAbsent(leader, this::isGone) && attempts.add(loss)) {
+        Thread.startVirtualThread(() -> replace(leader, loss));
       }
     }
   }
 
-  /** Whoever comes later finds a new leader, or that the one before it was not elected. */
-  private void follow(RaftPeer lost, RaftMember member) {
-    int place = place(member, lost);
-    if (place >= 0) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos((long) place * TURN_MILLIS));
-      RaftPeer leader = member.otherLeader();
-      if (leader == null || leader.equals(lost)) {
-        LOGGER.info(
-            "group {}: starting an election: leader {} has stopped",
-            member.groupId(),
-            lost.getId());
-        member.standForElection(true);
-      }
+  private void replace(RaftPeer leader, Loss loss) {
+    try {
+      new Succession(node, loss.member, leader, loss.term).run(() -> isGone(leader));
+    } finally {
+      attempts.remove(loss);
     }
   }
 
   /** This node's turn to stand for election; with a full disk, after all others. */
   private int place(RaftMember member, RaftPeer lost) {
     int place = member.placeAfter(lost);
-    return place >= 0 && isDiskFull.getAsBoolean()
+    return place >= 0 && node.fullDisks().isFullHere()
         ? place + member.members().voters().size() - 1
         : place;
   }
 
   /** Whether nothing listens where a node did. A node that only does not answer may be there. */
-  private boolean isGone(RaftPeer node) {
-    Member member = peers.resolve(Member.of(node));
+  private boolean isGone(RaftPeer peer) {
+    return isGone(node.peers().resolve(Member.of(peer)));
+  }
+
+  static boolean isGone(Member peer) {
+    for (int probe = 0; probe < PROBES_MAX; probe++) {
+      try {
+        return probe(peer);
+      } catch (IOException reset) {
+        // A process that is ending resets the connections that it has not accepted.
+        LOGGER.debug("Failed to probe {}", peer, reset);
+        LockSupport.parkNanos(PROBE_PAUSE_NANOS);
+      }
+    }
+    return false;
+  }
+
+  private static boolean probe(Member member) throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(member.host(), member.port()), ANSWER_MILLIS_MAX);
       socket.setSoTimeout(ANSWER_MILLIS_MAX);
@@ -132,9 +138,6 @@ final class LostLeaders extends ServerTransportFilter {
     } catch (ConnectException refused) {
       return true;
     } catch (SocketTimeoutException silent) {
-      return false;
-    } catch (IOException unknown) {
-      LOGGER.debug("{}: not known whether it is there", node, unknown);
       return false;
     }
   }

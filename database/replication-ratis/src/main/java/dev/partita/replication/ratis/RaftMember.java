@@ -3,6 +3,7 @@ package dev.partita.replication.ratis;
 import dev.partita.replication.ratis.transport.DirectLink;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -154,11 +157,17 @@ final class RaftMember {
 
   /** Asks a voter, and waits for its response. */
   boolean isInTerm(RaftPeerId voter, long term) {
+    RequestVoteReplyProto reply = poll(voter);
+    return reply != null && reply.getTerm() == term;
+  }
+
+  /** Asks a voter for its term and its last entry; null if that fails. */
+  @Nullable RequestVoteReplyProto poll(RaftPeerId voter) {
     try {
-      return ReplicationProgress.termOf(division, voter) == term;
+      return ReplicationProgress.poll(division, voter);
     } catch (IOException | RuntimeException failed) {
       LOGGER.debug("Failed to get the term of {}", voter, failed);
-      return false;
+      return null;
     }
   }
 
@@ -373,15 +382,19 @@ final class RaftMember {
    * order in each group. -1 if it does not vote.
    */
   int placeAfter(RaftPeer leader) {
-    List<RaftPeerId> heirs =
+    return successorsOf(leader).indexOf(division.getId());
+  }
+
+  /** The other voters, in that order. */
+  List<RaftPeerId> successorsOf(RaftPeer leader) {
+    List<RaftPeerId> successors =
         division.getRaftConf().getCurrentPeers(RaftPeerRole.FOLLOWER).stream()
             .map(RaftPeer::getId)
             .filter(id -> !id.equals(leader.getId()))
             .sorted(Comparator.comparing(RaftPeerId::toString))
-            .toList();
-    int place = heirs.indexOf(division.getId());
-    int first = division.getMemberId().getGroupId().hashCode();
-    return place < 0 ? -1 : Math.floorMod(place - first, heirs.size());
+            .collect(Collectors.toCollection(ArrayList::new));
+    Collections.rotate(successors, -division.getMemberId().getGroupId().hashCode());
+    return successors;
   }
 
   /**

@@ -129,9 +129,7 @@ public final class RatisNode implements AutoCloseable {
             flushing,
             comparing,
             fatalErrorHandler);
-    this.lostLeaders =
-        new LostLeaders(
-            this::members, settings.electionMillis(), peers, parts.fullDisks()::isFullHere);
+    this.lostLeaders = new LostLeaders(parts, this::members);
     this.trust = new TrustWatch(settings.security());
     RequestGuard guard = new RequestGuard(settings.self(), peers, this::receiver);
     GrpcConfigKeys.Server.setServicesCustomizer(

@@ -98,9 +98,8 @@ class FailoverTest {
   }
 
   /**
-   * The election timeout is an hour, so only the immediate failover can elect a leader. It makes
-   * one attempt, which a slow machine can spoil with a late probe or a split vote; the test then
-   * repeats.
+   * The election timeout is an hour, so only the immediate failover can elect a leader. A slow
+   * machine can spoil it with a late probe; the test then repeats.
    */
   @Test
   void aLeaderWhoseProcessEndsIsFollowedAtOnce(@TempDir Path other) {

@@ -296,6 +296,17 @@ public final class ReplicaOrder {
     }
   }
 
+  /** As above, unless the replica has left {@code term}, such as by granting a vote. */
+  public boolean standForElectionAfter(long term, boolean skipsPreVote) {
+    synchronized (server) {
+      if (server.getInfo().getCurrentTerm() != term || !server.getInfo().isFollower()) {
+        return false;
+      }
+      standForElection(skipsPreVote);
+      return true;
+    }
+  }
+
   /** Starts the election of a candidate that has none, as after an election timeout. */
   public void tick() {
     if (server.getInfo().isCandidate()) {

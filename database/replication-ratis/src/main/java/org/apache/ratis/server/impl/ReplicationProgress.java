@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LeaderState;
@@ -83,6 +84,13 @@ public final class ReplicationProgress {
 
   /** Asks a voter for its current term. A pre-vote does that without changing its state. */
   public static long termOf(RaftServer.Division division, RaftPeerId voter) throws IOException {
+    return poll(division, voter).getTerm();
+  }
+
+  /** As above; the reply also has the voter's last entry. */
+  @Internal
+  public static RequestVoteReplyProto poll(RaftServer.Division division, RaftPeerId voter)
+      throws IOException {
     return server(division)
         .getServerRpc()
         .requestVote(
@@ -91,7 +99,6 @@ public final class ReplicationProgress {
                 voter,
                 division.getInfo().getCurrentTerm(),
                 lastEntry(division),
-                true))
-        .getTerm();
+                true));
   }
 }

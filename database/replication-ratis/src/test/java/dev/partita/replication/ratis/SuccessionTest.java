@@ -1,0 +1,110 @@
+package dev.partita.replication.ratis;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The election timeout is an hour, so only the reaction to a stopped leader can elect another. */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
+class SuccessionTest {
+  private static final int ATTEMPTS_MAX = 3;
+
+  @TempDir Path directory;
+  private TestCluster cluster;
+
+  /** The survivors, in the order in which they stand if their logs are equal. */
+  private int first;
+
+  private int second;
+
+  private RaftMember member(int node) {
+    return cluster.replica(node).log.leadership().member();
+  }
+
+  /** A starved machine can delay a survivor beyond its turn; the crash is then repeated. */
+  private void assertOneTerm(Runnable crash) {
+    List<Long> terms = new ArrayList<>();
+    while (!terms.contains(1L)) {
+      assertTrue(terms.size() < ATTEMPTS_MAX, "terms per crash, 0 without a leader: " + terms);
+      try (TestCluster started =
+          new TestCluster(
+              3, directory.resolve("attempt" + terms.size()), TestNode.BUDGET, 3_600_000)) {
+        cluster = started;
+        TestCluster.await(() -> {
+          member(0).standForElection(true);
+          return member(0).leads();
+        });
+        cluster.put("key", "value");
+        TestCluster.await(
+            () -> Stream.of(0, 1, 2).map(node -> member(node).lastEntry()).distinct().count() == 1);
+        first = member(1).placeAfter(member(1).otherLeader()) == 0 ? 1 : 2;
+        second = 3 - first;
+        long before = member(0).term();
+        crash.run();
+        terms.add(happens(this::isLed) ? cluster.leader().epoch() - before : 0);
+      }
+    }
+  }
+
+  private boolean isLed() {
+    return cluster.replica(1).isLeading() || cluster.replica(2).isLeading();
+  }
+
+  private static boolean happens(BooleanSupplier condition) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
+    TestCluster.await(() -> condition.getAsBoolean() || System.nanoTime() - deadline > 0);
+    return condition.getAsBoolean();
+  }
+
+  @Test
+  void aSurvivorWithAShorterLogDoesNotStand() {
+    assertOneTerm(() -> {
+      cluster.network.setCut(0, first, true);
+      cluster.put("missed", "value");
+      cluster.stop(0);
+    });
+  }
+
+  @Test
+  void aSlowRequestForVotesSplitsNoVote() {
+    assertOneTerm(() -> {
+      cluster.network.delay(first, 400);
+      cluster.network.delay(second, 400);
+      cluster.stop(0);
+    });
+  }
+
+  @Test
+  void aVoterDoesNotDeposeASlowWinner() {
+    assertOneTerm(() -> {
+      // A winner records its vote before its first message.
+      Object record = ((RaftSeat) SegmentCache.read(cluster.replica(first).log, "seat")).record();
+      synchronized (SegmentCache.read(record, "forcing")) {
+        cluster.stop(0);
+        if (happens(member(first)::leads)) {
+          LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
+        }
+      }
+    });
+  }
+
+  @Test
+  void theNextSurvivorStandsIfTheFirstDoesNot() {
+    assertOneTerm(() -> {
+      cluster.network.setCut(first, second, true);
+      cluster.stop(0);
+    });
+  }
+}
