@@ -132,6 +132,7 @@ final class Attendance {
     RaftMember member = log.leadership().member();
     if (member != null) {
       member.order.awaitLastStep();
+      member.rollbacks.close();
     }
   }
 

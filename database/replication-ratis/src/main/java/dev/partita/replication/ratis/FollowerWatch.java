@@ -162,18 +162,31 @@ final class FollowerWatch implements RequestGuard.Group {
             node.clock().monotonicNanos());
         freshness.applied(replica.applied());
       } else if (!isConfirmed && id.equals(route.getReplyId())) {
-        long last = ReplicationProgress.lastEntry(member.division).getIndex();
         // For a member that is being added, the index may be that of a deleted replica.
-        if (!append.getInitializing() && info.getCommitIndex() > Math.max(0, last)) {
-          String reason =
-              "its files are outdated: the log ends at entry %d, but had reached %d"
-                  .formatted(last, info.getCommitIndex());
-          log.repair().fence(Fault.ofLog(reason));
-          // Only a leader can show this, so it must survive a restart before the repair.
-          seat.record().invalidate(reason);
+        if (!append.getInitializing()) {
+          fenceIfOutdated(member, info.getCommitIndex());
         }
         isConfirmed = true;
       }
+    }
+  }
+
+  /** A voter has seen this replica commit {@code index}. A leader's earlier word prevails. */
+  void wasSeenAt(long index) throws IOException {
+    if (!isConfirmed) {
+      fenceIfOutdated(startedMember(), index);
+    }
+  }
+
+  private void fenceIfOutdated(RaftMember member, long reached) throws IOException {
+    long last = ReplicationProgress.lastEntry(member.division).getIndex();
+    if (reached > Math.max(0, last)) {
+      String reason =
+          "its files are outdated: the log ends at entry %d, but had reached %d"
+              .formatted(last, reached);
+      log.repair().fence(Fault.ofLog(reason));
+      // Only a peer can show this, so it must survive a restart before the repair.
+      seat.record().invalidate(reason);
     }
   }
 

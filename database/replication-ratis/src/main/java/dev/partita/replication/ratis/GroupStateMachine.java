@@ -1,10 +1,11 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.integrity.ReplicaRecord;
-import dev.partita.replication.ratis.transport.LeaderAuthority;
+import dev.partita.replication.ratis.transport.LeaderKnowledge;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * What Ratis calls of a group: hands everything on to its log and its replica. Made anew whenever
  * Ratis begins with the group.
  */
-final class GroupStateMachine extends BaseStateMachine implements LeaderAuthority {
+final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledge {
   private static final CompletableFuture<Message> DONE =
       CompletableFuture.completedFuture(Message.EMPTY);
 
@@ -182,6 +183,11 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderAuthorit
   @Override
   public long unconfirmedNanos(RaftPeerId follower) {
     return leaderWatch.unconfirmedNanos(follower);
+  }
+
+  @Override
+  public long reachedBy(RaftPeerId follower) {
+    return Objects.requireNonNull(log.leadership().member()).rollbacks.reachedBy(follower);
   }
 
   /** A failure to write the record counts as a failure to write the log. */

@@ -1,6 +1,6 @@
 package dev.partita.replication.ratis;
 
-import dev.partita.replication.ratis.transport.LeaderAuthority;
+import dev.partita.replication.ratis.transport.LeaderKnowledge;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ final class LeaderWatch {
         .orElse(0);
   }
 
-  /** Implements {@link LeaderAuthority}. */
+  /** Implements {@link LeaderKnowledge#unconfirmedNanos}. */
   long unconfirmedNanos(RaftPeerId follower) {
     RaftMember member = Objects.requireNonNull(log.leadership().member());
     return ReplicationProgress.isQuorum(member.division, List.of(follower))

@@ -100,10 +100,11 @@ final class LogUpkeep {
       }
       long transferLimit = copies.purgeable();
       RaftMember member = log.leadership().member();
-      if (isPurgeDue
-          && member != null
-          && member.division.getInfo().getLifeCycleState().isRunning()) {
-        purge(member, transferLimit);
+      if (member != null && member.division.getInfo().getLifeCycleState().isRunning()) {
+        if (isPurgeDue) {
+          purge(member, transferLimit);
+        }
+        member.rollbacks.storeIfDue();
       }
     } catch (IOException | RuntimeException failed) {
       report(failed);

@@ -49,14 +49,16 @@ final class RaftMember {
 
   final RaftServer.Division division;
   final ReplicaOrder order;
+  final RollbackGuard rollbacks;
   private final RaftClientAsynchronousProtocol entrance;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
   private volatile TermIndex lastSeen = TermIndex.INITIAL_VALUE;
 
-  RaftMember(RaftServer.Division division) {
+  RaftMember(RaftServer.Division division, RollbackGuard rollbacks) {
+    this.rollbacks = rollbacks;
     this.division = division;
-    this.order = new ReplicaOrder(division);
+    this.order = new ReplicaOrder(division, rollbacks);
     // The server would change threads twice on the way to the division.
     this.entrance =
         division instanceof RaftClientAsynchronousProtocol direct
@@ -164,7 +166,7 @@ final class RaftMember {
   /** Asks a voter for its term and its last entry; null if that fails. */
   @Nullable RequestVoteReplyProto poll(RaftPeerId voter) {
     try {
-      return ReplicationProgress.poll(division, voter);
+      return rollbacks.request(voter, () -> ReplicationProgress.poll(division, voter));
     } catch (IOException | RuntimeException failed) {
       LOGGER.debug("Failed to get the term of {}", voter, failed);
       return null;

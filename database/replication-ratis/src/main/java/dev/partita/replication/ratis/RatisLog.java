@@ -228,7 +228,7 @@ public final class RatisLog implements ReplicationLog {
   /** Ratis begins with the group. */
   void begin(RaftServer.Division division) {
     seat.begin(division);
-    leadership.begin(new RaftMember(division));
+    leadership.begin(new RaftMember(division, new RollbackGuard(node, groupId, division)));
   }
 
   long presentTerm() {

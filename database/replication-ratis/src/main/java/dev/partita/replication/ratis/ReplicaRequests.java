@@ -1,6 +1,7 @@
 package dev.partita.replication.ratis;
 
 import java.io.IOException;
+import java.util.OptionalLong;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** Dispatches the requests of other replicas that are not part of Raft. */
@@ -18,6 +19,11 @@ record ReplicaRequests(RatisLog log, Replica replica, Scrub scrub, StoreCopies c
     }
     if (request.equals(Divergence.DISPUTED)) {
       return log.divergence().isDisputed() ? request : ByteString.EMPTY;
+    }
+    OptionalLong reached = RollbackGuard.parseNotice(request);
+    if (reached.isPresent()) {
+      log.followerWatch().wasSeenAt(reached.getAsLong());
+      return ByteString.EMPTY;
     }
     if (ReplicaComparison.is(request)) {
       return log.comparison().answer(request);

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -208,6 +209,58 @@ class RepairTest {
       awaitEqual(node);
     }
     assertCountsInQuorum(node);
+  }
+
+  @Test
+  void anOldCopyFormsNoQuorumWithAPeerThatHasSeenItNewer() throws IOException {
+    cluster.stop(1);
+    copy(cluster.directory(1), directory.resolve("old"));
+    cluster.start(1);
+    write(20, 100);
+    awaitSeenNewer(2, 1);
+    cluster.stop(2);
+    write(20, 100);
+    cluster.stop(List.of(0, 1));
+    copy(directory.resolve("old"), cluster.directory(1));
+
+    TestReplica outdated = cluster.start(1);
+    TestReplica witness = cluster.start(2);
+    TestCluster.await(() -> outdated.log.isFenced() || witness.epoch() > 0);
+    assertEquals(0, witness.epoch(), "a leader without the last writes");
+    assertTrue(outdated.log.health().fault().startsWith("its files are outdated"));
+
+    cluster.start(0);
+    awaitRepaired(1);
+    assertCountsInQuorum(1);
+  }
+
+  @Test
+  void aLeaderThatHasRestartedFencesAnOldCopy() throws IOException {
+    cluster.stop(1);
+    copy(cluster.directory(1), directory.resolve("old"));
+    cluster.start(1);
+    write(20, 100);
+    awaitSeenNewer(0, 1);
+    awaitSeenNewer(2, 1);
+    cluster.stop(List.of(0, 1, 2));
+    copy(directory.resolve("old"), cluster.directory(1));
+    cluster.start(0);
+    cluster.start(2);
+    write(1, 100);
+
+    TestReplica outdated = cluster.start(1);
+    awaitEqual(1);
+    assertEquals(1, outdated.replacements());
+  }
+
+  private void awaitSeenNewer(int witness, int peer) {
+    cluster.awaitEqualPositions();
+    long index = cluster.replica(peer).log.health().appliedIndex();
+    ByteString id = cluster.members.get(peer).raftId().toByteString();
+    TestCluster.await(() ->
+        cluster.replica(witness).log.leadership().member().division.getCommitInfos().stream()
+            .anyMatch(
+                info -> info.getServer().getId().equals(id) && info.getCommitIndex() >= index));
   }
 
   @Test

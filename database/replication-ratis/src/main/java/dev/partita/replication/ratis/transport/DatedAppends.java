@@ -26,12 +26,12 @@ final class DatedAppends implements ReplicationProgress.DecoratedLeader {
   private record Reply(FollowerTime sent, long receivedNanos) {}
 
   private final LeaderState delegate;
-  private final LeaderAuthority authority;
+  private final LeaderKnowledge knowledge;
   private volatile @Nullable Reply lastReply;
 
-  DatedAppends(LeaderState delegate, LeaderAuthority authority) {
+  DatedAppends(LeaderState delegate, LeaderKnowledge knowledge) {
     this.delegate = delegate;
-    this.authority = authority;
+    this.knowledge = knowledge;
   }
 
   @Override
@@ -55,7 +55,7 @@ final class DatedAppends implements ReplicationProgress.DecoratedLeader {
     long elapsed =
         Timestamp.currentTimeNanos()
             - reply.receivedNanos
-            - authority.unconfirmedNanos(follower.getId());
+            - knowledge.unconfirmedNanos(follower.getId());
     return new FollowerTime(
         reply.sent.clockId(), reply.sent.nanos() + elapsed - Math.abs(elapsed) / DRIFT_DIVISOR);
   }

@@ -5,6 +5,7 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.impl.LeaderElection.ConfAndTerm;
 import org.apache.ratis.server.impl.LeaderElection.Phase;
 import org.apache.ratis.server.impl.LeaderElection.ResultAndTerm;
@@ -24,9 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Elections {
   private final RaftServerImpl server;
+  private final ReplicaOrder.VoteCheck votes;
   private volatile @Nullable Campaign current;
 
-  Elections(RaftServerImpl server) {
+  Elections(RaftServerImpl server, ReplicaOrder.VoteCheck votes) {
+    this.votes = votes;
     this.server = server;
     server.getRole().setLeaderElectionPause(true);
   }
@@ -173,7 +176,9 @@ final class Elections {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-      return ratis.requestVote(request);
+      return votes.request(
+          RaftPeerId.valueOf(request.getServerRequest().getReplyId()),
+          () -> ratis.requestVote(request));
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto.LogEntryBodyCase;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -30,6 +31,7 @@ import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentPin;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,10 +65,18 @@ public final class ReplicaOrder {
     void run(long conflictIndex) throws IOException;
   }
 
+  /** Surrounds each request for a vote. */
+  public interface VoteCheck {
+    /** Makes the call, and throws if its reply must not count. */
+    RequestVoteReplyProto request(
+        RaftPeerId voter, CheckedSupplier<RequestVoteReplyProto, IOException> call)
+        throws IOException;
+  }
+
   /** Takes over the elections of a division that has not started yet. */
-  public ReplicaOrder(RaftServer.Division division) {
+  public ReplicaOrder(RaftServer.Division division, VoteCheck votes) {
     this.server = (RaftServerImpl) division;
-    this.elections = new Elections(server);
+    this.elections = new Elections(server, votes);
   }
 
   /** Executes an append or heartbeat. May wait for the disk. */
