@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * not wait for a thread that needs that monitor.
  *
  * <p>Ratis follows this rule for votes and for the work of a leader. This class adds it to appends,
- * snapshot notifications and, through {@link Elections}, candidacies. See adr/0089.
+ * snapshot notifications and, through {@link Elections}, candidacies. See {@code
+ * docs/internals/replication.md}.
  */
 @Internal
 public final class ReplicaOrder {
