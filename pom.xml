@@ -110,7 +110,7 @@
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Only cli's bill of materials is shipped, and each one hashes all libraries. -->
     <cyclonedx.skip>true</cyclonedx.skip>
-    <!-- So that -Dtest=NAME works together with -am. -->
+    <!-- So that -Dtest=NAME works together with -am. The profile selected-tests checks the names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
@@ -339,6 +339,26 @@
       <id>selected-tests</id>
       <activation><property><name>test</name></property></activation>
       <properties><test.tags/><test.jit/><test.class-archive>false</test.class-archive></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>each name in -Dtest must match a test</id>
+                <phase>validate</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>false</skip>
+                  <executable>${maven.multiModuleProjectDirectory}/.ci/check-selection</executable>
+                  <arguments><argument>${test}</argument><argument>projects: ${session.projects}</argument></arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Tests the classes of the previous build without compiling. -->
     <profile>
