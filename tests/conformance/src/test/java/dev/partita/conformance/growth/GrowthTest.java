@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes grow to six under load, and the work divides although the operator only starts nodes.
- * With {@code -Dpartita.growth.cap=N} it also compares rates, while each node may lead N writes a
- * second; that needs a quiet machine that can do six times N.
+ * Three nodes grow to four or six under load, and the work divides although the operator only
+ * starts nodes. With {@code -Dpartita.growth.cap=N} it also compares rates, while each node may
+ * lead N writes a second; that needs a quiet machine that can do six times N.
  */
 @Tag("slow")
 class GrowthTest {
@@ -47,8 +47,11 @@ class GrowthTest {
   /** One write unit; together enough for the balancer to look at sizes. */
   private static final int ITEM_BYTES = 950;
 
-  private static final double LED_SHARE_MAX = 0.22;
-  private static final double TABLE_SHARE_MAX = 0.6;
+  /** Relative to an even share: with six nodes, 22 % of the writes and 60 % of the table. */
+  private static final double LED_RATIO_MAX = 1.32;
+
+  private static final double TABLE_RATIO_MAX = 1.2;
+  private static final int REPLICAS = 3;
   private static final double SPEED_UP = 1.7;
 
   /** What one node does, as parts of the whole. */
@@ -71,8 +74,14 @@ class GrowthTest {
   private String lastState = "";
 
   @Test
+  void fourNodesDivideTheWorkOfThree(@TempDir Path directory) throws Exception {
+    underLoad(directory, FOUNDERS + 1, this::grow);
+  }
+
+  @Tag("long")
+  @Test
   void sixNodesDivideTheWorkOfThree(@TempDir Path directory) throws Exception {
-    underLoad(directory, CAP == 0 ? this::grow : this::growAndCompareRates);
+    underLoad(directory, NODES, CAP == 0 ? this::grow : this::growAndCompareRates);
   }
 
   @Tag("long")
@@ -80,6 +89,7 @@ class GrowthTest {
   void sixNodesShrinkToThree(@TempDir Path directory) throws Exception {
     underLoad(
         directory,
+        NODES,
         writers -> {
           grow(writers);
           // Two founders go too, so the metadata group must change its voters.
@@ -113,11 +123,11 @@ class GrowthTest {
     print("node" + node + " is removed: " + writers);
   }
 
-  private void underLoad(Path directory, Consumer<Writers> scenario) throws Exception {
+  private void underLoad(Path directory, int size, Consumer<Writers> scenario) throws Exception {
     Map<String, String> settings = new HashMap<>(QuickBalancer.SETTINGS);
     settings.put("PARTITA_BALANCE_MIN_SIZE", "0.1M");
     settings.put("PARTITA_BALANCE_MIN_LOAD", "10");
-    List<Host> hosts = Collections.nCopies(NODES, Host.STEADY.with(settings));
+    List<Host> hosts = Collections.nCopies(size, Host.STEADY.with(settings));
     try (ServerCluster nodes = ServerCluster.found(FOUNDERS, hosts, directory, "--test-controls");
         Operator ofNodes = new Operator(nodes)) {
       cluster = nodes;
@@ -210,6 +220,7 @@ class GrowthTest {
 
   private void awaitDivided(Writers writers) {
     long start = System.nanoTime();
+    int size = cluster.nodes().size();
     AtomicReference<List<Share>> shares = new AtomicReference<>(List.of());
     Patience.await(
         () -> "the work is divided: " + shares + operator.get("cluster/balance-plan"),
@@ -219,7 +230,7 @@ class GrowthTest {
             return false;
           }
           List<Partition> before = operator.partitions(TABLE);
-          if (leadersOf(before) < NODES - 1) {
+          if (leadersOf(before) < size / LED_RATIO_MAX) {
             return false;
           }
           shares.set(measure(writers));
@@ -227,8 +238,9 @@ class GrowthTest {
               "after " + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s",
               shares.get());
           return shares.get().stream()
-                  .allMatch(
-                      node -> node.ledWrites() <= LED_SHARE_MAX && node.table() <= TABLE_SHARE_MAX)
+                  .allMatch(node ->
+                      node.ledWrites() <= LED_RATIO_MAX / size
+                          && node.table() <= TABLE_RATIO_MAX * REPLICAS / size)
               && ids(before).equals(ids(operator.partitions(TABLE)))
               && isAtRest();
         });

@@ -5,8 +5,11 @@ import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.growth.Operator;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +28,27 @@ class MoveKillsTest {
   private final long seed = Seeds.ofCommit("MoveKillsTest");
 
   @Test
-  void killsDuringAMoveLoseNothing(@TempDir Path directory) throws Exception {
+  void killsInEverySecondPhaseLoseNothing(@TempDir Path directory) throws Exception {
+    killDuringMoves(directory, this::sample);
+  }
+
+  @Tag("long")
+  @Test
+  void killsInEveryPhaseLoseNothing(@TempDir Path directory) throws Exception {
+    killDuringMoves(directory, kills -> FULL ? MoveKills.all() : kills.onePerPhase());
+  }
+
+  /** Either half kills each of the three leaders, and has phases before and after the seal. */
+  private List<MoveKills.Kill> sample(MoveKills kills) {
+    List<MoveKills.Kill> all = kills.onePerPhase();
+    return IntStream.iterate(
+            Math.floorMod(seed, 2), phase -> phase < all.size(), phase -> phase + 2)
+        .mapToObj(all::get)
+        .toList();
+  }
+
+  private void killDuringMoves(Path directory, Function<MoveKills, List<MoveKills.Kill>> plan)
+      throws Exception {
     try (ServerCluster cluster =
             ServerCluster.startSteady(
                 FULL ? 5 : 3,
@@ -37,14 +60,16 @@ class MoveKillsTest {
       try {
         operator.post("cluster/pause-balancer", "{}");
         operator.awaitHealthy();
-        killUnderLoad(cluster, new MoveKills(cluster, operator, new Random(seed)));
+        MoveKills kills = new MoveKills(cluster, operator, new Random(seed));
+        killUnderLoad(cluster, kills, plan.apply(kills));
       } finally {
         operator.writeLogs("MoveKillsTest");
       }
     }
   }
 
-  private void killUnderLoad(ServerCluster cluster, MoveKills kills) throws Exception {
+  private void killUnderLoad(ServerCluster cluster, MoveKills kills, List<MoveKills.Kill> plan)
+      throws Exception {
     Clients clients = new Clients(cluster);
     Workloads workloads =
         new Workloads(operation -> {
@@ -54,7 +79,7 @@ class MoveKillsTest {
     clients.expectFaults();
     workloads.start(seed);
     try {
-      for (MoveKills.Kill kill : FULL ? MoveKills.all() : kills.onePerPhase()) {
+      for (MoveKills.Kill kill : plan) {
         int before = clients.succeeded();
         Patience.await("the clients make progress", () -> clients.succeeded() > before + 50);
         kills.run(kill);
