@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedServer.class)
 class PagesTest {
   private static final Pattern LINK = Pattern.compile("href=\"([^\"#]+\\.md)(?:#[^\"]*)?\"");
+  private static final Pattern SCRIPT = Pattern.compile("<script[^>]* src=\"([^\"]+)\"");
 
   private final Server server;
   private final HttpClient client = HttpClient.newHttpClient();
@@ -54,6 +55,20 @@ class PagesTest {
       return page("/").body().contains(text);
     } catch (IOException | InterruptedException failed) {
       throw new IllegalStateException(failed);
+    }
+  }
+
+  @Test
+  void theConsoleIsServedWithItsScripts() throws Exception {
+    URI console = server.address().resolve("/console/");
+    String page = get(console, "Accept", "text/html").body();
+    List<String> scripts = SCRIPT.matcher(page).results().map(match -> match.group(1)).toList();
+    assertFalse(scripts.isEmpty(), page);
+    for (String script : scripts) {
+      HttpResponse<String> response = get(console.resolve(script), "Accept", "*/*");
+      assertEquals(200, response.statusCode(), script);
+      assertTrue(
+          response.headers().firstValue("Content-Type").orElseThrow().contains("javascript"));
     }
   }
 
