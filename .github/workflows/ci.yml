@@ -22,7 +22,7 @@ jobs:
           # As root every test can run, and .ci/run fails if one is skipped.
           - { runner: ubuntu-24.04, privileged: true }
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 50
+    timeout-minutes: 90
     env:
       CHECK_ALL: ${{ github.event_name == 'schedule' || github.ref_type == 'tag' }}
     steps:

@@ -13,12 +13,16 @@ final class ReleasedFiles {
   private ReleasedFiles() {}
 
   /**
-   * The files that equal those of the last release. Empty if the formatter's version differs, the
-   * history is missing, or the variable {@code CHECK_ALL} is {@code true}.
+   * The files that equal those of the last release, or of the variable {@code CHECKED_COMMIT}.
+   * Empty if the formatter's version differs, the history is missing, or the variable {@code
+   * CHECK_ALL} is {@code true}.
    */
   static Set<Path> withKnownFormat() throws IOException, InterruptedException {
     Path root = SourceTree.root();
-    String release = SourceTree.read(root.resolve(".ci/last-release")).strip();
+    String release =
+        System.getenv()
+            .getOrDefault(
+                "CHECKED_COMMIT", SourceTree.read(root.resolve(".ci/last-release")).strip());
     Optional<List<String>> released = git("ls-tree", "-r", "--name-only", release);
     Optional<List<String>> changed = git("diff", "--no-renames", "--name-only", release, "--");
     if ("true".equals(System.getenv("CHECK_ALL"))

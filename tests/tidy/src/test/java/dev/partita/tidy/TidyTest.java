@@ -69,6 +69,11 @@ class TidyTest {
   }
 
   @Test
+  void everyConformanceTestIsAssignedToAPath() throws IOException {
+    assertEquals("", new Checkout(root).run(0, ".ci/affected --check-table"));
+  }
+
+  @Test
   void noFileIsTooLong() {
     assertNone("more than 500 lines", file -> lines(file).size() > LINES_MAX);
   }
