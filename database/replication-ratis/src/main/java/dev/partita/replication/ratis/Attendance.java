@@ -128,6 +128,10 @@ final class Attendance {
   /** Stops the replica. Afterwards no step of Raft touches its files. */
   private void leave() {
     lifeCycle.apply(Step.STOP);
+    RaftMember running = log.leadership().member();
+    if (running != null) {
+      running.rollbacks.update(); // A leader that has stopped no longer reports its followers.
+    }
     seat.leave();
     RaftMember member = log.leadership().member();
     if (member != null) {

@@ -171,14 +171,8 @@ final class FollowerWatch implements RequestGuard.Group {
     }
   }
 
-  /** A voter has seen this replica commit {@code index}. A leader's earlier word prevails. */
-  void wasSeenAt(long index) throws IOException {
-    if (!isConfirmed) {
-      fenceIfOutdated(startedMember(), index);
-    }
-  }
-
-  private void fenceIfOutdated(RaftMember member, long reached) throws IOException {
+  /** Fences the replica if its log ends before an index that a peer has seen it commit. */
+  void fenceIfOutdated(RaftMember member, long reached) throws IOException {
     long last = ReplicationProgress.lastEntry(member.division).getIndex();
     if (reached > Math.max(0, last)) {
       String reason =

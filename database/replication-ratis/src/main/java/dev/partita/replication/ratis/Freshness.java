@@ -113,8 +113,10 @@ final class Freshness {
    *     negative
    */
   synchronized void leads(long nowNanos, long exclusiveNanos) {
-    freshAtNanos = nowNanos + exclusiveNanos;
-    leasedNanos = Math.max(0, exclusiveNanos);
+    if (nowNanos + exclusiveNanos - freshAtNanos > 0) {
+      freshAtNanos = nowNanos + exclusiveNanos;
+    }
+    leasedNanos = Math.max(0, freshAtNanos - nowNanos);
     pending = null;
     latest = null;
   }

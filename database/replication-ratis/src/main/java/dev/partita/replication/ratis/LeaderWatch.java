@@ -66,7 +66,7 @@ final class LeaderWatch {
     long extraMillis = Math.max(0, node.settings().electionMillis() - NodeSettings.ELECTION_MILLIS);
     // A successor waits until the lease has expired, except after a handover.
     long leaseNanos = log.leads() ? Lease.NANOS + extraMillis * 1_000_000 : 0;
-    return leaseNanos - (ageMillis < 0 ? Freshness.UNKNOWN_MILLIS : ageMillis) * 1_000_000;
+    return leaseNanos - ageMillis * 1_000_000;
   }
 
   void tick(RaftMember member, long nowNanos, boolean isCareDue) {

@@ -78,11 +78,19 @@ final class LogUpkeep {
 
   private void force() {
     try {
-      record.force();
+      forceRecords();
     } catch (IOException | RuntimeException failed) {
       report(failed);
     } finally {
       isForcing.set(false);
+    }
+  }
+
+  private void forceRecords() throws IOException {
+    record.force();
+    RaftMember member = log.leadership().member();
+    if (member != null) {
+      member.rollbacks.storeIfDue();
     }
   }
 
@@ -94,17 +102,16 @@ final class LogUpkeep {
 
   private void run(long nowNanos) {
     try {
-      record.force();
+      forceRecords();
       if (isFlushDue(nowNanos)) {
         flush(nowNanos);
       }
       long transferLimit = copies.purgeable();
       RaftMember member = log.leadership().member();
-      if (member != null && member.division.getInfo().getLifeCycleState().isRunning()) {
-        if (isPurgeDue) {
-          purge(member, transferLimit);
-        }
-        member.rollbacks.storeIfDue();
+      if (isPurgeDue
+          && member != null
+          && member.division.getInfo().getLifeCycleState().isRunning()) {
+        purge(member, transferLimit);
       }
     } catch (IOException | RuntimeException failed) {
       report(failed);

@@ -115,16 +115,13 @@ final class RaftMember {
     return division.getRaftLog().getFlushIndex();
   }
 
-  /** On a leader: the age of the newest requests to which a quorum has responded; -1 if unknown. */
+  /** On a leader: the age of the newest requests that a quorum has accepted. */
   long quorumContactAgeMillis() {
     List<RaftPeerId> responded = new ArrayList<>();
     long age = 0;
     for (Map.Entry<RaftPeerId, Long> follower :
         ReplicationProgress.appenders(division).stream()
-            .map(appender ->
-                Map.entry(
-                    appender.getFollowerId(),
-                    appender.getFollower().getLastRespondedAppendEntriesSendTime().elapsedTimeMs()))
+            .map(appender -> Map.entry(appender.getFollowerId(), contactAgeMillis(appender)))
             .sorted(Map.Entry.comparingByValue())
             .toList()) {
       if (!ReplicationProgress.isQuorum(division, responded)) {
@@ -132,7 +129,13 @@ final class RaftMember {
         age = follower.getValue();
       }
     }
-    return ReplicationProgress.isQuorum(division, responded) ? age : -1;
+    return ReplicationProgress.isQuorum(division, responded) ? age : Freshness.UNKNOWN_MILLIS;
+  }
+
+  private static long contactAgeMillis(LogAppender appender) {
+    Timestamp contact =
+        ((ReplicationProgress.DecoratedLeader) appender.getLeaderState()).lastContact();
+    return contact == null ? Freshness.UNKNOWN_MILLIS : contact.elapsedTimeMs();
   }
 
   /** Runs {@code confirmed} once, when a quorum has reported that it is still in {@code term}. */

@@ -22,7 +22,8 @@ record ReplicaRequests(RatisLog log, Replica replica, Scrub scrub, StoreCopies c
     }
     OptionalLong reached = RollbackGuard.parseNotice(request);
     if (reached.isPresent()) {
-      log.followerWatch().wasSeenAt(reached.getAsLong());
+      FollowerWatch watch = log.followerWatch();
+      watch.fenceIfOutdated(watch.startedMember(), reached.getAsLong());
       return ByteString.EMPTY;
     }
     if (ReplicaComparison.is(request)) {

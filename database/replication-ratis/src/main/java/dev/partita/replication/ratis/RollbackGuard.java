@@ -106,7 +106,10 @@ final class RollbackGuard implements ReplicaOrder.VoteCheck {
    * Every append carries the commit indexes of all members. They count only up to this replica's
    * own, because a forced recovery from this replica discards the entries that it lacks.
    */
-  private void update() {
+  void update() {
+    if (!division.getInfo().getLifeCycleState().isRunning()) {
+      return;
+    }
     long own = division.getRaftLog().getLastCommittedIndex();
     Map<String, Long> reported = new HashMap<>();
     for (CommitInfoProto info : division.getCommitInfos()) {
@@ -121,7 +124,7 @@ final class RollbackGuard implements ReplicaOrder.VoteCheck {
         reported);
   }
 
-  /** Called regularly while the replica runs. Waits for the disk. */
+  /** Called regularly. Waits for the disk. */
   void storeIfDue() {
     update();
     commits.storeIfDue(node.clock().monotonicNanos());
@@ -129,10 +132,6 @@ final class RollbackGuard implements ReplicaOrder.VoteCheck {
 
   /** Called when the replica has stopped. Afterwards the log's directory is left alone. */
   void close() {
-    // Without a known leader, the start may have failed, and nothing has been reported lately.
-    if (division.getInfo().getLeaderId() != null) {
-      update();
-    }
     commits.close();
   }
 }

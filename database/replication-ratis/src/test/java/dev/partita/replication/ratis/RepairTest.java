@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each fault ends with equal replicas, and with a group that tolerates the next failure. */
 @Tag("slow")
@@ -211,11 +213,15 @@ class RepairTest {
     assertCountsInQuorum(node);
   }
 
-  @Test
-  void anOldCopyFormsNoQuorumWithAPeerThatHasSeenItNewer() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void anOldCopyFormsNoQuorumWithAPeerThatHasSeenItNewer(int leader) throws IOException {
     cluster.stop(1);
     copy(cluster.directory(1), directory.resolve("old"));
     cluster.start(1);
+    TestCluster.await(() ->
+        cluster.leaderIndex() == leader
+            || cluster.leader().log.handOver(cluster.members.get(leader)).join());
     write(20, 100);
     awaitSeenNewer(2, 1);
     cluster.stop(2);

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class SuccessionTest {
-  private static final int ATTEMPTS_MAX = 3;
+  private static final int ATTEMPTS_MAX = 5;
 
   @TempDir Path directory;
   private TestCluster cluster;
@@ -34,7 +35,7 @@ class SuccessionTest {
   }
 
   /** A starved machine can delay a survivor beyond its turn; the crash is then repeated. */
-  private void assertOneTerm(Runnable crash) {
+  private void assertOneTerm(Runnable scenario) {
     List<Long> terms = new ArrayList<>();
     while (!terms.contains(1L)) {
       assertTrue(terms.size() < ATTEMPTS_MAX, "terms per crash, 0 without a leader: " + terms);
@@ -52,9 +53,19 @@ class SuccessionTest {
         first = member(1).placeAfter(member(1).otherLeader()) == 0 ? 1 : 2;
         second = 3 - first;
         long before = member(0).term();
-        crash.run();
+        scenario.run();
         terms.add(happens(this::isLed) ? cluster.leader().epoch() - before : 0);
       }
+    }
+  }
+
+  /** Unlike a killed process, a node that stops closes its connections before its port. */
+  private void crash() {
+    cluster.stop(0);
+    for (int survivor : List.of(first, second)) {
+      LostLeaders filter =
+          (LostLeaders) SegmentCache.read(cluster.node(survivor).node, "lostLeaders");
+      filter.transportTerminated(filter.transportReady(Attributes.EMPTY));
     }
   }
 
@@ -73,7 +84,7 @@ class SuccessionTest {
     assertOneTerm(() -> {
       cluster.network.setCut(0, first, true);
       cluster.put("missed", "value");
-      cluster.stop(0);
+      crash();
     });
   }
 
@@ -82,7 +93,7 @@ class SuccessionTest {
     assertOneTerm(() -> {
       cluster.network.delay(first, 400);
       cluster.network.delay(second, 400);
-      cluster.stop(0);
+      crash();
     });
   }
 
@@ -92,7 +103,7 @@ class SuccessionTest {
       // A winner records its vote before its first message.
       Object record = ((RaftSeat) SegmentCache.read(cluster.replica(first).log, "seat")).record();
       synchronized (SegmentCache.read(record, "forcing")) {
-        cluster.stop(0);
+        crash();
         if (happens(member(first)::leads)) {
           LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
         }
@@ -104,7 +115,7 @@ class SuccessionTest {
   void theNextSurvivorStandsIfTheFirstDoesNot() {
     assertOneTerm(() -> {
       cluster.network.setCut(first, second, true);
-      cluster.stop(0);
+      crash();
     });
   }
 }

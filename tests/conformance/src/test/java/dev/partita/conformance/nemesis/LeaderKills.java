@@ -100,8 +100,12 @@ final class LeaderKills {
   }
 
   private List<Long> underLoad(int kills) throws Exception {
-    ConcurrentWorkload workload =
-        new ConcurrentWorkload(List.<Endpoint>of(clients), "registers", ITEMS);
+    Endpoint endpoint =
+        operation -> {
+          clients.yieldToStartingNodes();
+          return clients.send(operation);
+        };
+    ConcurrentWorkload workload = new ConcurrentWorkload(List.of(endpoint), "registers", ITEMS);
     Patience.await("the table is created", () -> workload.createTable().succeeded());
     CompletableFuture<?> load =
         CompletableFuture.runAsync(

@@ -51,7 +51,8 @@ public final class PeerCommits {
       stored = Map.of();
     } catch (IOException | DamagedFileException | IllegalArgumentException unreadable) {
       LOGGER.warn(
-          "Failed to read {}; until a leader is elected, only votes of replicas that have caught up count here: {}",
+          "Failed to read {}: {}. Votes of lagging replicas are ignored until there is a leader."
+              + " If none is elected, and no node runs on an old copy, delete it and restart",
           file,
           unreadable.toString());
     }

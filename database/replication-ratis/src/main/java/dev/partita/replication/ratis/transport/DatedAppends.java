@@ -28,6 +28,7 @@ final class DatedAppends implements ReplicationProgress.DecoratedLeader {
   private final LeaderState delegate;
   private final LeaderKnowledge knowledge;
   private volatile @Nullable Reply lastReply;
+  private volatile @Nullable Timestamp lastContact;
 
   DatedAppends(LeaderState delegate, LeaderKnowledge knowledge) {
     this.delegate = delegate;
@@ -62,6 +63,10 @@ final class DatedAppends implements ReplicationProgress.DecoratedLeader {
 
   @Override
   public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
+    // Ratis's own time also advances with a rejection, and when a sender is replaced.
+    if (reply.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
+      lastContact = appender.getFollower().getLastRespondedAppendEntriesSendTime();
+    }
     FollowerTime sent = FollowerTime.of(reply.getUnknownFields());
     if (sent != null) {
       Reply before = lastReply;
@@ -71,6 +76,11 @@ final class DatedAppends implements ReplicationProgress.DecoratedLeader {
       }
     }
     delegate.onAppendEntriesReply(appender, reply);
+  }
+
+  @Override
+  public @Nullable Timestamp lastContact() {
+    return lastContact;
   }
 
   @Override

@@ -12,6 +12,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LeaderState.StepDownReason;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and advances replication state for which Ratis 3.3 has no public API. */
 public final class ReplicationProgress {
@@ -19,6 +21,9 @@ public final class ReplicationProgress {
   @Internal
   public interface DecoratedLeader extends LeaderState {
     LeaderState delegate();
+
+    /** When the last request was sent that the follower accepted as its leader's; null if none. */
+    @Nullable Timestamp lastContact();
   }
 
   private ReplicationProgress() {}
