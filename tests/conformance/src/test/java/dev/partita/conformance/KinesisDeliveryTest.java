@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.partita.client.JsonTree;
 import dev.partita.testing.LoopbackServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -28,7 +29,8 @@ class KinesisDeliveryTest {
   @Test
   void aChangeArrivesInTheStream(@TempDir Path directory) throws IOException {
     HttpServer kinesis =
-        HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::accept);
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::accept);
     kinesis.start();
     String endpoint = "--kinesis-endpoint=http://127.0.0.1:" + kinesis.getAddress().getPort();
     try (ServerProcess server =
