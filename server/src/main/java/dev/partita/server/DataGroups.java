@@ -146,7 +146,8 @@ final class DataGroups implements AutoCloseable {
               ? localGroups(basics, directory)
               : groupsHere(configuration, directory, cluster, replicated);
       stores.expect(here.size());
-      GroupMaker opener = new GroupMaker(stores, limits(basics), basics, changeListener);
+      GroupMaker opener =
+          new GroupMaker(stores, limits(basics), basics, changeListener, catalog::format);
       this.maker = opener;
       List<ReplicationGroup> opened = opener.openAll(here);
       this.groups = cluster == null ? new Groups(opened) : clusterGroups(basics, cluster, opened);

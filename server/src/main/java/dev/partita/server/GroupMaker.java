@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /** Makes data groups from what is stored, each with a thread of its own for its writer. */
 final class GroupMaker {
@@ -30,6 +31,7 @@ final class GroupMaker {
   private final GroupLimits limits;
   private final NodeBasics basics;
   private final ChangeListener changeListener;
+  private final IntSupplier format;
   private final List<Made> made = new CopyOnWriteArrayList<>();
 
   /** Apart from the read pool, so that prefetches neither delay nor displace reads of clients. */
@@ -38,7 +40,12 @@ final class GroupMaker {
   private record Made(ReplicationGroup group, ThreadPoolExecutor writer) {}
 
   GroupMaker(
-      GroupStores stores, GroupLimits limits, NodeBasics basics, ChangeListener changeListener) {
+      GroupStores stores,
+      GroupLimits limits,
+      NodeBasics basics,
+      ChangeListener changeListener,
+      IntSupplier format) {
+    this.format = format;
     this.stores = stores;
     this.limits = limits;
     this.basics = basics;
@@ -79,6 +86,7 @@ final class GroupMaker {
             limits,
             changeListener,
             basics.capacities());
+    group.followFormat(format);
     if (paced != null) {
       paced.follow(group.counts()::commands);
     }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Integers are big-endian. The item key is the storage key; keys (an item body) is there if no
  * image is. The checksum is over the record's key and everything before it, checked on every read.
  * A record with a version has format 2: the origin region is the version's member, and the
- * version's time (8) precedes the item key.
+ * version's time (8) precedes the item key. Formats 3 and 4 are 1 and 2 with a salt (8) directly
+ * before the item key.
  *
  * @param itemKey the storage key of the item
  * @param keys the key attributes, null if an image has them
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param newSize bytes by AWS's rules, -1 if there is no item
  * @param newImage null if there is no item or it is not needed
  * @param version null unless the change was made in this region and must be replicated to others
+ * @param salt random bits that make its event id unique across databases; {@link #NO_SALT} for none
  */
 public record ChangeRecord(
     Kind kind,
@@ -42,12 +44,20 @@ public record ChangeRecord(
     @Nullable Item oldImage,
     int newSize,
     @Nullable Item newImage,
-    @Nullable Version version) {
+    @Nullable Version version,
+    long salt) {
+  /** The salt of a record that no consumer reads, or that was written before format 11. */
+  public static final long NO_SALT = 0;
+
   /** A size where there is no item. */
   public static final int NO_ITEM = -1;
 
   private static final byte FORMAT_VERSION = 1;
   private static final byte VERSIONED_FORMAT = 2;
+
+  /** Added to the format of a record that has a salt. */
+  private static final byte SALTED = 2;
+
   private static final int HEADER_LENGTH = 44;
   private static final int CHECKSUM_LENGTH = Integer.BYTES;
 
@@ -95,14 +105,61 @@ public record ChangeRecord(
       @Nullable Item oldImage,
       int newSize,
       @Nullable Item newImage) {
-    this(kind, writeTime, transaction, itemKey, keys, oldSize, oldImage, newSize, newImage, null);
+    this(
+        kind,
+        writeTime,
+        transaction,
+        itemKey,
+        keys,
+        oldSize,
+        oldImage,
+        newSize,
+        newImage,
+        null,
+        NO_SALT);
+  }
+
+  /** A change without a salt. */
+  public ChangeRecord(
+      Kind kind,
+      long writeTime,
+      long transaction,
+      byte[] itemKey,
+      @Nullable Item keys,
+      int oldSize,
+      @Nullable Item oldImage,
+      int newSize,
+      @Nullable Item newImage,
+      @Nullable Version version) {
+    this(
+        kind,
+        writeTime,
+        transaction,
+        itemKey,
+        keys,
+        oldSize,
+        oldImage,
+        newSize,
+        newImage,
+        version,
+        NO_SALT);
   }
 
   /** The same record with only the key attributes of its item. */
   @Internal
   public ChangeRecord withoutImages(Item itemKeys) {
     return new ChangeRecord(
-        kind, writeTime, transaction, itemKey, itemKeys, oldSize, null, newSize, null, version);
+        kind,
+        writeTime,
+        transaction,
+        itemKey,
+        itemKeys,
+        oldSize,
+        null,
+        newSize,
+        null,
+        version,
+        salt);
   }
 
   /** Whether the item was there before. */
@@ -124,18 +181,23 @@ public record ChangeRecord(
         ByteBuffer.allocate(
             HEADER_LENGTH
                 + (version == null ? 0 : Long.BYTES)
+                + (salt == NO_SALT ? 0 : Long.BYTES)
                 + itemKey.length
                 + keyBody.length
                 + oldBody.length
                 + newBody.length
                 + CHECKSUM_LENGTH);
-    out.put(version == null ? FORMAT_VERSION : VERSIONED_FORMAT).put(kind.code);
+    int format = version == null ? FORMAT_VERSION : VERSIONED_FORMAT;
+    out.put((byte) (salt == NO_SALT ? format : format + SALTED)).put(kind.code);
     out.putShort((short) (version == null ? 0 : version.member()));
     out.putLong(writeTime).putLong(transaction).putInt(oldSize).putInt(newSize);
     out.putInt(itemKey.length).putInt(keyBody.length).putInt(oldBody.length);
     out.putInt(newBody.length);
     if (version != null) {
       out.putLong(version.time());
+    }
+    if (salt != NO_SALT) {
+      out.putLong(salt);
     }
     out.put(itemKey).put(keyBody).put(oldBody).put(newBody);
     out.putInt(checksum(key, out.array(), out.position()));
@@ -154,7 +216,9 @@ public record ChangeRecord(
       throw new InvariantBrokenException(
           "change record fails its checksum key=" + HexFormat.of().formatHex(key));
     }
-    byte format = in.get();
+    byte stored = in.get();
+    boolean isSalted = stored > VERSIONED_FORMAT;
+    int format = isSalted ? stored - SALTED : stored;
     if (format != FORMAT_VERSION && format != VERSIONED_FORMAT) {
       throw new InvariantBrokenException("change record of unknown format " + value[0]);
     }
@@ -169,6 +233,7 @@ public record ChangeRecord(
     int oldLength = in.getInt();
     int newLength = in.getInt();
     Version version = format == VERSIONED_FORMAT ? new Version(in.getLong(), member) : null;
+    long salt = isSalted ? in.getLong() : NO_SALT;
     byte[] itemKey = new byte[itemKeyLength];
     in.get(itemKey);
     int keysOffset = in.position();
@@ -184,7 +249,8 @@ public record ChangeRecord(
         item(value, oldOffset, oldLength, oldSize),
         newSize,
         item(value, newOffset, newLength, newSize),
-        version);
+        version,
+        salt);
   }
 
   private static @Nullable Item item(byte[] value, int offset, int length, int size) {

@@ -49,6 +49,9 @@ final class Batch {
 
   final WriteSet writeSet;
 
+  /** See {@link ChangeSalts}. */
+  final long salt;
+
   /** Bytes of the stored items that its commands have read. */
   long readBytes;
 
@@ -83,7 +86,9 @@ final class Batch {
       KeyValueStore store,
       TransactionState transactionState,
       WriteSet writeSet,
-      List<Batch> earlier) {
+      List<Batch> earlier,
+      long salt) {
+    this.salt = salt;
     this.earlier = earlier;
     this.store = store;
     this.transactionState = transactionState;

@@ -42,6 +42,7 @@ final class BatchEvaluator {
   private final KeyValueStore store;
   private final CommandQueue queue;
   private final Clock time;
+  private final ChangeSalts salts;
   private final GroupState state;
   private final int writeSetBytesMax;
   private final ItemWriteEvaluator itemWrites;
@@ -61,7 +62,9 @@ final class BatchEvaluator {
       GroupLimits limits,
       int writeSetBytesMax,
       int entryBytesMax,
-      ChangeListener changeListener) {
+      ChangeListener changeListener,
+      ChangeSalts salts) {
+    this.salts = salts;
     this.store = store;
     this.queue = queue;
     this.time = time;
@@ -100,11 +103,11 @@ final class BatchEvaluator {
       Invariant.check(inFlight.isEmpty(), "a control command follows a batch in flight");
       long began = time.monotonicNanos();
       Taken taken = pending.removeFirst();
-      Batch batch = new Batch(store, state.transactions, new WriteSet(), List.of());
+      Batch batch = new Batch(store, state.transactions, new WriteSet(), List.of(), salts.next());
       try {
         batch.answer(command, control.evaluate(command, batch));
       } catch (DamagedFileException | DamagedValueException damage) {
-        batch = new Batch(store, state.transactions, new WriteSet(), List.of());
+        batch = new Batch(store, state.transactions, new WriteSet(), List.of(), salts.next());
         batch.answer(command, new Outcome.Damaged(damage));
       }
       batch.finish();
@@ -122,7 +125,7 @@ final class BatchEvaluator {
           taken.command() instanceof GroupCommand.ApplyItems load ? load.queuedBytes() : 0;
     }
     WriteSet writeSet = new WriteSet((int) Math.min(writeSetBytesMax, expectedBytes));
-    Batch batch = new Batch(store, state.transactions, writeSet, inFlight);
+    Batch batch = new Batch(store, state.transactions, writeSet, inFlight, salts.next());
     if (evaluateSlices(pending, batch) && pending.isEmpty()) {
       addLatecomers.run();
       evaluateSlices(pending, batch);

@@ -27,7 +27,8 @@ record GroupParts(
     Set<Consumer<WriteSet>> observers,
     WriterCounts counts,
     Capacities capacities,
-    Prefetcher prefetcher) {
+    Prefetcher prefetcher,
+    ChangeSalts salts) {
 
   /** The same over another store. */
   GroupParts over(KeyValueStore next) {
@@ -44,7 +45,8 @@ record GroupParts(
         observers,
         counts,
         capacities,
-        prefetcher);
+        prefetcher,
+        salts);
   }
 
   /** Tells the observers that the store has a write set. */

@@ -137,7 +137,8 @@ final class GroupWriter {
             parts.limits(),
             Math.min(WRITE_SET_BYTES_MAX, log.entryBytesMax() / 2),
             log.entryBytesMax(),
-            changeListener);
+            changeListener,
+            parts.salts());
   }
 
   void submit(GroupCommand command) {

@@ -281,6 +281,8 @@ final class ItemEffects {
     ChangeCapture capture = change.partition.descriptor.schema().changes();
     Item oldImage = capture.oldImages() ? change.oldItem() : null;
     Item newImage = capture.newImages() ? change.newItem() : null;
+    boolean hasEventId =
+        kind.isVisible() && (capture.streamId() != 0 || !capture.subscriptions().isEmpty());
     ChangeRecord record =
         new ChangeRecord(
             kind,
@@ -292,7 +294,8 @@ final class ItemEffects {
             oldImage,
             change.after == null ? ChangeRecord.NO_ITEM : change.after.size(),
             newImage,
-            version);
+            version,
+            hasEventId ? batch.salt : ChangeRecord.NO_SALT);
     byte[] key = GroupKeys.change(change.partition.descriptor.id(), sequence);
     byte[] value = record.encode(key);
     batch.writeSet.put(ColumnFamily.CHANGES, key, value);

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +92,8 @@ public final class ReplicationGroup implements Group {
             new CopyOnWriteArraySet<>(),
             new WriterCounts(),
             capacities,
-            new Prefetcher(clock));
+            new Prefetcher(clock),
+            new ChangeSalts(random));
     this.leader = new GroupLeader(0, new GroupState(capacities), parts, this::turnedAway);
     leader.leadership.end();
     this.tasks = new GroupTasks(this, fatalErrorHandler);
@@ -141,6 +143,11 @@ public final class ReplicationGroup implements Group {
   /** Reads cold items ahead of the writer, once it is started. */
   public Prefetcher prefetcher() {
     return parts.prefetcher();
+  }
+
+  /** Sets the source of the newest format that may be written; without one it is the oldest. */
+  public void followFormat(IntSupplier format) {
+    parts.salts().followFormat(format);
   }
 
   /** Nothing is applied to the store meanwhile. */
@@ -233,10 +240,7 @@ public final class ReplicationGroup implements Group {
     return parts.log().holdsLease();
   }
 
-  /**
-   * Whether everything is here that was written {@code millis} ago. Not so if the leader is out of
-   * reach, or if this replica has to catch up.
-   */
+  /** Whether everything is certainly here that was written {@code millis} ago. */
   public boolean isBehindAtMost(long millis) {
     return millisBehind() <= millis;
   }
@@ -372,9 +376,7 @@ public final class ReplicationGroup implements Group {
     leader.indexed(partition, throughSequence, recordBytes);
   }
 
-  /**
-   * Answers all writes of a partition that wait for its global indexes, although these lack them.
-   */
+  /** Answers the writes of a partition that still wait for its global indexes. */
   public void releaseAnswers(PartitionId partition) {
     leader.heldAnswers.release(partition, Long.MAX_VALUE);
   }

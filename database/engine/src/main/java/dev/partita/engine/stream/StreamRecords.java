@@ -49,7 +49,7 @@ final class StreamRecords {
     Item newImage = seesNewImage() ? change.newImage() : null;
     Item oldImage = seesOldImage() ? change.oldImage() : null;
     return new StreamRecord(
-        eventId(logged.sequence()),
+        eventId(logged.sequence(), change.salt()),
         eventName(change),
         EVENT_VERSION,
         EVENT_SOURCE,
@@ -72,10 +72,14 @@ final class StreamRecords {
     return seconds;
   }
 
-  /** Unique to the record, and the same whenever it is read. */
-  private String eventId(long sequence) {
+  /**
+   * Unique to the record, and the same whenever it is read. Without a salt, it is the id that older
+   * versions derive.
+   */
+  private String eventId(long sequence, long salt) {
+    long base = idBase + salt;
     HexFormat hex = HexFormat.of();
-    return hex.toHexDigits(idBase) + hex.toHexDigits(mix(idBase + sequence));
+    return hex.toHexDigits(base) + hex.toHexDigits(mix(base + sequence));
   }
 
   private static long mix(long value) {

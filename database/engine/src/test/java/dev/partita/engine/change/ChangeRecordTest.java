@@ -56,4 +56,20 @@ class ChangeRecordTest {
       assertThrows(InvariantBrokenException.class, () -> ChangeRecord.decode(KEY, value));
     }
   }
+
+  @Test
+  void aSaltSurvivesEncodingWithAndWithoutAVersion() {
+    for (Version version : new Version[] {null, new Version(8, 2)}) {
+      byte[] value =
+          new ChangeRecord(
+                  ChangeRecord.Kind.CHANGE, 5, 6, ITEM_KEY, null, 3, null, -1, null, version, -7)
+              .encode(KEY);
+      ChangeRecord read = ChangeRecord.decode(KEY, value);
+      assertEquals(version == null ? 3 : 4, value[0]);
+      assertEquals(-7, read.salt());
+      assertEquals(version, read.version());
+      assertArrayEquals(ITEM_KEY, read.itemKey());
+      assertArrayEquals(value, read.encode(KEY));
+    }
+  }
 }

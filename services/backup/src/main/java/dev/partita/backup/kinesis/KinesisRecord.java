@@ -46,12 +46,11 @@ record KinesisRecord(String partitionKey, byte[] data) {
     }
     String partitionKey =
         HexFormat.of().withUpperCase().formatHex(Md5.of(change.itemKey(), change.itemKey().length));
-    String event = table.uuid() + partitionKey + change.writeTime();
     ByteArrayOutputStream data = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(data)) {
       json.writeStartObject();
       json.writeStringField("awsRegion", engine.identity().region());
-      json.writeStringField("eventID", UUID.nameUUIDFromBytes(event.getBytes(UTF_8)).toString());
+      json.writeStringField("eventID", eventId(table.uuid(), partitionKey, change));
       json.writeStringField(
           "eventName", !change.hasItem() ? "REMOVE" : change.hadItem() ? "MODIFY" : "INSERT");
       if (change.kind() == ChangeRecord.Kind.EXPIRY) {
@@ -87,6 +86,13 @@ record KinesisRecord(String partitionKey, byte[] data) {
     }
     KinesisRecord record = new KinesisRecord(partitionKey, data.toByteArray());
     return record.bytes() <= KinesisProducer.RECORD_BYTES_MAX ? record : null;
+  }
+
+  /** The salt separates forks and copies, which share the table's id. */
+  static String eventId(String tableUuid, String partitionKey, ChangeRecord change) {
+    String salt = change.salt() == ChangeRecord.NO_SALT ? "" : "/" + change.salt();
+    String event = tableUuid + partitionKey + change.writeTime() + salt;
+    return UUID.nameUUIDFromBytes(event.getBytes(UTF_8)).toString();
   }
 
   /** Source: AWS, "Using Kinesis Data Streams to capture changes to DynamoDB". */

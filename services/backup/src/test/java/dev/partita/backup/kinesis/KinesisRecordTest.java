@@ -2,10 +2,12 @@ package dev.partita.backup.kinesis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.partita.backup.kinesis.Destination.Precision;
 import dev.partita.backup.kinesis.Destination.Status;
 import dev.partita.base.Bytes;
+import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.AttributeValue.BinarySetValue;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class KinesisRecordTest {
@@ -49,5 +52,25 @@ class KinesisRecordTest {
   @Test
   void aDestinationFromAnOlderFormatKeepsItsEncoding() {
     assertEquals(IMAGE.replace("@", "YWJj"), image(Map.of("stream", "s", "status", "ACTIVE")));
+  }
+
+  @Test
+  void forksThatWriteAnItemAtTheSameTimeGetDifferentEventIds() {
+    assertNotEquals(eventId(1), eventId(2));
+  }
+
+  @Test
+  void aChangeWithoutASaltKeepsItsEventId() {
+    assertEquals(
+        UUID.nameUUIDFromBytes("tableKEY5".getBytes(UTF_8)).toString(),
+        eventId(ChangeRecord.NO_SALT));
+  }
+
+  private static String eventId(long salt) {
+    return KinesisRecord.eventId(
+        "table",
+        "KEY",
+        new ChangeRecord(
+            ChangeRecord.Kind.CHANGE, 5, 0, new byte[1], null, 3, null, -1, null, null, salt));
   }
 }
