@@ -85,6 +85,13 @@ groups:
         annotations:
           summary: "The replica of group {{ $labels.group }} on {{ $labels.instance }} has diverged and is halted"
           runbook: docs/operate/diverged-replica.md
+      - alert: PartitaComparisonOverdue
+        expr: max by (job, group) (partita_group_comparison_age_seconds) > 2 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The replicas of group {{ $labels.group }} were not all compared for two days"
+          runbook: docs/operate/diverged-replica.md
       - alert: PartitaReplicasDisagree
         expr: max by (job, group) (partita_group_disputed) == 1
         labels: {severity: critical}

@@ -88,6 +88,24 @@ tests:
               runbook: docs/operate/damaged-replica.md
       - {alertname: PartitaReplicaRepaired, eval_time: 62m, exp_alerts: []}
 
+  - name: a comparison is overdue after two days, even if one replica is new
+    interval: 1m
+    input_series:
+      - series: partita_group_comparison_age_seconds{job="partita", instance="a", group="1"}
+        values: 172800+60x70 0
+      - series: partita_group_comparison_age_seconds{job="partita", instance="b", group="1"}
+        values: 0+60x70 0
+    alert_rule_test:
+      - {alertname: PartitaComparisonOverdue, eval_time: 60m, exp_alerts: []}
+      - alertname: PartitaComparisonOverdue
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: partita, group: "1"}
+            exp_annotations:
+              summary: "The replicas of group 1 were not all compared for two days"
+              runbook: docs/operate/diverged-replica.md
+      - {alertname: PartitaComparisonOverdue, eval_time: 71m, exp_alerts: []}
+
   - name: a halted replica is reported at once
     interval: 1m
     input_series:

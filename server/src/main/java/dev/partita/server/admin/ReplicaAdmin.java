@@ -169,6 +169,11 @@ public final class ReplicaAdmin {
     text.counter(repairs, "How often this replica was rebuilt after damage.");
     all.forEach(
         (group, health) -> text.sample(repairs, health.repairs(), "group", group.toString()));
+String age = "partita_group_comparison_age_seconds";
+text.gauge(age, "Time since this replica was last compared with all others.");
+all.forEach((group, health) -> {
+boolean isAlone = health.members().voters().size() + health.members().learners().size() < 2;
+text.sample(age, isAlone ? 0 : health.comparisonAgeMillis() / 1_000, "group", group.toString()); });
     String halted = "partita_group_halted";
     text.gauge(
         halted, "Whether this replica has diverged and waits for the operator: 1 yes, 0 no.");

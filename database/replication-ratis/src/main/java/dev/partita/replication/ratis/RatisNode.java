@@ -329,6 +329,7 @@ public final class RatisNode implements AutoCloseable {
       group.store().close();
     }
     Divergence.beforeRemoval(parts, groupId);
+    RaftFiles.delete(parts.path("compared", groupId));
     // The log first: a store without a log is noticed.
     RaftFiles.delete(parts.logDirectory(groupId));
     parts.directory().removeGroup(groupId);

@@ -1,6 +1,7 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.comparison.ChecksumMonitor;
+import dev.partita.replication.ratis.comparison.ComparisonProgress;
 import dev.partita.replication.ratis.comparison.ComparisonResult;
 import dev.partita.replication.ratis.comparison.ComparisonSchedule;
 import dev.partita.replication.ratis.comparison.ComparisonService;
@@ -34,6 +35,7 @@ final class ReplicaComparison implements ComparisonService.Subject {
   private final int groupId;
   private final Replica replica;
   private final RatisLog log;
+  private final ComparisonProgress progress;
   private final ComparisonService service;
   private final ComparisonSchedule schedule;
   private final ChecksumMonitor monitor;
@@ -54,8 +56,10 @@ final class ReplicaComparison implements ComparisonService.Subject {
     this.groupId = groupId;
     this.replica = replica;
     this.log = log;
+    this.progress = new ComparisonProgress(node.path("compared", groupId), node.clock());
     this.service =
-        new ComparisonService(this, node.comparing()::execute, node.clock(), node.random());
+        new ComparisonService(
+            this, progress, node.comparing()::execute, node.clock(), node.random());
     this.checkedAtNanos = node.clock().monotonicNanos();
     this.schedule = new ComparisonSchedule(checkedAtNanos);
     this.monitor =
@@ -127,6 +131,10 @@ final class ReplicaComparison implements ComparisonService.Subject {
     return service;
   }
 
+  long ageMillis() {
+    return progress.ageMillis();
+  }
+
   /** Starts what is due. Does not block. */
   void tick(long nowNanos) {
     if (nowNanos - checkedAtNanos < CHECK_NANOS || log.isClosed()) {
@@ -172,7 +180,7 @@ final class ReplicaComparison implements ComparisonService.Subject {
 
   private void compare(List<Participant> members, long startNanos) throws InterruptedException {
     try {
-      report(groupId, newComparison(node, groupId).run(members, schedule.needsAll(startNanos)));
+      report(groupId, newComparison(node, groupId).resume(members, schedule.needsAll(startNanos)));
     } finally {
       schedule.attempted(startNanos, node.clock().monotonicNanos());
     }
@@ -262,6 +270,11 @@ final class ReplicaComparison implements ComparisonService.Subject {
   @Override
   public boolean isCopy() {
     return log.divergence().isCopy();
+  }
+
+  @Override
+  public boolean isDisputed() {
+    return log.divergence().isDisputed();
   }
 
   @Override

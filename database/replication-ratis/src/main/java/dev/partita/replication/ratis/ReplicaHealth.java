@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     without a quorum; otherwise, or if none suffices, the maximum
  * @param isRepairBlocked whether its repair finds no source
  * @param repairs how often it was rebuilt since the node started
+ * @param comparisonAgeMillis the time since it was last compared with all other replicas
  */
 public record ReplicaHealth(
     boolean leads,
@@ -32,7 +33,42 @@ public record ReplicaHealth(
     long appliedIndex,
     long sufficientIndex,
     boolean isRepairBlocked,
-    long repairs) {
+    long repairs,
+    long comparisonAgeMillis) {
+
+  /** The state of a replica that was just compared. */
+  public ReplicaHealth(
+      boolean leads,
+      boolean hasLeader,
+      boolean votes,
+      Members members,
+      List<Member> previousVoters,
+      long millisBehind,
+      long lastTerm,
+      long lastIndex,
+      long acknowledged,
+      @Nullable String fault,
+      long appliedIndex,
+      long sufficientIndex,
+      boolean isRepairBlocked,
+      long repairs) {
+    this(
+        leads,
+        hasLeader,
+        votes,
+        members,
+        previousVoters,
+        millisBehind,
+        lastTerm,
+        lastIndex,
+        acknowledged,
+        fault,
+        appliedIndex,
+        sufficientIndex,
+        isRepairBlocked,
+        repairs,
+        0);
+  }
 
   static ReplicaHealth of(RatisLog log, RaftSeat seat, Replica replica, Member self) {
     Repair repair = log.repair();
@@ -54,6 +90,7 @@ public record ReplicaHealth(
         replica.applied().getIndex(),
         repair.sufficientIndex(),
         repair.isBlocked(),
-        repair.repairs());
+        repair.repairs(),
+        log.comparison().ageMillis());
   }
 }

@@ -46,11 +46,15 @@ public final class ComparisonService implements AutoCloseable {
     /** Whether the store was copied from a disputed replica, and so is no independent evidence. */
     boolean isCopy();
 
+    /** Whether only a comparison from the first key may confirm the replica. */
+    boolean isDisputed();
+
     /** A comparison has covered all replicas. */
     void completed();
   }
 
   private final Subject subject;
+  private final ComparisonProgress progress;
   private final Executor scans;
   private final Clock clock;
   private final RandomSource random;
@@ -63,8 +67,14 @@ public final class ComparisonService implements AutoCloseable {
   private boolean isClosed;
 
   /** {@code scans} runs the scans of a node, which block, one at a time. */
-  public ComparisonService(Subject subject, Executor scans, Clock clock, RandomSource random) {
+  public ComparisonService(
+      Subject subject,
+      ComparisonProgress progress,
+      Executor scans,
+      Clock clock,
+      RandomSource random) {
     this.subject = subject;
+    this.progress = progress;
     this.scans = scans;
     this.clock = clock;
     this.random = random;
@@ -80,7 +90,14 @@ public final class ComparisonService implements AutoCloseable {
   }
 
   /** The store was replaced, so nothing that was found about it applies any more. */
-  public synchronized void replaced() {
+  public void replaced() {
+    synchronized (progress) {
+      endSession();
+      progress.discardCheckpoint();
+    }
+  }
+
+  private synchronized void endSession() {
     session = random.nextLong();
     announced.values().forEach(scan -> scan.cancel("its store was replaced or closed"));
     announced.clear();
@@ -102,9 +119,9 @@ public final class ComparisonService implements AutoCloseable {
     long marker = request.integer(Protocol.MARKER, 0);
     switch (kind) {
       case Protocol.STATUS -> {
+        describeProgress(response);
         response
             .integer(Protocol.SESSION, current)
-            .integer(Protocol.DISPUTES, disputes.get())
             .integer(Protocol.IS_COPY, subject.isCopy() ? 1 : 0);
         subject.members().forEach(one -> response.nested(Protocol.MEMBER, Protocol.encode(one)));
       }
@@ -116,10 +133,37 @@ public final class ComparisonService implements AutoCloseable {
       case Protocol.SET_ASIDE ->
           subject.setAside(request.text(Protocol.REASON), request.texts(Protocol.MAJORITY));
       case Protocol.DISPUTE -> dispute(request);
-      case Protocol.COMPLETE -> subject.completed();
+      case Protocol.COMPLETE -> {
+        progress.restart();
+        subject.completed();
+      }
+      case Protocol.SAVE -> save(current, Checkpoint.decode(request.text(Protocol.CHECKPOINT)));
       default -> throw new IOException("it does not know request " + kind);
     }
     return response.toRecord();
+  }
+
+  /** A dispute either hides the checkpoint, or is not counted yet and so fails the confirmation. */
+  private void describeProgress(FieldWriter response) {
+    synchronized (disputes) {
+      response.integer(Protocol.DISPUTES, disputes.get());
+      Checkpoint checkpoint;
+      // Waits for a replacement, whose new session must not get the old store's checkpoint.
+      synchronized (progress) {
+        checkpoint = progress.checkpoint();
+      }
+      if (checkpoint != null && !subject.isDisputed()) {
+        response.text(Protocol.CHECKPOINT, checkpoint.encode());
+      }
+    }
+  }
+
+  private void save(long requestSession, Checkpoint checkpoint) {
+    synchronized (progress) {
+      if (requestSession == session()) {
+        progress.store(checkpoint);
+      }
+    }
   }
 
   private void confirm(FieldReader request) throws IOException {
@@ -194,6 +238,6 @@ public final class ComparisonService implements AutoCloseable {
   @Override
   public synchronized void close() {
     isClosed = true;
-    replaced();
+    endSession();
   }
 }

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +24,15 @@ import org.slf4j.LoggerFactory;
  * scans the snapshot that it takes when it applies the marker. No snapshot outlives its range. The
  * verdict follows the last range: replicas that differ in different ranges must not form a
  * majority.
+ *
+ * <p>While all replicas agree, a scheduled comparison stores checkpoints on each of them, from
+ * which any later leader resumes.
  */
 public final class GroupComparison {
   private static final Logger LOGGER = LoggerFactory.getLogger(GroupComparison.class);
+  private static final List<ColumnFamily> FAMILIES = List.of(ColumnFamily.values());
   private static final long RANGE_BYTES = 8L << 20;
+  private static final int RANGES_PER_CHECKPOINT = 4;
   private static final int ATTEMPTS_MAX = 6;
   private static final Duration LEADER_WAIT = Duration.ofSeconds(15);
   private static final Duration MARKER_WAIT = Duration.ofSeconds(30);
@@ -80,11 +87,16 @@ public final class GroupComparison {
   }
 
   /**
-   * Compares the replicas of {@code members}. Blocks.
+   * Compares the replicas of {@code members} from the first key. Blocks.
    *
-   * @param needsAll whether to read nothing unless all of them respond at first
+   * @param needsAll whether to stop when one of them does not respond, unless they already differ
    */
   public ComparisonResult run(List<Participant> members, boolean needsAll)
+      throws InterruptedException {
+    return run(members, needsAll, /* keepsProgress= */ false);
+  }
+
+  private ComparisonResult run(List<Participant> members, boolean needsAll, boolean keepsProgress)
       throws InterruptedException {
     if (members.size() < 2) {
       return ComparisonResult.incomplete(List.of("the group has only one replica"));
@@ -95,10 +107,7 @@ public final class GroupComparison {
         return ComparisonResult.incomplete(panel.problems());
       }
       try {
-        long bytes = 0;
-        for (ColumnFamily family : ColumnFamily.values()) {
-          bytes += compare(panel, family);
-        }
+        long bytes = compareRanges(panel, needsAll, keepsProgress);
         return panel.conclude(/* isWholeStore= */ true, bytes);
       } catch (IOException failed) {
         return panel.abort(failed);
@@ -106,24 +115,65 @@ public final class GroupComparison {
     }
   }
 
-  private long compare(Panel panel, ColumnFamily family) throws IOException, InterruptedException {
+  /** As {@link #run}, but continues an interrupted call of this method on any node. */
+  public ComparisonResult resume(List<Participant> members, boolean needsAll)
+      throws InterruptedException {
+    return run(members, needsAll, /* keepsProgress= */ true);
+  }
+
+  private long compareRanges(Panel panel, boolean needsAll, boolean keepsProgress)
+      throws IOException, InterruptedException {
+    Checkpoint start = keepsProgress ? panel.sharedCheckpoint() : null;
+    long pass = start == null ? random.nextLong() : start.pass();
+    RangeDigest.Range range =
+        start == null
+            ? RangeDigest.Range.first(FAMILIES.getFirst(), rangeBytes)
+            : start.range(rangeBytes);
     long bytes = 0;
-    RangeDigest.Range range = RangeDigest.Range.first(family, rangeBytes);
-    while (true) {
-      Map<String, RangeDigest> found = compare(panel, range);
-      bytes += found.values().stream().mapToLong(RangeDigest::bytes).max().orElse(0);
-      // The earliest end, so that no key of any replica is skipped.
-      byte[] next =
-          found.values().stream()
-              .map(RangeDigest::next)
-              .filter(Objects::nonNull)
-              .min(Arrays::compareUnsigned)
-              .orElse(null);
-      if (next == null) {
-        return bytes;
+    long savedBytes = 0;
+    while (range != null) {
+      if (needsAll && !panel.isComplete() && !panel.hasDifference()) {
+        throw new IOException("the comparison continues when all replicas respond");
       }
-      range = new RangeDigest.Range(family, next, rangeBytes);
+      if (keepsProgress && bytes - savedBytes >= RANGES_PER_CHECKPOINT * rangeBytes) {
+        saveIfEqual(panel, Checkpoint.before(pass, range));
+        savedBytes = bytes;
+      }
+      Collection<RangeDigest> found = compare(panel, range).values();
+      bytes += found.stream().mapToLong(RangeDigest::bytes).max().orElse(0);
+      range = next(range.family(), found);
     }
+    return bytes;
+  }
+
+  private void saveIfEqual(Panel panel, Checkpoint checkpoint) throws InterruptedException {
+    if (panel.isComplete() && !panel.hasDifference()) {
+      panel.each(replica -> {
+        try {
+          replica.save(checkpoint);
+        } catch (IOException olderOrDown) {
+          LOGGER.debug(
+              "group {}: node {} stored no checkpoint", groupId, replica.node(), olderOrDown);
+        }
+      });
+    }
+  }
+
+  /** Begins at the earliest end, so that no key of any replica is skipped. Null after the last. */
+  private RangeDigest.@Nullable Range next(ColumnFamily family, Collection<RangeDigest> found) {
+    byte[] key =
+        found.stream()
+            .map(RangeDigest::next)
+            .filter(Objects::nonNull)
+            .min(Arrays::compareUnsigned)
+            .orElse(null);
+    if (key != null) {
+      return new RangeDigest.Range(family, key, rangeBytes);
+    }
+    int following = FAMILIES.indexOf(family) + 1;
+    return following < FAMILIES.size()
+        ? RangeDigest.Range.first(FAMILIES.get(following), rangeBytes)
+        : null;
   }
 
   /** A difference counts only if reliable scans find it at two log positions. */

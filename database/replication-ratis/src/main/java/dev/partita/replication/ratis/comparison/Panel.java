@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicas that take part in one comparison, in classes of those that have agreed so far. A
@@ -60,6 +62,20 @@ final class Panel implements AutoCloseable {
 
   List<String> problems() {
     return problems;
+  }
+
+  boolean hasDifference() {
+    return !firstSplit.isEmpty();
+  }
+
+  /** The earliest checkpoint of the members; null unless all have one of the same pass. */
+  @Nullable Checkpoint sharedCheckpoint() {
+    List<Checkpoint> all =
+        present.values().stream().map(RemoteReplica::checkpoint).filter(Objects::nonNull).toList();
+    return all.size() == members.size()
+            && all.stream().map(Checkpoint::pass).distinct().count() == 1
+        ? Collections.min(all, Checkpoint.ORDER)
+        : null;
   }
 
   /** Sends a request to each replica in turn. */

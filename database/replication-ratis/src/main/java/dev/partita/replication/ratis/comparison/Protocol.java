@@ -9,8 +9,8 @@ import dev.partita.storage.format.FieldWriter;
  */
 final class Protocol {
   /**
-   * Returns {@link #SESSION}, {@link #DISPUTES}, {@link #IS_COPY}, and on the leader the {@link
-   * #MEMBER}s.
+   * Returns {@link #SESSION}, {@link #DISPUTES}, {@link #IS_COPY}, any {@link #CHECKPOINT}, and on
+   * the leader the {@link #MEMBER}s.
    */
   static final int STATUS = 1;
 
@@ -37,6 +37,9 @@ final class Protocol {
 
   /** All replicas were compared, so none needs to do that again soon. */
   static final int COMPLETE = 9;
+
+  /** Stores a {@link #CHECKPOINT}. A replica that rejects this is still compared. */
+  static final int SAVE = 10;
 
   // The fields.
   static final int KIND = 1;
@@ -66,6 +69,9 @@ final class Protocol {
 
   /** In a dispute: no other replicas form a majority either. */
   static final int HAS_NO_MAJORITY = 18;
+
+  /** An encoded {@link Checkpoint}. */
+  static final int CHECKPOINT = 19;
 
   // The fields of a member.
   private static final int NODE = 1;

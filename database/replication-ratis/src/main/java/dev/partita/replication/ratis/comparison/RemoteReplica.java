@@ -17,6 +17,7 @@ final class RemoteReplica implements AutoCloseable {
 
   private long disputesAtStart;
   private boolean isCopy;
+  private @Nullable Checkpoint checkpoint;
 
   /**
    * The state of a scan.
@@ -39,6 +40,9 @@ final class RemoteReplica implements AutoCloseable {
     FieldReader response = ask(Protocol.STATUS, new FieldWriter());
     if (session == null) {
       disputesAtStart = response.integer(Protocol.DISPUTES, 0);
+      if (response.has(Protocol.CHECKPOINT)) {
+        checkpoint = Checkpoint.decode(response.text(Protocol.CHECKPOINT));
+      }
     }
     isCopy = response.integer(Protocol.IS_COPY, 0) != 0;
     session = response.integer(Protocol.SESSION, 0);
@@ -48,6 +52,15 @@ final class RemoteReplica implements AutoCloseable {
   /** As of the last {@link #status}. */
   boolean isCopy() {
     return isCopy;
+  }
+
+  /** As of the first {@link #status}. */
+  @Nullable Checkpoint checkpoint() {
+    return checkpoint;
+  }
+
+  void save(Checkpoint reached) throws IOException {
+    ask(Protocol.SAVE, new FieldWriter().text(Protocol.CHECKPOINT, reached.encode()));
   }
 
   boolean mark(long marker) throws IOException {

@@ -1,17 +1,22 @@
 package dev.partita.replication.ratis.comparison;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.Directories;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
+import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.heap.HeapBudget;
 import dev.partita.storage.heap.HeapVolume;
 import dev.partita.storage.heap.Image;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +34,7 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
 
   final List<Participant> members = new ArrayList<>();
   final Set<String> down = new TreeSet<>();
+  final Set<String> older = new TreeSet<>();
   final Set<String> copies = new TreeSet<>();
 
   /** What the replicas were told, such as {@code b set aside for [a, c]}. */
@@ -42,6 +48,7 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
 
   private final HeapVolume volume =
       HeapVolume.open(new HeapBudget(1 << 24, Clock.SYSTEM), Image.EMPTY, RandomSource.SYSTEM);
+  private final Path directory = temporaryDirectory();
   private final Map<String, Replica> replicas = new TreeMap<>();
 
   FakeGroup(String nodes) {
@@ -52,6 +59,21 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
         put(node, ColumnFamily.ITEMS, key(row), "value");
       }
     }
+  }
+
+  private static Path temporaryDirectory() {
+    return assertDoesNotThrow(() -> Files.createTempDirectory("compared"));
+  }
+
+  /** Keeps only the replica's store and files. */
+  void restart(String node) {
+    replica(node).service.close();
+    replicas.put(node, new Replica(node, replica(node).store));
+  }
+
+  ComparisonResult resume() throws InterruptedException {
+    return new GroupComparison(1, this, Clock.SYSTEM, RandomSource.SYSTEM, RANGE_BYTES)
+        .resume(List.copyOf(members), true);
   }
 
   static List<String> names(String nodes) {
@@ -86,6 +108,10 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
         if (down.contains(participant.node())) {
           throw new IOException("down");
         }
+        if (older.contains(participant.node())
+            && FieldReader.ofRecord(request).integer(Protocol.KIND, 0) == Protocol.SAVE) {
+          throw new IOException("it does not know the request");
+        }
         return replica(participant.node()).service.answer(request);
       }
 
@@ -97,6 +123,7 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
   @Override
   public void close() {
     volume.close();
+    assertDoesNotThrow(() -> Directories.deleteTree(directory));
   }
 
   final class Replica implements ComparisonService.Subject {
@@ -108,7 +135,13 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
     Replica(String node, WritableStore store) {
       this.node = node;
       this.store = store;
-      this.service = new ComparisonService(this, Runnable::run, Clock.SYSTEM, RandomSource.SYSTEM);
+      this.service =
+          new ComparisonService(
+              this,
+              new ComparisonProgress(directory.resolve(node), Clock.SYSTEM),
+              Runnable::run,
+              Clock.SYSTEM,
+              RandomSource.SYSTEM);
     }
 
     @Override
@@ -159,6 +192,11 @@ final class FakeGroup implements Participant.Connector, AutoCloseable {
     @Override
     public boolean isCopy() {
       return copies.contains(node);
+    }
+
+    @Override
+    public boolean isDisputed() {
+      return verdicts.contains(node + " disputed");
     }
 
     @Override
