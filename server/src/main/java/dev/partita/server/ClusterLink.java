@@ -292,6 +292,7 @@ final class ClusterLink {
             peers::isReachable,
             node -> links.map().unreachable().contains(node),
             basics.clock()),
-        verification);
+        verification,
+        directory.path());
   }
 }

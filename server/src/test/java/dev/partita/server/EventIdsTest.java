@@ -32,7 +32,7 @@ class EventIdsTest {
 
   @Test
   void beforeFinalizingIdsAreThoseThatOlderNodesDerive() throws Exception {
-    assertEquals(List.of("GOLDEN"), write("a", UNSALTED));
+    assertEquals(List.of("b1441d254bd86cd753dabbf54790213f"), write("a", UNSALTED));
   }
 
   @Test

@@ -60,8 +60,10 @@ final class ClusterStatus {
    * @param leader the node that leads, as far as this one knows; empty if it knows none
    * @param entry the last entry of the log that it has applied
    * @param votes whether it counts in majorities
+   * @param voterCount the voters in its configuration; 0 if not reported
    */
-  private record Replica(String leader, long entry, long partitions, boolean votes) {}
+  private record Replica(
+      String leader, long entry, long partitions, boolean votes, long voterCount) {}
 
   /**
    * Reads what a node reports of all of them.
@@ -92,7 +94,8 @@ final class ClusterStatus {
               Objects.requireNonNullElse(replication.leader(), ""),
               Objects.requireNonNullElse(replication.entry(), 0L),
               Objects.requireNonNullElse(replica.partitions(), 0L),
-              Objects.requireNonNullElse(replication.votes(), true)));
+              Objects.requireNonNullElse(replication.votes(), true),
+              Objects.requireNonNullElse(replication.voterCount(), 0L)));
     }
     return new NodeRow(
         node.node(),
@@ -124,7 +127,23 @@ final class ClusterStatus {
 
   /** A replica of a retired group may still be there for a moment. */
   private String state(long group) {
-    return states.getOrDefault(group, group == 0 || states.isEmpty() ? "ready" : "retired");
+    String state = states.getOrDefault(group, group == 0 || states.isEmpty() ? "ready" : "retired");
+    if (!state.equals("ready")) {
+      return state;
+    }
+    String leader = leader(group);
+    // A leader notices the loss of its quorum only after a timeout.
+    long voterCount =
+        nodes.stream()
+            .filter(node -> leader.isEmpty() || node.name.equals(leader))
+            .flatMap(node -> Stream.ofNullable(node.replicas.get(group)))
+            .mapToLong(Replica::voterCount)
+            .max()
+            .orElse(0);
+    if (2L * voters(group).size() <= voterCount) {
+      return "no quorum";
+    }
+    return leader.isEmpty() ? "no leader" : state;
   }
 
   /** The node that reports itself as the leader; empty if none does. */

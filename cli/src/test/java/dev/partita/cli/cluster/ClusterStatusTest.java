@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterStatusTest {
@@ -70,6 +71,20 @@ class ClusterStatusTest {
     assertTrue(status.text().contains("\nsurvives: not the loss of node a"), status.text());
     assertFalse(status.text().contains("\u001b"), status.text());
     assertTrue(status.json().replaceAll("\\s", "").contains("\"CriticalZones\":[\"z\"]"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, 3, ready", "a, 4, no quorum", "c, 5, no quorum", "c, 3, no leader"})
+  void aGroupIsReadyOnlyWithALeaderAndAQuorum(String leader, int voters, String state)
+      throws IOException {
+    String groups =
+        "{'Groups': [{'Group': 0, 'Leader': '%s', 'VoterCount': %d}]}".formatted(leader, voters);
+    String nodes =
+        "{'Nodes': [{'Node': 'a', 'Status': %s}, {'Node': 'b', 'Status': %s}, {'Node': 'c'}]}"
+            .formatted(groups, groups);
+    ClusterStatus status = new ClusterStatus(nodes.replace('\'', '"'));
+    assertTrue(status.text().contains("  " + state + "\n"), status.text());
+    assertTrue(status.json().contains("\"State\" : \"" + state + "\""), status.json());
   }
 
   @Test

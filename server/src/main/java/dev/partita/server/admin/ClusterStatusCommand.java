@@ -141,6 +141,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     verdict = health.addLinks(verdict, full);
     verdict = DivergenceVerdict.add(verdict, statuses.values());
     verdict = health.addNodes(verdict);
+    verdict = DivergenceVerdict.addPreserved(verdict, healths);
     ClusterVerdict withClocks = ClockVerdict.add(verdict, statuses.values());
     verdict = ignoresClocks ? verdict : withClocks;
     String uncertainty = health.uncertainty();

@@ -33,7 +33,7 @@ public record NodeCondition(
     @Nullable ServerTls daxTls,
     Supplier<OptionalLong> regionCertificateDays) {
 
-  NodeHealth health(boolean isDiskFull) {
+  NodeHealth health(boolean isDiskFull, List<String> preserved) {
     NotReady reason = readiness.reason();
     return new NodeHealth(
         reason == null ? null : reason.text(),
@@ -46,6 +46,7 @@ public record NodeCondition(
         links.map().unreachable().stream().map(NodeId::text).toList(),
         certificates(),
         network.duplicates(),
+        preserved.isEmpty() ? null : preserved,
         Map.of());
   }
 

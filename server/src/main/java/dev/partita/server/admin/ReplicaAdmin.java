@@ -1,13 +1,17 @@
 package dev.partita.server.admin;
 
+import dev.partita.base.Internal;
 import dev.partita.replication.ratis.Divergence;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.ReplicaHealth;
+import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.admin.response.ReplicaStatus;
 import dev.partita.server.admin.response.ScrubResult;
 import dev.partita.server.health.ClusterVerdict;
 import dev.partita.server.recovery.QuorumRecovery;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +32,7 @@ public final class ReplicaAdmin {
   private final Map<Integer, RatisLog> logs;
   private final QuorumRecovery recovery;
   private final @Nullable ClusterVerification verification;
+  private final @Nullable Path dataDirectory;
   private final AtomicBoolean isVerifying = new AtomicBoolean();
   private final AtomicBoolean isScrubbing = new AtomicBoolean();
   private final AtomicBoolean isRecovering = new AtomicBoolean();
@@ -44,6 +49,18 @@ public final class ReplicaAdmin {
       Map<Integer, RatisLog> logs,
       QuorumRecovery recovery,
       @Nullable ClusterVerification verification) {
+    this(clusterId, logs, recovery, verification, null);
+  }
+
+  /** As above, and reports the preserved replicas in {@code dataDirectory}. */
+  @Internal
+  public ReplicaAdmin(
+      String clusterId,
+      Map<Integer, RatisLog> logs,
+      QuorumRecovery recovery,
+      @Nullable ClusterVerification verification,
+      @Nullable Path dataDirectory) {
+    this.dataDirectory = dataDirectory;
     this.verification = verification;
     this.clusterId = clusterId;
     this.logs = logs;
@@ -135,6 +152,24 @@ public final class ReplicaAdmin {
     return log == null ? null : log.divergence().reason();
   }
 
+  /**
+   * The preserved replicas, relative to the data directory. An unreadable quarantine may have some.
+   */
+  List<String> preserved() {
+    Path root = dataDirectory;
+    if (root == null) {
+      return List.of();
+    }
+    try {
+      return Quarantine.allPreserved(root).stream()
+          .map(root::relativize)
+          .map(Path::toString)
+          .toList();
+    } catch (IOException failed) {
+      return List.of("quarantine (unreadable: " + failed + ")");
+    }
+  }
+
   /** The names of the nodes whose disks this node knows to be full. */
   Set<String> fullDisks() {
     RatisLog metadata = logs.get(0);
@@ -169,11 +204,13 @@ public final class ReplicaAdmin {
     text.counter(repairs, "How often this replica was rebuilt after damage.");
     all.forEach(
         (group, health) -> text.sample(repairs, health.repairs(), "group", group.toString()));
-String age = "partita_group_comparison_age_seconds";
-text.gauge(age, "Time since this replica was last compared with all others.");
-all.forEach((group, health) -> {
-boolean isAlone = health.members().voters().size() + health.members().learners().size() < 2;
-text.sample(age, isAlone ? 0 : health.comparisonAgeMillis() / 1_000, "group", group.toString()); });
+    String age = "partita_group_comparison_age_seconds";
+    text.gauge(age, "Time since this replica was last compared with all others.");
+    all.forEach((group, health) -> {
+      boolean isAlone = health.members().voters().size() + health.members().learners().size() < 2;
+      text.sample(
+          age, isAlone ? 0 : health.comparisonAgeMillis() / 1_000, "group", group.toString());
+    });
     String halted = "partita_group_halted";
     text.gauge(
         halted, "Whether this replica has diverged and waits for the operator: 1 yes, 0 no.");

@@ -74,7 +74,8 @@ final class StatusCommand implements AdminCommand.Action {
         place == null ? NodeStatus.Place.NONE : of(place),
         condition == null || replicas == null
             ? null
-            : condition.health(replicas.fullDisks().contains(condition.node().text())),
+            : condition.health(
+                replicas.fullDisks().contains(condition.node().text()), replicas.preserved()),
         groups,
         place == null ? activity.get() : Activity.NONE,
         /* tables= */ null,

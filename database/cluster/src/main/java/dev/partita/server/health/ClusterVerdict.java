@@ -188,7 +188,7 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
   private static @Nullable String problem(
       @Nullable Replica replica, boolean shouldVote, boolean hasLeader) {
     if (replica != null && replica.fault != null) {
-      return "is fenced until it is rebuilt: " + replica.fault;
+      return "is fenced: " + replica.fault;
     }
     if (replica == null || (shouldVote && !replica.votes)) {
       return "does not vote yet";

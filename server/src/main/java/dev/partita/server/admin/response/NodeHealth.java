@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param unreachable the nodes that it knows to be running, although it fails to reach their peer
  *     port
  * @param duplicates one sentence for each node name that two processes have recently claimed
+ * @param preserved the directories with files of diverged replicas; null if there is none
  */
 public record NodeHealth(
     @Nullable String notReady,
@@ -22,8 +23,21 @@ public record NodeHealth(
     List<String> unreachable,
     List<Certificate> certificates,
     List<String> duplicates,
+    @Nullable List<String> preserved,
     @Unknown Map<String, Object> unknown)
     implements JsonRecord {
+
+  /** The health of a node without preserved files. */
+  public NodeHealth(
+      @Nullable String notReady,
+      boolean isDiskFull,
+      List<Link> brokenLinks,
+      List<String> unreachable,
+      List<Certificate> certificates,
+      List<String> duplicates,
+      Map<String, Object> unknown) {
+    this(notReady, isDiskFull, brokenLinks, unreachable, certificates, duplicates, null, unknown);
+  }
 
   /**
    * A port of another node.

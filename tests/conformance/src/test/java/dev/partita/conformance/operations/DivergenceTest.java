@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +91,14 @@ class DivergenceTest {
     report = salvage("b", "preserved-2");
     assertTrue(report.contains("\"Items\" : 40"), report);
     assertTrue(report.contains("has no log of group 1"), report);
+
+    cluster.start("b");
+    for (String node : List.of("a", "b", "c")) {
+      cluster.awaitText("a", "cluster", "node " + node + " has preserved files");
+      awaitOnlyPreservedFiles();
+      Files.move(cluster.data(node).resolve("quarantine"), directory.resolve("checked-" + node));
+    }
+    cluster.awaitHealthy();
   }
 
   /** Salvages a preserved set by the steps of the runbook, and returns the report. */
@@ -127,8 +136,13 @@ class DivergenceTest {
     CommandRun.of("cluster", "verify", "--endpoint", "" + cluster.node("a").address());
     cluster.awaitText("b", "metrics", "partita_group_repairs_total{group=\"1\"} 1");
     assertEquals(0, verifyAll().exitCode());
-    cluster.awaitHealthy();
+    awaitOnlyPreservedFiles();
     cluster.assertAllItemsAtOnce("b");
+  }
+
+  /** The next step begins with them only if the cluster is otherwise healthy. */
+  private void awaitOnlyPreservedFiles() throws Exception {
+    cluster.awaitText("a", "cluster", "\"check the preserved files");
   }
 
   private void aHaltedReplicaWaitsForTheOperator() throws Exception {
@@ -139,7 +153,7 @@ class DivergenceTest {
     cluster.start("b");
     cluster.awaitText("b", "metrics", "partita_group_halted{group=\"1\"} 1");
     cluster.awaitLogged("b", "this replica is halted");
-    cluster.awaitText("a", "cluster", "partita cluster rebuild");
+    cluster.awaitText("a", "cluster", "keep the data of b");
     String status = cluster.command("a", DEGRADED, "status --check");
     assertTrue(status.contains("does not follow batch"), status);
     String verified = cluster.command("a", NOT_ALL_COMPARED, "verify");

@@ -1,13 +1,16 @@
 package dev.partita.replication.ratis.integrity;
 
+import dev.partita.base.Internal;
 import dev.partita.storage.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +71,30 @@ public final class Quarantine {
     return Files.isDirectory(directory)
         ? Directories.names(directory).stream().filter(name -> name.startsWith(PRESERVED)).count()
         : 0;
+  }
+
+  /**
+   * The results of {@link #preserve} in a data directory, also of replicas that it no longer has.
+   */
+  @Internal
+  public static List<Path> allPreserved(Path dataDirectory) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path group : children(dataDirectory.resolve("quarantine"), "")) {
+      found.addAll(children(group, PRESERVED));
+    }
+    return found;
+  }
+
+  private static List<Path> children(Path directory, String prefix) throws IOException {
+    try {
+      return Directories.names(directory).stream()
+          .filter(name -> name.startsWith(prefix))
+          .sorted()
+          .map(directory::resolve)
+          .toList();
+    } catch (NoSuchFileException | NotDirectoryException absent) {
+      return List.of();
+    }
   }
 
   /** Deletes a directory, except for the results of {@link #preserve}. */

@@ -6,6 +6,7 @@ import dev.partita.storage.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,5 +32,14 @@ class QuarantineTest {
     Quarantine.deleteUnpreserved(quarantine);
     assertEquals(3, Directories.names(quarantine).size());
     assertEquals("only copy", Files.readString(quarantine.resolve("preserved-1/store/data")));
+  }
+
+  @Test
+  void onlyPreservedFilesAreListed(@TempDir Path data) throws IOException {
+    assertEquals(List.of(), Quarantine.allPreserved(data));
+    Path preserved = Files.createDirectories(data.resolve("quarantine/7/preserved-2"));
+    Files.createDirectories(data.resolve("quarantine/7/1"));
+    Files.createFile(data.resolve("quarantine/notes"));
+    assertEquals(List.of(preserved), Quarantine.allPreserved(data));
   }
 }
