@@ -70,7 +70,7 @@ public final class ReplicaReads {
       return found == null
               || present.leadership.isOver()
               || !found.descriptor.range().contains(key)
-              || (consistent && !(present.store == store && present.leadership.holdsLease()))
+              || (consistent && !(present.store.equals(store) && present.leadership.holdsLease()))
           ? CachedItem.NOT_CACHED
           : charged(read, found.meter(), key, consistent);
     } catch (StoreClosedException | DamagedFileException retriedWithoutCache) {
@@ -351,7 +351,9 @@ public final class ReplicaReads {
     check(placed);
     // A leader that is over knows neither the locks nor the deletions of the next.
     long term =
-        observer.store == store && observer.leadership.awaitLease() && !observer.leadership.isOver()
+        observer.store.equals(store)
+                && observer.leadership.awaitLease()
+                && !observer.leadership.isOver()
             ? observer.leadership.term()
             : ObservedItem.NO_TERM;
     List<ObservedItem> observed = new ArrayList<>(keys.size());
@@ -389,7 +391,7 @@ public final class ReplicaReads {
       return null;
     }
     GroupLeader present = leader.get();
-    if (present.store != store || !present.leadership.isUninterrupted()) {
+    if (!present.store.equals(store) || !present.leadership.isUninterrupted()) {
       throw new NotLeadingException();
     }
     return present.leadership;
