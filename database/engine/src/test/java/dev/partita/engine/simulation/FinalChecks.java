@@ -95,6 +95,7 @@ final class FinalChecks {
       StreamFollower older = streams.follower(table);
       readOn(older);
       new StreamCheck(table, writes, serviceClock).check(older.records(), items);
+      check.checkSame(older.records(), follower.records());
       records += follower.records().size();
       expired += check.expired();
       shards += follower.shardCount();

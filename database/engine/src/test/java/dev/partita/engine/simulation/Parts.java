@@ -6,6 +6,8 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.MoveStep;
 import dev.partita.engine.stream.UpkeepSettings;
 import dev.partita.engine.transaction.TransactionGroups;
+import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.ApiRequest;
 
 /** What a node is built of. Defects are planted by overriding one of the methods. */
 class Parts {
@@ -17,6 +19,11 @@ class Parts {
   /** The format of a run with partition moves, given the oldest that allows them. */
   int format(int chosen) {
     return chosen;
+  }
+
+  /** Where the node sends its response to a client's request. */
+  ApiCallback callback(ApiRequest request, ApiCallback client) {
+    return client;
   }
 
   /** What the control plane sends its commands to. */

@@ -154,7 +154,7 @@ final class Simulation {
       transactions++;
       transactionsOverGroups += actions.stream().map(this::groupOf).distinct().count() > 1 ? 1 : 0;
     }
-    node.execute(request, callback);
+    node.execute(request, surroundings.parts().callback(request, callback));
   }
 
   private ReplicationGroupId groupOf(TransactWriteItem action) {
@@ -329,7 +329,7 @@ final class Simulation {
   ApiResponse ask(ApiRequest request) {
     List<ApiResponse> answers = new ArrayList<>();
     List<ApiError> errors = new ArrayList<>();
-    node.execute(
+    execute(
         request,
         new ApiCallback() {
           @Override

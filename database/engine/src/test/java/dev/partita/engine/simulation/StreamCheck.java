@@ -65,6 +65,13 @@ final class StreamCheck {
     });
   }
 
+  /** Records that were read during the faults equal those read afterwards, with their event ids. */
+  void checkSame(List<StreamRecord> earlier, List<StreamRecord> later) {
+    Set<StreamRecord> changed = new HashSet<>(earlier);
+    later.forEach(changed::remove);
+    require(changed.isEmpty(), "records differ when read again: " + changed);
+  }
+
   private void follow(StreamRecord record) {
     Item before = record.dynamodb().oldImage();
     Item after = record.dynamodb().newImage();

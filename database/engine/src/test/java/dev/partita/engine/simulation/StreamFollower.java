@@ -10,6 +10,7 @@ import dev.partita.model.api.GetShardIteratorResponse;
 import dev.partita.model.api.Shard;
 import dev.partita.model.api.ShardIteratorType;
 import dev.partita.model.api.StreamRecord;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ final class StreamFollower {
     final @Nullable String parent;
     @Nullable String iterator;
     boolean ended;
+    BigInteger lastSequence = BigInteger.ZERO;
 
     Place(String shard, @Nullable String parent) {
       this.shard = shard;
@@ -110,6 +112,7 @@ final class StreamFollower {
       return;
     } else if (response instanceof GetRecordsResponse(var page, var nextIterator)) {
       Place place = require(reading);
+      page.forEach(record -> advance(place, record));
       records.addAll(page);
       place.iterator = nextIterator;
       place.ended = nextIterator == null;
@@ -117,6 +120,15 @@ final class StreamFollower {
       listed = !place.ended || (catchingUp && hasKnownChild(place));
     }
     choose();
+  }
+
+  private static void advance(Place place, StreamRecord record) {
+    BigInteger sequence = new BigInteger(record.dynamodb().sequenceNumber());
+    if (sequence.compareTo(place.lastSequence) <= 0) {
+      throw new SimulationFailure(
+          "stream of shard " + place.shard + ": sequence numbers do not ascend: " + record);
+    }
+    place.lastSequence = sequence;
   }
 
   private static Place require(@Nullable Place place) {
