@@ -25,6 +25,12 @@ public final class ServerCluster implements AutoCloseable {
   /** A variable of a {@link Host} that names its zone. */
   public static final String ZONE = "TEST_ZONE";
 
+  /**
+   * As the value of a {@link Host}'s variable, leaves a setting unset that tests otherwise
+   * override.
+   */
+  public static final String SHIPPED_DEFAULT = "(shipped default)";
+
   private static final String CLUSTER = "test";
   private static final String CERTIFICATES = "certificates";
 
@@ -199,7 +205,8 @@ public final class ServerCluster implements AutoCloseable {
     // Unless a test says otherwise, its requests cross groups and each founder leads one.
     environment.putIfAbsent("PARTITA_REPLICATION_GROUPS", Integer.toString(founders));
     // Tests expect to read what they have written.
-    environment.put("PARTITA_STALENESS_MAX", "0");
+    environment.putIfAbsent("PARTITA_STALENESS_MAX", "0");
+    environment.values().removeIf(SHIPPED_DEFAULT::equals);
     return ServerProcess.launchPooled(
         JvmPool.CLUSTER_NODES, dataDirectory(node), environment, options);
   }

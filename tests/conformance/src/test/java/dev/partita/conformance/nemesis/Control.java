@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +107,23 @@ final class Control {
       }
     }
     return names;
+  }
+
+  /** The leader of each group of a node, as that node knows it; an empty name if it knows none. */
+  Map<Integer, String> leadersByGroup(int asked) {
+    Map<Integer, String> leaders = new TreeMap<>();
+    for (Json.ObjectOf group : groups(ask(asked, "status", null))) {
+      leaders.put(
+          Integer.valueOf(group.member("Group").orElseThrow().print()),
+          group.text("Leader").orElse(""));
+    }
+    return leaders;
+  }
+
+  /** Asks a node to take over a group; returns whether it did. */
+  boolean lead(int node, int group) {
+    return ask(node, "cluster/lead", "{\"Node\":\"%s\",\"Group\":%d}".formatted(name(node), group))
+        != null;
   }
 
   /** Waits until a node leads items, as far as it knows, and returns its number. */

@@ -28,9 +28,12 @@ final class Faults {
   private static final Set<String> WITH_LOSS =
       Set.of("lost disk", "departure", "bit flip", "truncation");
 
-  /** Faults that need all other nodes, or harm them too. */
+  /** Faults that need all other nodes, harm them too, or have rounds of their own. */
   private static final Set<String> EXCLUSIVE =
       Set.of(
+          SlowLinks.NAME,
+          SlowStores.NAME,
+          Handovers.NAME,
           "kill all",
           "power loss",
           "power loss of all",

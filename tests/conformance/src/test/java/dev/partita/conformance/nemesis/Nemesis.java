@@ -1,5 +1,7 @@
 package dev.partita.conformance.nemesis;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.partita.conformance.ServerCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,7 +30,13 @@ final class Nemesis {
   private static final int SHORT_MILLIS_MAX = 3_000;
   private static final int LONG_MILLIS_MAX = 10_000;
 
-  /** After the first round, no outage starts with less time left: it would prolong the run. */
+  /** The rounds after which a timing fault without effect fails the run. */
+  private static final int ATTEMPTS_MAX = 20;
+
+  /** Races need many attempts, so a round of {@link TimingFaults} follows this many others. */
+  private static final int ROUNDS_PER_TIMING_ROUND = 2;
+
+  /** After the first round, no outage or timing round starts with less time left. */
   private static final Duration OUTAGE_ROOM = Duration.ofMinutes(2);
 
   /** A fault that has not been healed. */
@@ -48,6 +56,7 @@ final class Nemesis {
 
   private final Map<String, Integer> counts = new TreeMap<>();
   private final long start = System.nanoTime();
+  private int rounds;
 
   Nemesis(
       Map<String, Fault> faults,
@@ -65,21 +74,65 @@ final class Nemesis {
     this.random = random;
   }
 
-  /** Harms the cluster for this long, or until {@code hasFailed}, and heals it. */
-  void run(Duration length, BooleanSupplier hasFailed) throws InterruptedException, IOException {
+  /** Injects timing faults until each has demonstrably taken effect, or until {@code hasFailed}. */
+  void open(TimingFaults timing, BooleanSupplier hasFailed) throws IOException {
     liveness.awaitHealthy();
-    long end = System.nanoTime() + length.toNanos();
-    while (System.nanoTime() < end && !hasFailed.getAsBoolean()) {
-      round(next(end - System.nanoTime() > OUTAGE_ROOM.toNanos()));
+    Map<String, Integer> attempts = new TreeMap<>();
+    while (!hasFailed.getAsBoolean()) {
+      TimingFaults.Evidence missing = timing.firstMissing(faults.keySet()).orElse(null);
+      if (missing == null) {
+        return;
+      }
+      assertTrue(
+          attempts.merge(missing.name(), 1, Integer::sum) <= ATTEMPTS_MAX,
+          "never observed: " + missing.name());
+      say("not observed yet: " + missing.name());
+      timingRound(missing.fault());
     }
   }
 
-  /** A run starts with an outage, and has that of the clocks as soon as it may. */
+  /** Harms the cluster for this long, or until {@code hasFailed}, and heals it. */
+  void run(Duration length, BooleanSupplier hasFailed) throws InterruptedException, IOException {
+    List<String> delays = TimingFaults.DELAYS.stream().filter(faults::containsKey).toList();
+    long end = System.nanoTime() + length.toNanos();
+    int cycle = ROUNDS_PER_TIMING_ROUND + 1;
+    for (; System.nanoTime() < end && !hasFailed.getAsBoolean(); rounds++) {
+      boolean hasRoom = end - System.nanoTime() > OUTAGE_ROOM.toNanos();
+      if (hasRoom && rounds % cycle == ROUNDS_PER_TIMING_ROUND && !delays.isEmpty()) {
+        timingRound(delays.get(rounds / cycle % delays.size()));
+      } else {
+        round(next(hasRoom));
+      }
+    }
+  }
+
+  /** Delays a node that has data, mostly while its groups change their leaders. */
+  private void timingRound(String fault) throws IOException {
+    truthfulness.awaitRecovery();
+    // A slow link is tested in turn with a steady follower, and with any node during handovers.
+    boolean isSteady = fault.equals(SlowLinks.NAME) && counts.getOrDefault(fault, 0) % 2 == 0;
+    List<Integer> candidates = new ArrayList<>(unharmed());
+    candidates.removeIf(node -> control.replicas(node) <= 1);
+    if (isSteady && !candidates.isEmpty()) {
+      candidates.removeAll(leaders(candidates));
+    }
+    int node = choose(candidates.isEmpty() ? unharmed() : candidates);
+    int millis = TimingFaults.roundMillis(fault);
+    strike(fault, node, millis);
+
+    if (!isSteady && !fault.equals(Handovers.NAME) && faults.containsKey(Handovers.NAME)) {
+      strike(Handovers.NAME, node, millis);
+    }
+    awaitCures();
+    liveness.awaitHealthy();
+  }
+
+  /** {@link #run} starts with an outage, and has that of the clocks as soon as it may. */
   private String next(boolean hasRoom) {
     List<String> allowed =
         faults.keySet().stream()
-            .filter(name ->
-                counts.isEmpty() ? Outages.includes(name) : hasRoom || !Outages.includes(name))
+            .filter(
+                name -> rounds == 0 ? Outages.includes(name) : hasRoom || !Outages.includes(name))
             .filter(name -> !name.equals(Outages.OF_CLOCKS) || mayStayAhead.getAsBoolean())
             .toList();
     if (allowed.contains(Outages.OF_CLOCKS) && !counts.containsKey(Outages.OF_CLOCKS)) {
@@ -106,13 +159,17 @@ final class Nemesis {
       strike(choose(unused.isEmpty() ? overlapping : unused));
     }
     int other = choose(unharmed());
+    awaitCures();
+    liveness.check(other);
+    say("recovered, and writable without node" + other);
+  }
+
+  private void awaitCures() {
     Liveness.await(() -> {
       heal(System.nanoTime());
       return wounds.isEmpty() ? null : wounds.toString();
     });
     truthfulness.awaitRecovery();
-    liveness.check(other);
-    say("recovered, and writable without node" + other);
   }
 
   private <T> T choose(List<T> choices) {
@@ -144,6 +201,10 @@ final class Nemesis {
         Outages.includes(name)
             ? 0
             : random.nextInt(random.nextBoolean() ? LONG_MILLIS_MAX : SHORT_MILLIS_MAX);
+    strike(name, node, millis);
+  }
+
+  private void strike(String name, int node, long millis) throws IOException {
     say("%s of node%d for %d ms".formatted(name, node, millis));
     Fault.Cure cure = Objects.requireNonNull(faults.get(name)).strike(node, random);
     wounds.add(

@@ -9,12 +9,13 @@ import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
 import dev.partita.conformance.ServerCluster.Host;
 import dev.partita.conformance.ServerProcess;
-import dev.partita.conformance.growth.QuickBalancer;
+import dev.partita.conformance.growth.Operator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster that is attacked for a while and then has to show that it kept its promises. */
 final class NemesisRun {
@@ -31,12 +33,8 @@ final class NemesisRun {
   /** The memory setting of each node, such as 512M or 4G; empty for that of other tests. */
   private static final String MEMORY = System.getProperty("partita.nemesis.memory", "");
 
-  /** Whether the cluster keeps the default of one group, and the balancer its default patience. */
-  private static final boolean HAS_DEFAULTS = Boolean.getBoolean("partita.nemesis.defaults");
-
   private static final int GROUPS =
-      Integer.getInteger(
-          "partita.nemesis.groups", HAS_DEFAULTS ? 1 : NODES > 2 * Surroundings.ZONES ? 3 : 2);
+      Integer.getInteger("partita.nemesis.groups", NODES > 2 * Surroundings.ZONES ? 3 : 2);
 
   private static final boolean IS_GLOBAL = Boolean.getBoolean("partita.nemesis.global");
 
@@ -53,15 +51,26 @@ final class NemesisRun {
   private final long seed;
   private final Duration length;
   private final Path directory;
+  private final NemesisSettings settings;
+  private final @Nullable PlantedDefect defect;
+  private long lastThirdNanos;
 
   /**
    * @param seed decides the faults and the requests of the clients
    * @param directory for the data of the nodes
+   * @param defect planted in every node; the faults do not depend on it
    */
-  NemesisRun(long seed, Duration length, Path directory) {
+  NemesisRun(
+      long seed,
+      Duration length,
+      Path directory,
+      NemesisSettings settings,
+      @Nullable PlantedDefect defect) {
     this.seed = seed;
     this.length = length;
     this.directory = directory;
+    this.settings = settings;
+    this.defect = defect;
   }
 
   /**
@@ -71,19 +80,19 @@ final class NemesisRun {
    * @throws AssertionError if the cluster broke a promise
    */
   void run(Predicate<String> isWanted) throws Exception {
+    System.out.println("settings: " + settings.environment());
     try (Surroundings surroundings = new Surroundings(NODES, directory, length);
         OtherRegion other = IS_GLOBAL ? new OtherRegion(NODES, directory) : null;
         ServerCluster cluster =
             ServerCluster.start(
                 hosts(surroundings, other),
                 directory,
-                "--replication-groups",
-                Integer.toString(GROUPS),
                 "--auth=required",
                 "--vector-graph-min=1",
                 "--test-controls")) {
       try {
         cluster.signAsAdministrator();
+        addGroups(cluster);
         if (other == null) {
           attack(cluster, surroundings, isWanted);
         } else {
@@ -97,11 +106,27 @@ final class NemesisRun {
     }
   }
 
+  /** Adds groups as an operator does, so that transactions span groups on the defaults too. */
+  private static void addGroups(ServerCluster cluster) {
+    try (Operator operator = new Operator(cluster)) {
+      Liveness.await(() -> {
+        List<String> states =
+            operator.get("cluster/groups").required("Groups").findValuesAsText("State");
+        if (states.size() < GROUPS) {
+          operator.postOnce("cluster/add-group", "{}");
+        }
+        return Collections.frequency(states, "READY") >= GROUPS ? null : "the groups are " + states;
+      });
+    }
+  }
+
   private List<Host> hosts(Surroundings surroundings, OtherRegion other) throws IOException {
     List<Host> hosts = new ArrayList<>();
     for (Host plain : surroundings.hosts()) {
-      Host host = withMemory(HAS_DEFAULTS ? plain : plain.with(QuickBalancer.SETTINGS));
-      String options = new ThreadPauses(directory).javaOption(hosts.size());
+      Host host = withMemory(plain.with(settings.environment()));
+      String options = defect == null ? "" : defect.agent(directory) + " ";
+      options += new ThreadPauses(directory).javaOption(hosts.size());
+      options += " " + new SlowStores(directory).javaOption(hosts.size());
       // Every second node leads as if the others were far away, with several entries in flight.
       options += hosts.size() % 2 == 0 ? "" : " -Dpartita.test.round-trip-millis=100";
       host = host.with(Map.of("JAVA_TOOL_OPTIONS", options));
@@ -121,40 +146,42 @@ final class NemesisRun {
         });
     Liveness liveness = new Liveness(cluster);
     StorageFaults storage = new StorageFaults(cluster, liveness, surroundings, directory);
+    TimingFaults timing = new TimingFaults(cluster, surroundings.network(), directory);
     // Each starts its client at once, so the costly ones come last.
-    try (ExpiringItems expiring = new ExpiringItems(cluster, history);
+    try (CounterReads counters = new CounterReads(cluster, settings.stalenessMax());
+        ExpiringItems expiring = new ExpiringItems(cluster, history);
         Truthfulness truthfulness = Truthfulness.of(cluster, liveness, directory);
         VectorSearches vectors = new VectorSearches(cluster, seed);
         RestoredBackups backups = new RestoredBackups(cluster, history);
         LargeWrites large = new LargeWrites(cluster, seed, length);
-        RandomMoves moves = HAS_DEFAULTS ? null : new RandomMoves(cluster, seed)) {
-      long lastThird = System.nanoTime() + length.toNanos() / 3 * 2;
-      BooleanSupplier mayStayAhead = () -> System.nanoTime() > lastThird;
-      Map<String, Fault> faults = Faults.of(cluster, surroundings, liveness, filled::add);
+        RandomMoves moves = new RandomMoves(cluster, seed)) {
+      Map<String, Fault> faults = faults(cluster, surroundings, liveness, truthfulness, history);
       faults.putAll(storage.byName());
-      faults.put(ThreadPauses.NAME, new ThreadPauses(directory));
-      ClockFaults clocks = null;
-      if (surroundings.clocks() != null) {
-        clocks = new ClockFaults(cluster, surroundings.clocks(), history, mayStayAhead);
-        faults.putAll(clocks.byName());
-      }
-      faults.putAll(new Outages(cluster, surroundings, clocks, truthfulness, filled::add).byName());
+      faults.putAll(timing.byName());
       faults.keySet().removeIf(isWanted.negate());
       assertFalse(faults.isEmpty(), "none of the selected faults is available");
       Nemesis nemesis =
-          new Nemesis(faults, cluster, liveness, truthfulness, mayStayAhead, new Random(seed));
+          new Nemesis(
+              faults, cluster, liveness, truthfulness, this::mayStayAhead, new Random(seed));
       clients.expectFaults();
       workloads.start(seed);
-      nemesis.run(
-          length,
+      counters.start(seed);
+      BooleanSupplier hasFailed =
           () ->
-              backups.hasFailed()
+              counters.hasFailed()
+                  || backups.hasFailed()
                   || expiring.hasFailed()
                   || vectors.hasFailed()
                   || truthfulness.hasFailed()
                   || workloads.haveFailed()
-                  || !errors(cluster, storage).isEmpty());
-      System.out.println("faults: " + nemesis.counts());
+                  || !errors(cluster, storage).isEmpty();
+      nemesis.open(timing, hasFailed);
+      lastThirdNanos = System.nanoTime() + length.toNanos() / 3 * 2;
+      nemesis.run(length, hasFailed);
+      System.out.println("faults: " + nemesis.counts() + "; handovers: " + timing.handovers());
+      if (defect != null) {
+        counters.judge(); // The other checks would only delay the result.
+      }
       Patience.await(
           "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
       workloads.stop();
@@ -163,8 +190,9 @@ final class NemesisRun {
       expiring.stop();
       vectors.stop();
       assertAll(
+          () -> System.out.println(counters.judge()),
           () -> System.out.println(truthfulness.judge()),
-          () -> System.out.println(moves == null ? "no moves" : moves.settle()),
+          () -> System.out.println(moves.settle()),
           () -> System.out.println(large.judge()),
           () -> System.out.println(backups.judge()),
           () -> System.out.println(expiring.judge()),
@@ -178,6 +206,26 @@ final class NemesisRun {
       System.out.println("failed store requests: " + surroundings.objectStore().counts());
       System.out.println("answers: " + clients.summary());
     }
+  }
+
+  private Map<String, Fault> faults(
+      ServerCluster cluster,
+      Surroundings surroundings,
+      Liveness liveness,
+      Truthfulness truthfulness,
+      ClockHistory history) {
+    Map<String, Fault> faults = Faults.of(cluster, surroundings, liveness, filled::add);
+    ClockFaults clocks = null;
+    if (surroundings.clocks() != null) {
+      clocks = new ClockFaults(cluster, surroundings.clocks(), history, this::mayStayAhead);
+      faults.putAll(clocks.byName());
+    }
+    faults.putAll(new Outages(cluster, surroundings, clocks, truthfulness, filled::add).byName());
+    return faults;
+  }
+
+  private boolean mayStayAhead() {
+    return System.nanoTime() > lastThirdNanos;
   }
 
   /** Sizes the heap as the launcher does. */

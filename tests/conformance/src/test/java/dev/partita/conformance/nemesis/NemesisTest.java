@@ -24,7 +24,21 @@ class NemesisTest {
 
   @Test
   void aClusterKeepsItsPromises(@TempDir Path directory) throws Exception {
-    new NemesisRun(seed, LENGTH, directory)
-        .run(fault -> FAULTS.isEmpty() || List.of(FAULTS.split(",")).contains(fault));
+    run(NemesisSettings.DEFAULTS, directory);
+  }
+
+  @Test
+  @Tag("long")
+  void soDoesOneWithRandomSettings(@TempDir Path directory) throws Exception {
+    run(NemesisSettings.draw(seed), directory);
+  }
+
+  private void run(NemesisSettings settings, Path directory) throws Exception {
+    new NemesisRun(seed, LENGTH, directory, settings, /* defect= */ null)
+        .run(NemesisTest::isWanted);
+  }
+
+  static boolean isWanted(String fault) {
+    return FAULTS.isEmpty() || List.of(FAULTS.split(",")).contains(fault);
   }
 }

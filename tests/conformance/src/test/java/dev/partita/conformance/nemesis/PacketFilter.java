@@ -97,8 +97,14 @@ final class PacketFilter implements AutoCloseable {
     table ip %1$s
     delete table ip %1$s
     table ip %1$s {
+      chain diversions {
+      }
+      chain resets {
+        type filter hook input priority 1
+      }
       chain redirections {
         type nat hook output priority -100
+        jump diversions
         %2$s
       }
       chain faults {
@@ -110,7 +116,7 @@ final class PacketFilter implements AutoCloseable {
   }
 
   /** The address under which one node knows another, or itself. */
-  private String address(int from, int to) {
+  String address(int from, int to) {
     return "127.%d.%d.%d".formatted(number, from + 1, to + 1);
   }
 
@@ -152,6 +158,28 @@ final class PacketFilter implements AutoCloseable {
 
   private IntStream others(int node) {
     return IntStream.range(0, size).filter(other -> other != node);
+  }
+
+  /**
+   * Stops redirecting a node's connections, so that they reach a proxy at their {@link #address},
+   * and resets those that are open.
+   */
+  void divert(int node) {
+    String addresses =
+        others(node)
+            .mapToObj(other -> address(node, other) + "," + address(other, node))
+            .collect(Collectors.joining(","));
+    nft(
+        """
+        add rule ip %1$s diversions ip daddr {%2$s} accept
+        add rule ip %1$s resets ct original ip daddr {%2$s} ct status dnat \
+        tcp flags & rst == 0 reject with tcp reset
+        """
+            .formatted(table, addresses));
+  }
+
+  void endDiversion() {
+    nft("flush chain ip %1$s diversions; flush chain ip %1$s resets".formatted(table));
   }
 
   /** Adds rules. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,16 +18,18 @@ import java.util.Map;
 public enum PlantedDefect {
   /**
    * A leader that is cut off goes on until it hears of another one. The lease must be enough to
-   * keep it from doing harm, so this alone must change nothing. The others contain it.
+   * keep it from doing harm, so this alone must change nothing. The next two contain it.
    */
-  LEADS_FOR_LONG,
+  LEADS_FOR_LONG(leadsForLong()),
 
   /** A leader answers strongly consistent reads without a lease. */
   READS_WITHOUT_LEASE(
+      leadsForLong(),
       new Change("dev/partita/replication/ratis/RatisLog", "holdsLease", returnTrue())),
 
   /** A write is acknowledged as soon as one node has it on disk, instead of most of them. */
   ACKNOWLEDGES_WITHOUT_MAJORITY(
+      leadsForLong(),
       new Change(
           "org/apache/ratis/server/impl/LeaderStateImpl$MinMajorityMax",
           "getMajority",
@@ -38,6 +41,24 @@ public enum PlantedDefect {
             } else {
               code.with(element);
             }
+          })),
+
+  /** A read may begin on a follower, and is confirmed by the lease of any later leadership. */
+  READS_ACROSS_LEADERSHIPS(
+      new Change("dev/partita/engine/group/Leadership", "isUninterrupted", returnTrue())),
+
+  /** A follower dates its data by the arrival of the leader's messages, however long they took. */
+  FRESHNESS_BY_ARRIVAL(
+      new Change(
+          "dev/partita/replication/ratis/Freshness",
+          "reported",
+          (code, element) -> {
+            // The parameter with the date is always null.
+            if (element instanceof LoadInstruction load && load.slot() == code.parameterSlot(2)) {
+              code.aconst_null();
+            } else {
+              code.with(element);
+            }
           }));
 
   private record Change(String className, String method, CodeTransform code) {}
@@ -46,12 +67,15 @@ public enum PlantedDefect {
   private final Map<String, Change> changes = new HashMap<>();
 
   PlantedDefect(Change... changes) {
-    Change leadsForLong =
-        new Change("org/apache/ratis/server/impl/LeaderStateImpl", "checkLeadership", returnTrue());
-    this.changes.put(leadsForLong.className, leadsForLong);
+
     for (Change change : changes) {
       this.changes.put(change.className, change);
     }
+  }
+
+  private static Change leadsForLong() {
+    return new Change(
+        "org/apache/ratis/server/impl/LeaderStateImpl", "checkLeadership", returnTrue());
   }
 
   private static CodeTransform returnTrue() {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.random.RandomGenerator;
 
-/** Pauses single threads of running nodes, at the lock boundaries and hand-offs of replication. */
+/** Pauses single threads of running nodes, at random points of replication and the engine. */
 record ThreadPauses(Path directory) implements Fault {
   static final String NAME = "thread pauses";
 

@@ -56,6 +56,15 @@ final class VectorSearches implements AutoCloseable {
           "the first vectors are written",
           () -> call(0, "BatchWriteItem", "{'RequestItems':{'vectors':[" + puts + "]}}") != null);
     }
+    // A search reads an index on any replica, and both may lag.
+    IntStream.range(0, nodes)
+        .forEach(node ->
+            Patience.await(
+                "the first vectors are found",
+                () -> {
+                  JsonNode response = request(node, /* query= */ 0);
+                  return response != null && response.required("SearchResults").size() == TOP_K;
+                }));
     Thread.ofPlatform().daemon().name("vector-searches").start(client);
   }
 
@@ -107,14 +116,17 @@ final class VectorSearches implements AutoCloseable {
     return null;
   }
 
+  private @Nullable JsonNode request(int node, long query) {
+    return call(
+        node,
+        "SearchVectors",
+        "{'TableName':'vectors','IndexName':'near','TopK':%d,'SearchVector':%s}"
+            .formatted(TOP_K, list(query)));
+  }
+
   /** The scores; null if the search failed. */
   private @Nullable List<Double> search(int node, long query) {
-    JsonNode response =
-        call(
-            node,
-            "SearchVectors",
-            "{'TableName':'vectors','IndexName':'near','TopK':%d,'SearchVector':%s}"
-                .formatted(TOP_K, list(query)));
+    JsonNode response = request(node, query);
     if (response == null) {
       return null;
     }

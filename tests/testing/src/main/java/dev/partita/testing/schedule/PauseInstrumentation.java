@@ -13,26 +13,23 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Inserts the pause points of one method. */
 final class PauseInstrumentation implements CodeTransform {
-  private static final List<String> PACKAGES =
-      List.of(
-          "org/apache/ratis/server/impl/",
-          "org/apache/ratis/server/leader/",
-          "org/apache/ratis/server/raftlog/",
-          "org/apache/ratis/grpc/server/",
-          "dev/partita/replication/ratis/");
+  private static final Pattern STORE_OR_LOG =
+      Pattern.compile(
+          "dev/partita/.*/(StoreReader|KeyValueStore|Snapshot|ResultCache|ReplicationLog)");
   private static final Set<String> LOCKS =
       Set.of("lock", "tryLock", "readLock", "writeLock", "tryWriteLock", "runSequentially");
   private static final Set<String> HAND_OFFS =
@@ -43,6 +40,7 @@ final class PauseInstrumentation implements CodeTransform {
       MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_int);
   private static final Map<String, Set<String>> SYNCHRONIZED = new ConcurrentHashMap<>();
 
+  private final PauseArea area;
   private final String owner;
   private final String method;
   private int line;
@@ -51,12 +49,13 @@ final class PauseInstrumentation implements CodeTransform {
   private @Nullable PausePoint pending;
 
   PauseInstrumentation(String className, String method) {
+    this.area = PauseArea.of(className).orElseThrow();
     this.owner = className.substring(className.lastIndexOf('/') + 1);
     this.method = method;
   }
 
   static boolean covers(String className) {
-    return PACKAGES.stream().anyMatch(className::startsWith);
+    return PauseArea.of(className).isPresent();
   }
 
   @Override
@@ -77,8 +76,15 @@ final class PauseInstrumentation implements CodeTransform {
       }
     } else if (element instanceof InvokeInstruction call) {
       instrument(code, call);
+    } else if (element instanceof ReturnInstruction && hasFewLocks() && !method.startsWith("<")) {
+      insert(code, point(Kind.BEFORE_RETURN, "return"));
     }
     code.with(element);
+  }
+
+  /** These areas coordinate through volatile fields, so lock boundaries would miss their races. */
+  private boolean hasFewLocks() {
+    return area == PauseArea.PIPELINE || area == PauseArea.PAGE_CACHE;
   }
 
   private void instrument(CodeBuilder code, InvokeInstruction call) {
@@ -96,6 +102,8 @@ final class PauseInstrumentation implements CodeTransform {
       pending = point(Kind.AFTER_LOCK, name);
     } else if (HAND_OFFS.contains(name) && !callee.startsWith("java/lang/String")) {
       insert(code, point(Kind.HAND_OFF, name));
+    } else if (area == PauseArea.GROUP && STORE_OR_LOG.matcher(callee).matches()) {
+      pending = point(Kind.AFTER_CALL, name);
     }
   }
 
@@ -104,11 +112,11 @@ final class PauseInstrumentation implements CodeTransform {
   }
 
   /** For a block, its monitor is on the stack. */
-  private static void insert(CodeBuilder code, PausePoint point) {
+  private void insert(CodeBuilder code, PausePoint point) {
     if (!point.target().equals(BLOCK)) {
       code.aconst_null();
     }
-    code.loadConstant(PausePoints.register(point)).invokestatic(REGISTRY, "reach", REACH);
+    code.loadConstant(PausePoints.register(area, point)).invokestatic(REGISTRY, "reach", REACH);
   }
 
   private static Set<String> synchronizedMethods(String className) {

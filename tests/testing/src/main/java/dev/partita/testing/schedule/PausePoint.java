@@ -13,7 +13,9 @@ public record PausePoint(String owner, String method, int line, Kind kind, Strin
     AFTER_MONITOR,
     BEFORE_LOCK,
     AFTER_LOCK,
-    HAND_OFF
+    HAND_OFF,
+    AFTER_CALL,
+    BEFORE_RETURN
   }
 
   @Override

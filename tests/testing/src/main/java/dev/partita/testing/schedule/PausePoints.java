@@ -21,20 +21,22 @@ public final class PausePoints {
   private static final Set<Thread> EXEMPT = ConcurrentHashMap.newKeySet();
 
   private static final class Slot {
+    final PauseArea area;
     final PausePoint point;
 
     volatile boolean wasReached;
     volatile boolean boundsStep;
 
-    Slot(PausePoint point) {
+    Slot(PauseArea area, PausePoint point) {
+      this.area = area;
       this.point = point;
     }
   }
 
   private PausePoints() {}
 
-  static synchronized int register(PausePoint point) {
-    SLOTS.add(new Slot(point));
+  static synchronized int register(PauseArea area, PausePoint point) {
+    SLOTS.add(new Slot(area, point));
     return SLOTS.size() - 1;
   }
 
@@ -72,9 +74,14 @@ public final class PausePoints {
    * of a replica's monitor, because more pauses tend to stop everything.
    */
   public static Set<PausePoint> draw(RandomGenerator random) {
+    return draw(PauseArea.REPLICATION, random);
+  }
+
+  static Set<PausePoint> draw(PauseArea area, RandomGenerator random) {
     Set<PausePoint> drawn = new LinkedHashSet<>();
-    boolean isAtSteps = random.nextInt(4) > 0;
-    List<PausePoint> pool = select(slot -> isAtSteps ? slot.boundsStep : slot.wasReached);
+    boolean isAtSteps = area == PauseArea.REPLICATION && random.nextInt(4) > 0;
+    List<PausePoint> pool =
+        select(slot -> slot.area == area && (isAtSteps ? slot.boundsStep : slot.wasReached));
     int count = 1 + random.nextInt(isAtSteps ? 2 : 8);
     for (int draw = 0; draw < count && !pool.isEmpty(); draw++) {
       drawn.add(pool.get(random.nextInt(pool.size())));

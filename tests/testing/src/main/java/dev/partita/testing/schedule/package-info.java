@@ -1,5 +1,6 @@
 /**
- * Pauses threads of the replication code at lock boundaries and hand-offs, to vary their order.
+ * Pauses threads of replication and the engine at lock boundaries and hand-offs, to vary their
+ * order.
  *
  * <p>{@link dev.partita.testing.schedule.PauseAgent} inserts the pause points while classes load,
  * so the product contains none. A pause changes nothing else: every schedule that it produces could
