@@ -33,6 +33,11 @@ final class Nemesis {
   /** The rounds after which a timing fault without effect fails the run. */
   private static final int ATTEMPTS_MAX = 20;
 
+  /**
+   * A slow store often misses a race, so a run starts with one more per this much of its length.
+   */
+  private static final Duration LENGTH_PER_SLOW_STORE = Duration.ofMinutes(3);
+
   /** Races need many attempts, so a round of {@link TimingFaults} follows this many others. */
   private static final int ROUNDS_PER_TIMING_ROUND = 2;
 
@@ -95,6 +100,11 @@ final class Nemesis {
   void run(Duration length, BooleanSupplier hasFailed) throws InterruptedException, IOException {
     List<String> delays = TimingFaults.DELAYS.stream().filter(faults::containsKey).toList();
     long end = System.nanoTime() + length.toNanos();
+    long extraRounds =
+        faults.containsKey(SlowStores.NAME) ? length.dividedBy(LENGTH_PER_SLOW_STORE) : 0;
+    for (long extra = 0; extra < extraRounds && !hasFailed.getAsBoolean(); extra++) {
+      timingRound(SlowStores.NAME);
+    }
     int cycle = ROUNDS_PER_TIMING_ROUND + 1;
     for (; System.nanoTime() < end && !hasFailed.getAsBoolean(); rounds++) {
       boolean hasRoom = end - System.nanoTime() > OUTAGE_ROOM.toNanos();
@@ -127,7 +137,7 @@ final class Nemesis {
     liveness.awaitHealthy();
   }
 
-  /** {@link #run} starts with an outage, and has that of the clocks as soon as it may. */
+  /** The first of these rounds is an outage. A run has that of the clocks as soon as it may. */
   private String next(boolean hasRoom) {
     List<String> allowed =
         faults.keySet().stream()
