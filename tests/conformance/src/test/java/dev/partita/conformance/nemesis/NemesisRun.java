@@ -139,11 +139,7 @@ final class NemesisRun {
       throws Exception {
     ClockHistory history = new ClockHistory();
     Clients clients = new Clients(cluster, history::areWrongNow);
-    Workloads workloads =
-        new Workloads(operation -> {
-          clients.yieldToStartingNodes();
-          return clients.send(operation);
-        });
+    Workloads workloads = workloads(clients);
     Liveness liveness = new Liveness(cluster);
     StorageFaults storage = new StorageFaults(cluster, liveness, surroundings, directory);
     TimingFaults timing = new TimingFaults(cluster, surroundings.network(), directory);
@@ -206,6 +202,13 @@ final class NemesisRun {
       System.out.println("failed store requests: " + surroundings.objectStore().counts());
       System.out.println("answers: " + clients.summary());
     }
+  }
+
+  private static Workloads workloads(Clients clients) {
+    return new Workloads(operation -> {
+      clients.yieldToStartingNodes();
+      return clients.send(operation);
+    });
   }
 
   private Map<String, Fault> faults(

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,7 +23,7 @@ final class OneWayDelay implements AutoCloseable {
   private static final int CHUNKS_MAX = 2_048;
 
   /** No bytes mark the end of the stream. */
-  private record Chunk(ByteBuffer bytes, long dueNanos) {}
+  private record Chunk(byte[] bytes, long dueNanos) {}
 
   private final LongSupplier delayNanos;
   private final List<ServerSocket> listeners = new ArrayList<>();
@@ -68,9 +67,9 @@ final class OneWayDelay implements AutoCloseable {
           receiver.getInputStream().transferTo(sender.getOutputStream());
         }
       });
-      for (Chunk chunk = chunks.take(); chunk.bytes.hasRemaining(); chunk = chunks.take()) {
+      for (Chunk chunk = chunks.take(); chunk.bytes.length > 0; chunk = chunks.take()) {
         TimeUnit.NANOSECONDS.sleep(chunk.dueNanos - System.nanoTime());
-        receiver.getOutputStream().write(chunk.bytes.array());
+        receiver.getOutputStream().write(chunk.bytes);
       }
     }
   }
@@ -81,14 +80,12 @@ final class OneWayDelay implements AutoCloseable {
       InputStream in = sender.getInputStream();
       for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
         chunks.put(
-            new Chunk(
-                ByteBuffer.wrap(Arrays.copyOf(buffer, length)),
-                System.nanoTime() + delayNanos.getAsLong()));
+            new Chunk(Arrays.copyOf(buffer, length), System.nanoTime() + delayNanos.getAsLong()));
       }
     } catch (IOException reset) {
       // The receiver sees the end of the stream.
     }
-    chunks.put(new Chunk(ByteBuffer.allocate(0), 0));
+    chunks.put(new Chunk(new byte[0], 0));
   }
 
   /** Returns false once this is closed. */

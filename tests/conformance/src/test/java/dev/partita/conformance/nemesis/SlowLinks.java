@@ -16,7 +16,7 @@ final class SlowLinks implements Fault {
   static final String NAME = "slow link";
 
   private static final Duration PEAK_MIN = Duration.ofMillis(1_500);
-  private static final Duration PEAK_MAX = Duration.ofMillis(3_000);
+  private static final Duration PEAK_MAX = Duration.ofSeconds(3);
 
   /** The nodes reconnect before the delay begins. */
   private static final Duration RECONNECTION = Duration.ofSeconds(3);

@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /** A part of the code that gets pause points. */
 public enum PauseArea {
   REPLICATION(
-      "org/apache/ratis/(server/(impl|leader|raftlog)|grpc/server)/|dev/partita/replication/ratis/"),
+      "org/apache/ratis/(server/(impl|leader|raftlog)|grpc/server)/"
+          + "|dev/partita/replication/ratis/"),
   GROUP("dev/partita/engine/group/"),
   PIPELINE("dev/partita/engine/pipeline/"),
   PAGE_CACHE("dev/partita/storage/cache/");
