@@ -238,6 +238,7 @@
           <forkCount>${test.forks}</forkCount>
           <properties>
             <configurationParameters>
+              junit.platform.discovery.issue.severity.critical = WARNING
               junit.jupiter.execution.timeout.default = ${test.timeout}
               junit.jupiter.execution.timeout.threaddump.enabled = true
               junit.jupiter.execution.parallel.enabled = ${test.concurrent}
