@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.apache.ratis.server.impl.ReplicationProgress;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -257,6 +260,27 @@ class RepairTest {
     TestReplica outdated = cluster.start(1);
     awaitEqual(1);
     assertEquals(1, outdated.replacements());
+  }
+
+  @Test
+  void theCommitIndexOfALongerHistoryDoesNotOutlastItsRebuild() {
+    int node = follower();
+    // As if it had accepted a heartbeat before the append that revealed the conflict.
+    for (LogAppender sender :
+        ReplicationProgress.appenders(cluster.leader().log.leadership().member().division)) {
+      if (sender.getFollowerId().equals(cluster.members.get(node).raftId())) {
+        sender.getLeaderState().onFollowerCommitIndex(sender.getFollower(), 1_000);
+      }
+    }
+    cluster.replica(node).log.repair().fence(Fault.ofLog("another history"));
+    TestCluster.await(() -> cluster.replica(node).log.health().repairs() > 0);
+
+    cluster.stop(node);
+    write(1, 100);
+    TestReplica restarted = cluster.start(node);
+
+    awaitEqual(node);
+    assertEquals(0, restarted.replacements());
   }
 
   private void awaitSeenNewer(int witness, int peer) {

@@ -9,6 +9,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +28,14 @@ final class DatedAppends implements ReplicationProgress.DecoratedLeader {
 
   private final LeaderState delegate;
   private final LeaderKnowledge knowledge;
+  private final RaftLog log;
   private volatile @Nullable Reply lastReply;
   private volatile @Nullable Timestamp lastContact;
 
-  DatedAppends(LeaderState delegate, LeaderKnowledge knowledge) {
+  DatedAppends(LeaderState delegate, LeaderKnowledge knowledge, RaftLog log) {
     this.delegate = delegate;
     this.knowledge = knowledge;
+    this.log = log;
   }
 
   @Override
@@ -103,9 +106,13 @@ final class DatedAppends implements ReplicationProgress.DecoratedLeader {
     return delegate.onFollowerTerm(follower, term);
   }
 
+  /**
+   * An index beyond the leader's may belong to another history. Ratis never lowers it and passes it
+   * to all peers, which would take the follower for an old copy once it has been rebuilt.
+   */
   @Override
   public void onFollowerCommitIndex(FollowerInfo follower, long commitIndex) {
-    delegate.onFollowerCommitIndex(follower, commitIndex);
+    delegate.onFollowerCommitIndex(follower, Math.min(commitIndex, log.getLastCommittedIndex()));
   }
 
   @Override

@@ -25,7 +25,10 @@ sealed class OnDemandAppender extends GrpcLogAppender permits DirectAppender {
 
   OnDemandAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
     super(
-        division, new DatedAppends(leader, (LeaderKnowledge) division.getStateMachine()), follower);
+        division,
+        new DatedAppends(
+            leader, (LeaderKnowledge) division.getStateMachine(), division.getRaftLog()),
+        follower);
     // Each append repeats this index, and a follower whose log ends earlier fences itself.
     follower.updateCommitIndex(
         ((LeaderKnowledge) division.getStateMachine()).reachedBy(follower.getId()));
