@@ -38,12 +38,24 @@ public final class ReplicaAdmin {
   private final AtomicBoolean isRecovering = new AtomicBoolean();
   private final AtomicBoolean isRebuilding = new AtomicBoolean();
 
-  /** {@code logs} is a live view of this node's replicas, by group. */
+  /**
+   * {@code logs} is a live view of this node's replicas, by group.
+   *
+   * @deprecated Reports no preserved replicas, and cannot compare the cluster's.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // the replacement is internal
   public ReplicaAdmin(String clusterId, Map<Integer, RatisLog> logs, QuorumRecovery recovery) {
     this(clusterId, logs, recovery, null);
   }
 
-  /** As above, with the command that compares the replicas of the whole cluster. */
+  /**
+   * As above, with the command that compares the replicas of the whole cluster.
+   *
+   * @deprecated Reports no preserved replicas.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // the replacement is internal
   public ReplicaAdmin(
       String clusterId,
       Map<Integer, RatisLog> logs,
