@@ -11,6 +11,8 @@ import dev.partita.base.Transport.Reply;
 import dev.partita.engine.operation.table.DeleteTable;
 import dev.partita.engine.operation.table.Replicas;
 import dev.partita.model.api.ApiError;
+import dev.partita.model.api.CancellationReason;
+import dev.partita.model.api.CancellationReasonCode;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a client gets from {@link TableRequests} and {@link TableNews}. */
 class TableRequestsTest {
@@ -132,14 +136,35 @@ class TableRequestsTest {
   }
 
   /** A follower may learn of the table and win an election while its request fails. */
-  @Test
-  void theLeaderRepeatsARequestThatRanOnAnOlderCatalog() {
+  @ParameterizedTest
+  @MethodSource("errorsOfMissingTables")
+  void theLeaderRepeatsARequestThatRanOnAnOlderCatalog(ApiError missing) {
     engine =
         (_, callback) -> {
           engine = (_, second) -> second.failed(IN_USE);
           metadata.catalog().changeMembership(present -> present, _ -> {});
-          callback.failed(MISSING);
+          callback.failed(missing);
         };
     assertGet(400, "executed");
+  }
+
+  /** Those of most operations, of DescribeContinuousBackups and of ExecuteTransaction. */
+  static List<ApiError> errorsOfMissingTables() {
+    return List.of(
+        MISSING,
+        new ApiError(ErrorType.TABLE_NOT_FOUND, "missing"),
+        cancelled(CancellationReasonCode.RESOURCE_NOT_FOUND));
+  }
+
+  @Test
+  void aTransactionThatIsCancelledForAnotherReasonNeedsNoLeader() {
+    engine = (_, callback) -> callback.failed(cancelled(CancellationReasonCode.VALIDATION_ERROR));
+    metadata.follow(null);
+    assertGet(400, "TransactionCanceledException");
+  }
+
+  private static ApiError cancelled(CancellationReasonCode code) {
+    return ApiError.transactionCanceled(
+        List.of(CancellationReason.none(), new CancellationReason(code, "reason")));
   }
 }

@@ -13,6 +13,7 @@ import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiRequest;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.BatchExecuteStatementRequest;
+import dev.partita.model.api.CancellationReasonCode;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.ForwardingCallback;
@@ -100,7 +101,7 @@ public final class TableNews implements Database {
 
           @Override
           public void failed(ApiError error) {
-            if (error.type() == ErrorType.RESOURCE_NOT_FOUND) {
+            if (mayLackTable(error)) {
               catchUp(known, context, request, callback, error);
             } else {
               callback.failed(error);
@@ -112,6 +113,14 @@ public final class TableNews implements Database {
             return true;
           }
         });
+  }
+
+  /** Operations report a missing table in three ways, and have then had no effect. */
+  private static boolean mayLackTable(ApiError error) {
+    return error.type() == ErrorType.RESOURCE_NOT_FOUND
+        || error.type() == ErrorType.TABLE_NOT_FOUND
+        || error.cancellationReasons().stream()
+            .anyMatch(reason -> reason.code() == CancellationReasonCode.RESOURCE_NOT_FOUND);
   }
 
   /** The table certainly does not exist. Of a batch, only the statements about it fail. */
