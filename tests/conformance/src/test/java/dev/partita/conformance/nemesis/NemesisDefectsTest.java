@@ -32,6 +32,11 @@ class NemesisDefectsTest {
     assertFound(PlantedDefect.FRESHNESS_BY_ARRIVAL, "stale eventually consistent");
   }
 
+  @Test
+  void tablesWithoutCatchUp() {
+    assertFound(PlantedDefect.TABLES_WITHOUT_CATCH_UP, "denies an active table");
+  }
+
   private void assertFound(PlantedDefect defect, String symptom) {
     NemesisRun run = new NemesisRun(seed, SEARCH_MAX, directory, NemesisSettings.DEFAULTS, defect);
     AssertionError found = assertThrows(AssertionError.class, () -> run.run(NemesisTest::isWanted));

@@ -147,6 +147,7 @@ final class NemesisRun {
     try (CounterReads counters = new CounterReads(cluster, settings.stalenessMax());
         ExpiringItems expiring = new ExpiringItems(cluster, history);
         Truthfulness truthfulness = Truthfulness.of(cluster, liveness, directory);
+        NewTables tables = new NewTables(cluster, seed);
         VectorSearches vectors = new VectorSearches(cluster, seed);
         RestoredBackups backups = new RestoredBackups(cluster, history);
         LargeWrites large = new LargeWrites(cluster, seed, length);
@@ -165,6 +166,7 @@ final class NemesisRun {
       BooleanSupplier hasFailed =
           () ->
               counters.hasFailed()
+                  || tables.hasFailed()
                   || backups.hasFailed()
                   || expiring.hasFailed()
                   || vectors.hasFailed()
@@ -177,6 +179,7 @@ final class NemesisRun {
       System.out.println("faults: " + nemesis.counts() + "; handovers: " + timing.handovers());
       if (defect != null) {
         counters.judge(); // The other checks would only delay the result.
+        tables.judge();
       }
       Patience.await(
           "all nodes are ready", () -> cluster.nodes().stream().allMatch(ServerProcess::isReady));
@@ -187,6 +190,7 @@ final class NemesisRun {
       vectors.stop();
       assertAll(
           () -> System.out.println(counters.judge()),
+          () -> System.out.println(tables.judge()),
           () -> System.out.println(truthfulness.judge()),
           () -> System.out.println(moves.settle()),
           () -> System.out.println(large.judge()),
@@ -198,10 +202,15 @@ final class NemesisRun {
           () -> assertEquals(List.of(), errors(cluster, storage)));
     } finally {
       workloads.stop();
-      System.out.println("damaged files: " + storage.damageCounts());
-      System.out.println("failed store requests: " + surroundings.objectStore().counts());
-      System.out.println("answers: " + clients.summary());
+      printCounts(storage, surroundings, clients);
     }
+  }
+
+  private static void printCounts(
+      StorageFaults storage, Surroundings surroundings, Clients clients) {
+    System.out.println("damaged files: " + storage.damageCounts());
+    System.out.println("failed store requests: " + surroundings.objectStore().counts());
+    System.out.println("answers: " + clients.summary());
   }
 
   private static Workloads workloads(Clients clients) {

@@ -25,7 +25,7 @@ public enum PlantedDefect {
   /** A leader answers strongly consistent reads without a lease. */
   READS_WITHOUT_LEASE(
       leadsForLong(),
-      new Change("dev/partita/replication/ratis/RatisLog", "holdsLease", returnTrue())),
+      new Change("dev/partita/replication/ratis/RatisLog", "holdsLease", returning(true))),
 
   /** A write is acknowledged as soon as one node has it on disk, instead of most of them. */
   ACKNOWLEDGES_WITHOUT_MAJORITY(
@@ -45,7 +45,11 @@ public enum PlantedDefect {
 
   /** A read may begin on a follower, and is confirmed by the lease of any later leadership. */
   READS_ACROSS_LEADERSHIPS(
-      new Change("dev/partita/engine/group/Leadership", "isUninterrupted", returnTrue())),
+      new Change("dev/partita/engine/group/Leadership", "isUninterrupted", returning(true))),
+
+  /** A node reports a table as missing without asking the metadata leader. */
+  TABLES_WITHOUT_CATCH_UP(
+      new Change("dev/partita/server/cluster/TableNews", "mayLackTable", returning(false))),
 
   /** A follower dates its data by the arrival of the leader's messages, however long they took. */
   FRESHNESS_BY_ARRIVAL(
@@ -75,12 +79,12 @@ public enum PlantedDefect {
 
   private static Change leadsForLong() {
     return new Change(
-        "org/apache/ratis/server/impl/LeaderStateImpl", "checkLeadership", returnTrue());
+        "org/apache/ratis/server/impl/LeaderStateImpl", "checkLeadership", returning(true));
   }
 
-  private static CodeTransform returnTrue() {
+  private static CodeTransform returning(boolean result) {
     return ((CodeTransform) (_, _) -> {})
-        .andThen(CodeTransform.endHandler(code -> code.iconst_1().ireturn()));
+        .andThen(CodeTransform.endHandler(code -> code.loadConstant(result ? 1 : 0).ireturn()));
   }
 
   /**
