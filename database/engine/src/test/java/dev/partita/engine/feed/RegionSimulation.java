@@ -1,15 +1,14 @@
 package dev.partita.engine.feed;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.base.Bytes;
-import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.change.VersionedWrite;
 import dev.partita.engine.group.GroupCommand.MergeItems;
 import dev.partita.engine.group.ItemWrite;
+import dev.partita.engine.group.MemoryLog;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.Outcome.Merged;
 import dev.partita.engine.group.PartitionCounters;
@@ -20,6 +19,7 @@ import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.model.Item;
 import dev.partita.storage.ColumnFamily;
+import dev.partita.storage.WriteSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class RegionSimulation {
   private static final ItemWrite.Update COUNT = (ItemWrite.Update) TestWrites.COUNT;
 
   /** The specification, independent of {@link Version#compareTo}. */
-  private static final Comparator<VersionedWrite> ORDER =
+  static final Comparator<VersionedWrite> ORDER =
       Comparator.<VersionedWrite>comparingLong(write -> write.version().time())
           .thenComparingInt(write -> write.version().member())
           .thenComparing(write -> write.item() == null);
@@ -54,7 +54,15 @@ final class RegionSimulation {
     /** All regions have the same member number. */
     NO_TIE_BREAK,
     /** Each region collects up to its own closed time. */
-    TOMBSTONES_DROPPED_EARLY
+    TOMBSTONES_DROPPED_EARLY,
+    /** A collection deletes all tombstones, and the floor that would reject older writes. */
+    TOMBSTONES_LOST,
+    /** After a restart, a group's time continues from the wall clock. */
+    TIME_FORGOTTEN,
+    /** An expiry gets a new version, like the delete of a client. */
+    EXPIRY_AS_DELETE,
+    /** A restart confirms changes that the archive has not received. */
+    CONFIRMS_UNREAD_CHANGES
   }
 
   /** What runs must exercise. */
@@ -64,6 +72,7 @@ final class RegionSimulation {
     HELD,
     LOCKED,
     EXPIRED,
+    RENEWED,
     COMMITTED,
     CANCELLED,
     COLLECTED,
@@ -81,6 +90,7 @@ final class RegionSimulation {
   private final Map<MemoryRegion, SimulatedTransaction> transactions = new HashMap<>();
   private final Map<MemoryRegion, SteppedMove> moves = new HashMap<>();
   private final Map<Integer, VersionedWrite> winners = new HashMap<>();
+  private final Map<MemoryRegion, RegionHistory> histories = new HashMap<>();
   private int values;
 
   RegionSimulation(long seed, Defect defect) {
@@ -91,6 +101,7 @@ final class RegionSimulation {
       MemoryRegion region = new MemoryRegion(defect == Defect.NO_TIE_BREAK ? 0 : member);
       region.advance(isSkewed ? random.nextInt(random.nextInt(4) == 0 ? 3_000 : 600) : 0);
       regions.add(region);
+      histories.put(region, new RegionHistory(region));
     }
     for (MemoryRegion source : regions) {
       for (MemoryRegion target : regions) {
@@ -137,8 +148,7 @@ final class RegionSimulation {
     }
     heal();
     for (MemoryRegion region : regions) {
-      checkItems(region);
-      checkHistory(region);
+      assertAll(() -> checkItems(region), () -> histories.get(region).check(KEYS));
     }
   }
 
@@ -156,12 +166,17 @@ final class RegionSimulation {
     VersionedWrite before = region.stored(key);
     Item present = region.get(key);
     boolean expires = present != null && present.contains("e") && random.nextInt(5) == 0;
-    Outcome outcome = region.write(key, expires ? new ItemWrite.Expire(1) : anyWrite(region, key));
+    ItemWrite expiry =
+        defect == Defect.EXPIRY_AS_DELETE ? TestWrites.DELETE : new ItemWrite.Expire(1);
+    Outcome outcome = region.write(key, expires ? expiry : anyWrite(region, key));
     if (!(outcome instanceof Outcome.TransactionConflict)) {
       Item after = StoredItem.itemOf(assertInstanceOf(Outcome.Applied.class, outcome).after());
-      assertEquals(after, written(region, key, before).item());
+      VersionedWrite write = written(region, key, before);
+      assertEquals(after, write.item());
       if (expires) {
-        events.add(Event.EXPIRED);
+        expired(key, before);
+      } else {
+        compete(key, write);
       }
     }
   }
@@ -170,8 +185,18 @@ final class RegionSimulation {
     VersionedWrite write = Objects.requireNonNull(region.stored(key));
     assertTrue(
         before == null || ORDER.compare(write, before) > 0, "a write beats what it replaces");
-    winners.merge(key, write, (one, other) -> ORDER.compare(one, other) < 0 ? other : one);
+    histories.get(region).add(write);
     return write;
+  }
+
+  /** Whatever version the engine gives it, an expiry may beat no write after that of its item. */
+  private void expired(int key, VersionedWrite item) {
+    compete(key, new VersionedWrite(item.key(), item.version(), null));
+    events.add(winners.get(key).item() == null ? Event.EXPIRED : Event.RENEWED);
+  }
+
+  private void compete(int key, VersionedWrite write) {
+    winners.merge(key, write, (one, other) -> ORDER.compare(one, other) < 0 ? other : one);
   }
 
   private void transact(MemoryRegion region) {
@@ -193,7 +218,7 @@ final class RegionSimulation {
     int key = open.nextKey();
     VersionedWrite before = region.stored(key);
     if (open.step()) {
-      written(region, key, before);
+      compete(key, written(region, key, before));
       events.add(Event.COMMITTED);
     } else {
       events.add(Event.CANCELLED);
@@ -209,6 +234,12 @@ final class RegionSimulation {
 
   /** Returns the writes that must be sent again. */
   private List<VersionedWrite> merge(MemoryRegion target, List<VersionedWrite> writes) {
+    List<VersionedWrite> held = offer(target, writes);
+    writes.stream().filter(write -> !held.contains(write)).forEach(histories.get(target)::add);
+    return held;
+  }
+
+  private List<VersionedWrite> offer(MemoryRegion target, List<VersionedWrite> writes) {
     if (transactions.containsKey(target)) {
       return writes.stream().filter(write -> !mergeWithoutWaiting(target, write)).toList();
     }
@@ -248,6 +279,11 @@ final class RegionSimulation {
     long floor =
         defect == Defect.TOMBSTONES_DROPPED_EARLY ? region.feed().close(0).closed() : delivered();
     region.replica().collectTombstones(floor);
+    if (defect == Defect.TOMBSTONES_LOST) {
+      WriteSet loss = new WriteSet();
+      loss.deleteRange(ColumnFamily.EXPIRY, new byte[] {(byte) 0x80}, new byte[] {(byte) 0x81});
+      region.node.stores.forEach(store -> store.apply(loss));
+    }
   }
 
   private long delivered() {
@@ -289,10 +325,7 @@ final class RegionSimulation {
     switch (random.nextInt(8)) {
       case 0 -> link.isCut = true;
       case 1, 2 -> links.forEach(each -> each.isCut = false);
-      case 3 -> {
-        link.source.node.restart();
-        linksFrom(link.source).forEach(SimulatedLink::restart);
-      }
+      case 3 -> restart(link.source);
       case 4 -> split(link.source);
       case 5 -> {
         link.breakFeed();
@@ -305,6 +338,19 @@ final class RegionSimulation {
           merge(link.target, any(link.history));
         }
       }
+    }
+  }
+
+  private void restart(MemoryRegion region) throws IOException {
+    if (defect == Defect.TIME_FORGOTTEN) {
+      region.node.logs.forEach(MemoryLog::forgetTime);
+    }
+    region.node.restart();
+    linksFrom(region).forEach(SimulatedLink::restart);
+    if (defect == Defect.CONFIRMS_UNREAD_CHANGES) {
+      ChangeReader reader = region.feed().changes(MemoryRegion.ARCHIVE);
+      reader.next();
+      reader.confirm();
     }
   }
 
@@ -347,7 +393,8 @@ final class RegionSimulation {
     for (int key = 0; key < KEYS; key++) {
       VersionedWrite winner = winners.get(key);
       Item expected = winner == null ? null : winner.item();
-      assertEquals(expected, region.get(key), "item " + key);
+      assertEquals(
+          expected, region.get(key), "item " + key + (expected == null ? " is deleted" : " lives"));
       if (expected != null) {
         assertEquals(
             winner.version(), Objects.requireNonNull(region.stored(key)).version(), "item " + key);
@@ -369,20 +416,5 @@ final class RegionSimulation {
       marks += group.readExpiring(placement.partition(), 0, 1, KEYS).resultNow().items().size();
     }
     assertEquals(items.stream().filter(item -> item.contains("e")).count(), marks);
-  }
-
-  /** Each visible record changes its item, from the state that the previous record left. */
-  private static void checkHistory(MemoryRegion region) throws IOException {
-    Map<Bytes, ChangeRecord> latest = new HashMap<>();
-    for (ChangeRecord change : region.archived()) {
-      ChangeRecord previous = latest.put(Bytes.wrap(change.itemKey()), change);
-      assertEquals(previous == null ? null : previous.newImage(), change.oldImage());
-      assertNotEquals(change.oldImage(), change.newImage());
-      assertTrue(previous == null || previous.writeTime() < change.writeTime());
-    }
-    for (int key = 0; key < KEYS; key++) {
-      ChangeRecord last = latest.get(Bytes.wrap(region.storageKey(key)));
-      assertEquals(region.get(key), last == null ? null : last.newImage());
-    }
   }
 }

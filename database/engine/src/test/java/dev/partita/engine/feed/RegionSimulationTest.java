@@ -1,14 +1,15 @@
 package dev.partita.engine.feed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code -Dpartita.seeds=N} runs N seeds; {@code -Dpartita.seed=N} starts with that one. */
 class RegionSimulationTest {
@@ -33,27 +34,29 @@ class RegionSimulationTest {
     }
   }
 
-  @Test
+  /** A defect may have several symptoms; some seed must show the one of its guarantee. */
   @Tag("slow")
-  void aMissingTieBreakIsCaught() {
-    assertCaught(RegionSimulation.Defect.NO_TIE_BREAK);
-  }
-
-  @Test
-  @Tag("slow")
-  void tombstonesDroppedEarlyAreCaught() {
-    assertCaught(RegionSimulation.Defect.TOMBSTONES_DROPPED_EARLY);
-  }
-
-  private static void assertCaught(RegionSimulation.Defect defect) {
-    AssertionError caught =
-        assertThrows(
-            AssertionError.class,
-            () -> {
-              for (long seed = 1; seed <= 200; seed++) {
-                new RegionSimulation(seed, defect).run();
-              }
-            });
-    assertTrue(String.valueOf(caught.getMessage()).startsWith("item "), caught::getMessage);
+  @ParameterizedTest
+  @CsvSource({
+    "NO_TIE_BREAK, item ",
+    "TOMBSTONES_DROPPED_EARLY, item ",
+    "TOMBSTONES_LOST, is deleted",
+    "TOMBSTONES_LOST, the changes have a write that lost",
+    "TIME_FORGOTTEN, a write beats what it replaces",
+    "EXPIRY_AS_DELETE, lives",
+    "CONFIRMS_UNREAD_CHANGES, the changes have a gap"
+  })
+  void aPlantedDefectIsCaught(RegionSimulation.Defect defect, String symptom) throws IOException {
+    for (long seed = 1; seed <= 200; seed++) {
+      try {
+        new RegionSimulation(seed, defect).run();
+      } catch (AssertionError caught) {
+        if (String.valueOf(caught.getMessage()).contains(symptom)) {
+          new RegionSimulation(seed, RegionSimulation.Defect.NONE).run();
+          return;
+        }
+      }
+    }
+    fail("not found");
   }
 }

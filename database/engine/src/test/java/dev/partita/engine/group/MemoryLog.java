@@ -193,6 +193,12 @@ public final class MemoryLog implements ReplicationLog {
     Objects.requireNonNull(listener).follows(hint);
   }
 
+  /** A defect: the position no longer tells how far the group's time had advanced. */
+  public void forgetTime() {
+    position =
+        new LogPosition(position.groupEpoch(), position.batchNumber(), position.batchId(), 0);
+  }
+
   /** This replica leads again. */
   public void lead() {
     leased = true;

@@ -26,8 +26,11 @@ final class FinalChecks {
   private static final int STREAM_REQUESTS_MAX = 20_000;
   private static final long LINEARIZABILITY_STEPS_MAX = 3_000_000;
   private static final int STEPS_MAX = 300_000;
+  private static final int EXPIRY_STEPS_MAX = 40_000;
   private static final int RECORDS_PER_READ = 9;
   private static final Duration UNTIL_ALL_IS_EXPIRED = Duration.ofMinutes(1);
+  private static final Duration NEARLY_A_DAY = Duration.ofHours(24).minusMinutes(10);
+  private static final long UPKEEP_ROUNDS_MILLIS = 3_000;
   private static final Duration UNTIL_STREAMS_ARE_TRIMMED = Duration.ofHours(25);
 
   private final Simulation simulation;
@@ -83,7 +86,7 @@ final class FinalChecks {
     simulation.until(
         () -> node.sizeOf(ColumnFamily.EXPIRY) == 0 && node.isAtRest(),
         "items to expire",
-        STEPS_MAX);
+        EXPIRY_STEPS_MAX);
     int records = 0;
     int expired = 0;
     int shards = 0;
@@ -103,6 +106,7 @@ final class FinalChecks {
     }
     scrub();
     checkCatalog();
+    checkRetention();
     checkNothingIsLeft();
     new PlacementCheck(node).check();
     return new Found(
@@ -199,6 +203,20 @@ final class FinalChecks {
       if (!report.isClean()) {
         throw new SimulationFailure("the scrubber found " + report);
       }
+    }
+  }
+
+  /** All records of a stream are still there shortly before its first one is 24 hours old. */
+  private void checkRetention() {
+    String table = ExpiringWorkload.TABLE;
+    long age = serviceClock.ageMillis(node.table(table).created());
+    serviceClock.shift(NEARLY_A_DAY.minusMillis(age));
+    long end = serviceClock.wallMillis() + UPKEEP_ROUNDS_MILLIS;
+    simulation.until(() -> serviceClock.wallMillis() > end && node.isAtRest(), "upkeep", STEPS_MAX);
+    int expected = streams.follower(table).records().size();
+    int kept = readStream(table).records().size();
+    if (kept != expected) {
+      throw new SimulationFailure("%d of %d records stay for a day".formatted(kept, expected));
     }
   }
 

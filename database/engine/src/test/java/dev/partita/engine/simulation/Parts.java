@@ -1,6 +1,7 @@
 package dev.partita.engine.simulation;
 
 import dev.partita.base.Clock;
+import dev.partita.base.RandomSource;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.MoveStep;
@@ -19,6 +20,16 @@ class Parts {
   /** The format of a run with partition moves, given the oldest that allows them. */
   int format(int chosen) {
     return chosen;
+  }
+
+  /** Whether change records get salts, given the seed's choice. */
+  boolean hasSalts(boolean chosen) {
+    return chosen;
+  }
+
+  /** What a replica draws the ids and salts of its batches from. */
+  RandomSource groupRandom(RandomSource random) {
+    return random;
   }
 
   /** Where the node sends its response to a client's request. */

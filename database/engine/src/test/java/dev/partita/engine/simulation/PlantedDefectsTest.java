@@ -2,9 +2,7 @@ package dev.partita.engine.simulation;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.partita.base.Clock;
 import dev.partita.base.Scheduler;
-import dev.partita.base.ShiftableClock;
 import dev.partita.engine.group.CommittedTransaction;
 import dev.partita.engine.group.GroupCommand;
 import dev.partita.engine.group.MoveReply;
@@ -14,7 +12,6 @@ import dev.partita.engine.group.PendingTransaction;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.SideFlow;
 import dev.partita.engine.group.TransactionCommand;
-import dev.partita.engine.stream.UpkeepSettings;
 import dev.partita.engine.transaction.TransactionGroups;
 import dev.partita.replication.AppendCallback;
 import dev.partita.replication.AppendOutcome;
@@ -22,7 +19,6 @@ import dev.partita.replication.LogEntry;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.WriteSetVisitor;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +43,7 @@ class PlantedDefectsTest {
     }
   }
 
-  private static void mustBeFound(Parts defect, String... words) {
+  static void mustBeFound(Parts defect, String... words) {
     for (long seed = 1; seed <= SEEDS_MAX; seed++) {
       try {
         Simulation.run(seed, defect);
@@ -305,35 +301,6 @@ class PlantedDefectsTest {
           }
         },
         "wait for indexes");
-  }
-
-  @Test
-  void anUpkeepThatTrimsWhatIsStillToBeRead() {
-    mustBeFound(
-        new Parts() {
-          @Override
-          UpkeepSettings upkeep(UpkeepSettings settings) {
-            return new UpkeepSettings(
-                settings.pollInterval(), Duration.ofSeconds(30), settings.shardLifetime());
-          }
-        },
-        "stream of",
-        "TRIMMED_DATA_ACCESS",
-        "Shard does not exist");
-  }
-
-  @Test
-  void aSweeperWhoseClockIsFast() {
-    mustBeFound(
-        new Parts() {
-          @Override
-          Clock expiryClock(Clock serviceClock) {
-            ShiftableClock fast = new ShiftableClock(serviceClock);
-            fast.shift(Duration.ofSeconds(3));
-            return fast;
-          }
-        },
-        "deleted before its time");
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.time.Duration;
  * @param partitionMoves of a million steps, after which a partition begins to move to another group
  * @param indexChanges how many indexes are added and deleted
  * @param disorderPercent how often the next step is not the first that was due
+ * @param hasSalts whether change records get salts, as they do once an upgrade is finalized
  */
 record Profile(
     int groups,
@@ -35,7 +36,8 @@ record Profile(
     int disorderPercent,
     GroupLimits limits,
     UpkeepSettings upkeep,
-    int partitionMoves) {
+    int partitionMoves,
+    boolean hasSalts) {
   private static final int DELAY_MICROS_MAX = 8_000;
 
   static Profile of(Dice dice) {
@@ -70,7 +72,8 @@ record Profile(
             Duration.ofSeconds(1),
             Duration.ofHours(24),
             dice.percent(50) ? Duration.ofHours(4) : Duration.ofMillis(dice.between(500, 3_000))),
-        dice.percent(80) ? dice.below(5_000) : 0);
+        dice.percent(80) ? dice.below(5_000) : 0,
+        dice.percent(70));
   }
 
   /** The same with a fault rate and an election rate that a seed rarely or never chooses. */
@@ -90,7 +93,8 @@ record Profile(
         disorderPercent,
         limits,
         upkeep,
-        partitionMoves);
+        partitionMoves,
+        hasSalts);
   }
 
   /** Runs without moves keep the oldest data format of clusters. */

@@ -1,5 +1,6 @@
 package dev.partita.engine.simulation;
 
+import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.EngineRequests;
@@ -182,12 +183,15 @@ final class SimulatedNode {
             disk.store(),
             log,
             surroundings.timeline,
-            surroundings.dice.split(),
+            surroundings.parts.groupRandom(surroundings.dice.split()),
             writers,
             surroundings.fatalErrorHandler,
             surroundings.profile.limits(),
             member.propagation,
             new Capacities(surroundings.timeline, Capacities.Settings.OBSERVED));
+    if (surroundings.parts.hasSalts(surroundings.profile.hasSalts())) {
+      replica.followFormat(Formats.CURRENT::newest);
+    }
     ofGroup.add(new Replicas.Replica(member.id, log, replica));
     member.groups.add(replica);
   }
