@@ -186,6 +186,11 @@ final class FakeStreams implements AutoCloseable {
         .addAll(Collections.nCopies(count, new Failure(httpStatus, type)));
   }
 
+  /** How many planned failures no request has met yet. */
+  synchronized int pendingFailures() {
+    return failures.values().stream().mapToInt(Deque::size).sum();
+  }
+
   /** The targets of all requests so far. */
   synchronized List<String> requests() {
     return List.copyOf(requests);

@@ -2,6 +2,7 @@ package dev.partita.triggers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
@@ -16,10 +17,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
@@ -75,7 +78,11 @@ class RandomStreamTest {
   }
 
   private void disturb() {
-    switch (random.nextInt(8)) {
+    int choice = random.nextInt(8);
+    if (choice >= 1 && choice <= 4 && streams.pendingFailures() >= 3) {
+      return; // A slow consumer would meet them all in a row, and back off for a minute.
+    }
+    switch (choice) {
       case 0 -> streams.expireIterators();
       case 1 -> streams.fail("GetRecords", 2, 400, "ProvisionedThroughputExceededException");
       case 2 -> streams.fail("GetShardIterator", 1, 500, "InternalServerError");
@@ -112,20 +119,35 @@ class RandomStreamTest {
   @RepeatedTest(3)
   @Execution(CONCURRENT)
   void everyChangeComesInOrder() throws Exception {
+    assertInOrder(run(UnaryOperator.identity()));
+  }
+
+  @Test
+  @Execution(CONCURRENT)
+  void aConsumerThatIgnoresFailuresIsFound() throws Exception {
+    List<StreamBatch> accepted = run(_ -> new DeliveryOutcome.Delivered());
+    AssertionError found = assertThrows(AssertionError.class, () -> assertInOrder(accepted));
+    assertTrue(found.getMessage().contains("skips"), found::getMessage);
+  }
+
+  /**
+   * Returns the batches that the handler has accepted.
+   *
+   * @param perceived what the consumer makes of a failure
+   */
+  private List<StreamBatch> run(UnaryOperator<DeliveryOutcome> perceived) throws Exception {
     open.put(newShard(), new ArrayList<>());
     for (int item = 0; item < ITEMS; item++) {
       open.values().iterator().next().add("item" + item);
     }
     streams.shard("shard-0", null);
-    RecordingHandler handler = new RecordingHandler();
+    RecordingHandler accepted = new RecordingHandler();
     Random failures = new Random(seed + 1);
-    handler.behave(batch -> {
-      synchronized (failures) {
-        return failures.nextInt(30) == 0
-            ? new DeliveryOutcome.Failed("by chance")
-            : new DeliveryOutcome.Delivered();
-      }
-    });
+    TriggerHandler handler =
+        batch ->
+            failures.nextInt(30) == 0
+                ? perceived.apply(new DeliveryOutcome.Failed("by chance"))
+                : accepted.handle(batch);
     try (streams) {
       for (int run = 0; run < 5; run++) {
         try (RunningConsumer consumer = RunningConsumer.start(settings(), handler)) {
@@ -147,7 +169,7 @@ class RandomStreamTest {
         assertEquals(TriggerConsumer.End.STREAM_ENDED, last.end(), "seed " + seed);
       }
     }
-    assertInOrder(handler.batches());
+    return accepted.batches();
   }
 
   /**
@@ -172,6 +194,6 @@ class RandomStreamTest {
         highest.put(item, Math.max(before, value));
       }
     }
-    assertEquals(values, highest, "seed " + seed);
+    assertEquals(values, highest, "delivery skips the last changes, seed " + seed);
   }
 }
