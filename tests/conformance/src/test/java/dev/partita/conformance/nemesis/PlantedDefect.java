@@ -51,6 +51,10 @@ public enum PlantedDefect {
   TABLES_WITHOUT_CATCH_UP(
       new Change("dev/partita/server/cluster/TableNews", "mayLackTable", returning(false))),
 
+  /** A vector graph that was opened from its files is taken to be up to date. */
+  GRAPHS_WITHOUT_RECONCILIATION(
+      new Change("dev/partita/vector/graph/Reconciliation", "step", returning(false))),
+
   /** A follower dates its data by the arrival of the leader's messages, however long they took. */
   FRESHNESS_BY_ARRIVAL(
       new Change(
@@ -93,7 +97,7 @@ public enum PlantedDefect {
    * @param directory for the agent's file
    * @return the option of the JVM
    */
-  String agent(Path directory) throws IOException {
+  public String agent(Path directory) throws IOException {
     return Agents.option(PlantedDefect.class, name(), directory);
   }
 

@@ -2,6 +2,7 @@ package dev.partita.conformance.vectors;
 
 import static dev.partita.conformance.vectors.VectorTable.ALL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.JvmPool;
@@ -11,6 +12,7 @@ import dev.partita.conformance.SdkClients;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerProcess;
 import dev.partita.conformance.SmallDisk;
+import dev.partita.conformance.nemesis.PlantedDefect;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -88,18 +90,32 @@ class GraphFaultsTest {
         });
   }
 
-  @Test
-  void searchesStayRight() throws IOException {
+  /** Kills a new server whose saved graph lacks the last changes. */
+  private VectorTable killWithUnsavedChanges() {
     start();
     VectorTable table =
         new VectorTable(() -> sdk, 16, VectorDistanceFunction.COSINE, seed).create(ALL);
     table.put(IntStream.range(0, ITEMS)).awaitGraphs(this::metrics).checkRecall(5);
     awaitCommitted(table);
-
-    // The saved graph lacks these changes.
     table.delete(IntStream.range(0, ITEMS).filter(id -> id / 1_000 % 2 == 0 && id % 7 > 0));
     table.put(IntStream.range(ITEMS - 1_500, ITEMS + 500));
     kill();
+    return table;
+  }
+
+  @Test
+  @Tag("long")
+  void aGraphThatIsNotReconciledIsFound(@TempDir Path agents) throws IOException {
+    VectorTable table = killWithUnsavedChanges();
+    start(Map.of("JAVA_TOOL_OPTIONS", PlantedDefect.GRAPHS_WITHOUT_RECONCILIATION.agent(agents)));
+    table.awaitGraphs(this::metrics);
+    AssertionError found = assertThrows(AssertionError.class, () -> table.checkRecall(5));
+    assertTrue(found.getMessage().contains("recall at"), found::getMessage);
+  }
+
+  @Test
+  void searchesStayRight() throws IOException {
+    VectorTable table = killWithUnsavedChanges();
     start();
     table.checkFilters(5, ALL);
     table.awaitGraphs(this::metrics).checkRecall(5);
