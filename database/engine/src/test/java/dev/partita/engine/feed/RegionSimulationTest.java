@@ -38,8 +38,8 @@ class RegionSimulationTest {
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({
-    "NO_TIE_BREAK, item ",
-    "TOMBSTONES_DROPPED_EARLY, item ",
+    "NO_TIE_BREAK, 'Error: item '",
+    "TOMBSTONES_DROPPED_EARLY, 'Error: item '",
     "TOMBSTONES_LOST, is deleted",
     "TOMBSTONES_LOST, the changes have a write that lost",
     "TIME_FORGOTTEN, a write beats what it replaces",

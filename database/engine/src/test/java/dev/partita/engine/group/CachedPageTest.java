@@ -1,6 +1,7 @@
 package dev.partita.engine.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,7 +29,11 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +141,47 @@ class CachedPageTest {
     } finally {
       isDone.set(true);
       filling.join();
+    }
+  }
+
+  @Test
+  void aPageSeesOneMoment() {
+    assertFalse(findsTornPage(() -> read(store, WHOLE).items(), /* rounds= */ 500));
+  }
+
+  @Test
+  void aPageFromTwoCursorsIsFound() {
+    PageRequest first = request(KeyRange.of(key(0, 0), key(0, 4)), Direction.FORWARD, 9, 1 << 20);
+    PageRequest rest = request(KeyRange.of(key(0, 4), key(0, 9)), Direction.FORWARD, 9, 1 << 20);
+    Supplier<List<Item>> page =
+        () -> Stream.of(first, rest).flatMap(part -> read(store, part).items().stream()).toList();
+    assertTrue(findsTornPage(page, /* rounds= */ 200_000));
+  }
+
+  /** Each step writes the keys in their order, so a later key is never ahead of an earlier one. */
+  private boolean findsTornPage(Supplier<List<Item>> page, int rounds) {
+    AtomicInteger steps = new AtomicInteger();
+    AtomicBoolean isDone = new AtomicBoolean();
+    CompletableFuture<Void> writer =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!isDone.get()) {
+                String value = "%09d".formatted(steps.incrementAndGet());
+                IntStream.range(0, 9).forEach(sort -> put(key(0, sort), value));
+              }
+            },
+            Thread.ofPlatform()::start);
+    try {
+      for (int reads = 0; reads < rounds || steps.get() < rounds; reads++) {
+        List<String> values = page.get().stream().map(item -> item.get("v").toString()).toList();
+        if (!values.equals(values.stream().sorted().toList().reversed()) || writer.isDone()) {
+          return true;
+        }
+      }
+      return false;
+    } finally {
+      isDone.set(true);
+      writer.join();
     }
   }
 

@@ -17,6 +17,22 @@ public final class PlantedRecords {
     store.apply(writeSet);
   }
 
+  /** The same handover without the size of its items. */
+  public static Handover withoutBytes(Handover handover) {
+    PartitionCounters counters = handover.counters;
+    return new Handover(
+        handover.parent,
+        handover.child,
+        new PartitionCounters(
+            counters.itemCount(), 0, counters.lastSequence(), counters.localIndexes()),
+        handover.changeLog,
+        handover.indexMarks,
+        handover.tombstoneFloor,
+        handover.time,
+        handover.tokensUntil(),
+        handover.received);
+  }
+
   /** Stores the size of an item collection. */
   public static void collectionBytes(MemoryStore store, byte[] collectionPrefix, long bytes) {
     WriteSet writeSet = new WriteSet();

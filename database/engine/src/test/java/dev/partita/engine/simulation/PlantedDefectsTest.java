@@ -9,6 +9,7 @@ import dev.partita.engine.group.MoveReply;
 import dev.partita.engine.group.MoveStep;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PendingTransaction;
+import dev.partita.engine.group.PlantedRecords;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.SideFlow;
 import dev.partita.engine.group.TransactionCommand;
@@ -393,6 +394,21 @@ class PlantedDefectsTest {
         "the scrubber",
         "the bank",
         "lists:");
+  }
+
+  @Test
+  void aMoveThatForgetsTheSizeOfItsItems() {
+    mustBeFound(
+        new Parts() {
+          @Override
+          MoveStep moveStep(MoveStep step) {
+            return step instanceof MoveStep.Activate(var child, var handover)
+                ? new MoveStep.Activate(child, PlantedRecords.withoutBytes(handover))
+                : step;
+          }
+        },
+        "the scrubber found",
+        "table counts");
   }
 
   private static MoveReply.Chunk emptied(MoveReply.Chunk chunk) {
