@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Formats;
 import dev.partita.base.RandomSource;
+import dev.partita.engine.Engine;
 import dev.partita.engine.MemoryEngine;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.TransitionDelay;
@@ -80,6 +81,11 @@ public final class MemoryReplica implements AutoCloseable {
   }
 
   public ReplicationHost replicationHost() {
+    return replicationHost(memory, links);
+  }
+
+  static ReplicationHost replicationHost(MemoryEngine memory, RegionLinks links) {
+    MemoryNode node = memory.node;
     return new ReplicationHost(
         node.catalog(),
         node.groups(),
@@ -92,15 +98,20 @@ public final class MemoryReplica implements AutoCloseable {
   }
 
   public ControlHost controlHost() {
+    return controlHost(memory, memory.engine(), links);
+  }
+
+  static ControlHost controlHost(MemoryEngine memory, Engine engine, RegionLinks links) {
+    MemoryNode node = memory.node;
     return new ControlHost(
         node.catalog(),
         node.groups(),
         memory.controlPlane,
-        memory.engine().replicas(),
+        engine.replicas(),
         links,
         null,
         new Capacities(node.serviceClock, Capacities.Settings.OBSERVED),
-        new ServerIdentity("here", "000000000000"),
+        new ServerIdentity(links.region(), "000000000000"),
         node.clock,
         RandomSource.SYSTEM);
   }
