@@ -45,7 +45,8 @@ record BackupWiring(
         new KinesisDestinations(
             !endpoint.isEmpty(),
             BackupSettings.url(endpoint),
-            ObjectStoreWiring.awsRegion(configuration));
+            ObjectStoreWiring.awsRegion(configuration),
+            shared.deliveries());
     BackupHost host =
         new BackupHost(
             access,

@@ -2,6 +2,7 @@ package dev.partita.server;
 
 import dev.partita.access.audit.AuditSettings;
 import dev.partita.access.audit.FileAuditLog;
+import dev.partita.backup.kinesis.DeliveryLimits;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.base.time.ConfirmedClock;
@@ -59,6 +60,7 @@ public final class Node implements AutoCloseable {
   private final BooleanSupplier isInitialized;
   private final ConfirmedClock clock;
   private final RequestHandler conversions;
+  private final DeliveryLimits deliveries;
   private final RandomSource random = RandomSource.SYSTEM;
 
   /** The home region first. Complete before the HTTP server starts. */
@@ -85,6 +87,7 @@ public final class Node implements AutoCloseable {
     String host = configuration.host();
     AdminAccess origins = new AdminAccess(host, new InetSocketAddress(host, 0));
     this.conversions = new ConversionEndpoint(converter, origins, clock);
+    this.deliveries = new DeliveryLimits(configuration.memory().kinesisBytes());
   }
 
   private void run() throws IOException, InterruptedException, MetadataUnavailableException {
@@ -143,6 +146,7 @@ public final class Node implements AutoCloseable {
         gatekeeper,
         tls,
         audit,
+        deliveries,
         new ConcurrentHashMap<>());
   }
 

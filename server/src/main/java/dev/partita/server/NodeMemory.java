@@ -89,6 +89,11 @@ record NodeMemory(long totalBytes, long heapBytes) {
     return heapBytes / 8;
   }
 
+  /** The heap for the batches that all regions and accounts send to Kinesis. */
+  long kinesisBytes() {
+    return heapBytes / 8;
+  }
+
   /** The limits between nodes, for each of {@code regions} in this process. */
   PeerConfiguration.Limits peerLimits(int regions) {
     PeerConfiguration.Limits limits = PeerConfiguration.Limits.DEFAULT;

@@ -2,6 +2,7 @@ package dev.partita.server;
 
 import dev.partita.access.audit.FileAuditLog;
 import dev.partita.backup.BackupHost;
+import dev.partita.backup.kinesis.DeliveryLimits;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.tls.ServerTls;
 import dev.partita.server.access.AccessControl;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param access holds the identities of all regions, in the home region
  * @param tls null if clients use plain HTTP
  * @param audit null without an audit log
+ * @param deliveries the limits of Kinesis destinations, which accounts share too
  * @param backups by region; each adds its own when it starts
  */
 record NodeShared(
@@ -43,4 +45,5 @@ record NodeShared(
     AccessControl access,
     @Nullable ServerTls tls,
     @Nullable FileAuditLog audit,
+    DeliveryLimits deliveries,
     Map<String, BackupHost> backups) {}

@@ -1,5 +1,6 @@
 package dev.partita.engine.feed;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.change.FeedCursor;
 import dev.partita.engine.group.Group;
@@ -141,22 +142,63 @@ public final class ChangeReader {
 
   /** The next records of one partition, including hidden ones; null at the end. */
   @Nullable List<LoggedChange> nextRecords(long bytesMax) throws IOException {
-    Unread next = unread.poll();
+    Unread next = unread.peek();
     if (next == null) {
       return null;
     }
+    List<LoggedChange> page = read(next, PAGE_RECORDS_MAX, bytesMax);
+    skipThrough(page.isEmpty() ? next.last : page.getLast().sequence());
+    return page;
+  }
+
+  /** Whether all changes have been returned or skipped. */
+  @Internal
+  public boolean isAtEnd() {
+    return unread.isEmpty();
+  }
+
+  /**
+   * The next records of one partition, including hidden ones. The next call starts with the same
+   * record, unless this one returns none or {@link #skipThrough} is called. Not valid at the end.
+   */
+  @Internal
+  public List<LoggedChange> peek(int recordsMax) throws IOException {
+    Unread next = unread.getFirst();
+    List<LoggedChange> page = read(next, Math.min(recordsMax, PAGE_RECORDS_MAX), PAGE_BYTES_MAX);
+    if (page.isEmpty() || page.getFirst().sequence() > next.last) {
+      skipThrough(next.last);
+      return List.of();
+    }
+    if (page.getFirst().sequence() != next.after + 1) {
+      // Checking unused sequences costs a log entry, so do it once.
+      skipThrough(page.getFirst().sequence() - 1);
+    }
+    return page;
+  }
+
+  /**
+   * Moves past a record that {@link #peek} has returned.
+   *
+   * @return whether the reader is still in the same partition
+   */
+  @Internal
+  public boolean skipThrough(long sequence) {
+    Unread next = unread.removeFirst();
+    unconfirmed.put(next.placement, sequence);
+    if (sequence < next.last) {
+      unread.addFirst(new Unread(next.placement, sequence, next.last));
+    }
+    return sequence < next.last;
+  }
+
+  private List<LoggedChange> read(Unread next, int recordsMax, long bytesMax) throws IOException {
     Group group = groups.find(next.placement.group());
     PartitionId id = next.placement.partition();
-    int count = (int) Math.min(PAGE_RECORDS_MAX, next.last - next.after);
+    int count = (int) Math.min(recordsMax, next.last - next.after);
     List<LoggedChange> page =
         Blocking.await(() -> group.readChanges(id, next.after + 1, count, bytesMax)).changes();
     if (page.isEmpty() || page.getFirst().sequence() != next.after + 1) {
       checkNotTrimmed(group, id, next.after);
-    }
-    long through = page.isEmpty() ? next.last : page.getLast().sequence();
-    unconfirmed.put(next.placement, through);
-    if (through < next.last) {
-      unread.addFirst(new Unread(next.placement, through, next.last));
     }
     return page;
   }

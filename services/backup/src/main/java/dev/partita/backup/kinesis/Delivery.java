@@ -5,6 +5,7 @@ import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.kinesis.Destination.Status;
+import dev.partita.base.retry.Backoff;
 import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.ChangeReader;
@@ -13,20 +14,26 @@ import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.TableStatus;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.kinesis.model.PutRecordsResultEntry;
 
-/** Delivers the changes of one subscription, one batch per step and one page at a time. */
+/**
+ * Delivers the changes of one subscription, one batch per step. Between steps it keeps positions
+ * and no changes, so a backlog takes no heap: a retry reads the change log again.
+ */
 final class Delivery implements Workers.Step {
   private static final Logger LOGGER = LoggerFactory.getLogger(Delivery.class);
   private static final long IDLE_MILLIS = 200;
   private static final long BUSY_MILLIS = 20;
   private static final long THROTTLED_MILLIS = 250;
+  private static final Backoff BACKOFF = new Backoff(100, 4_000);
+  private static final long MUTED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** How long enabling, disabling and deleting wait for a Kinesis that accepts nothing. */
   private static final long TRANSITION_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -36,14 +43,27 @@ final class Delivery implements Workers.Step {
   private final TableFeed feed;
   private final int tableId;
   private final String id;
-  private final List<KinesisRecord> pending = new ArrayList<>();
   private @Nullable ChangeReader reader;
+
+  /** The changes after the reader's position that need no delivery; at most a page of them. */
+  private final BitSet settled = new BitSet();
 
   /** Whether the reader was opened after the request to disable or delete. */
   private boolean lastPass;
 
   private boolean foundChanges;
-  private long progressNanos;
+
+  /** The consecutive batches of which Kinesis accepted nothing. */
+  private int failures;
+
+  /** When the first of these began, or enabling did. */
+  private long waitingSinceNanos;
+
+  /** A wake-up does not shorten the delay after a rejection. */
+  private long pausedUntilNanos;
+
+  private long mutedUntilNanos;
+  private boolean isReportedAsBehind;
 
   Delivery(
       KinesisDestinations destinations,
@@ -56,7 +76,9 @@ final class Delivery implements Workers.Step {
     this.feed = feed;
     this.tableId = tableId;
     this.id = id;
-    this.progressNanos = engine.clock().monotonicNanos();
+    this.waitingSinceNanos = nanos();
+    this.pausedUntilNanos = waitingSinceNanos;
+    this.mutedUntilNanos = waitingSinceNanos;
   }
 
   @Override
@@ -68,12 +90,9 @@ final class Delivery implements Workers.Step {
       return Workers.DONE;
     }
     try {
-      long delay =
-          destination.status() == Status.ENABLING
-              ? enable(table, destination)
-              : deliver(table, destination);
-      progressNanos = engine.clock().monotonicNanos();
-      return delay;
+      return destination.status() == Status.ENABLING
+          ? enable(table, destination)
+          : deliver(table, destination);
     } catch (FeedBrokenException broken) {
       reportGap(table, broken);
       update(present -> present.at(JobIds.next(engine.clock().wallMillis()), 0));
@@ -105,57 +124,132 @@ final class Delivery implements Workers.Step {
   }
 
   private long deliver(TableDescriptor table, Destination destination) throws IOException {
-    boolean ending =
-        destination.status() == Status.DISABLING || table.status() == TableStatus.DELETING;
-    if (pending.isEmpty()) {
-      return readPage(table, destination, ending);
+    long pausedNanos = pausedUntilNanos - nanos();
+    if (pausedNanos > 0) {
+      return Math.ceilDiv(pausedNanos, TimeUnit.MILLISECONDS.toNanos(1));
     }
-    try {
-      return destinations.producer().send(destination.streamArn(), pending) ? 0 : THROTTLED_MILLIS;
-    } catch (IOException failed) {
-      if (ending && isOverdue()) {
-        reportGap(table, failed);
-        return end(table, destination, Status.DISABLED, "Undelivered changes were dropped");
-      }
-      destinations.failures().increment();
-      // Reports an overflow during the outage, not after it.
-      open(destination);
-      throw failed;
-    }
-  }
-
-  /** Confirms the delivered page and reads the next. */
-  private long readPage(TableDescriptor table, Destination destination, boolean ending)
-      throws IOException {
     ChangeReader current = reader;
     reader = null; // A reader is unusable after a failure.
     if (current == null) {
-      if (ending) {
+      lastPass = isEnding(table, destination);
+      if (lastPass) {
         feed.cut();
       }
-      lastPass = ending;
       foundChanges = false;
+      settled.clear();
       current = open(destination);
     }
-    current.confirm();
-    List<ChangeRecord> page = current.next();
-    if (page == null) {
-      return lastPass
-          ? end(table, destination, Status.DISABLED, null)
-          : foundChanges ? BUSY_MILLIS : IDLE_MILLIS;
-    }
-    for (ChangeRecord change : page) {
-      KinesisRecord record = KinesisRecord.of(change, table, destination, engine);
-      if (record != null) {
-        pending.add(record);
-      } else {
-        destinations.skipped().increment();
-        LOGGER.warn("Skipped a Kinesis record of table {}: it exceeds 1 MiB", table.name());
-      }
+    if (current.isAtEnd()) {
+      return endRound(table, destination);
     }
     foundChanges = true;
-    reader = current;
-    return 0;
+    long delay;
+    destinations.limits().acquire();
+    try {
+      delay = send(current, table, destination);
+    } finally {
+      destinations.limits().release();
+    }
+    if (delay != Workers.DONE) {
+      current.confirm();
+      reader = current;
+      pausedUntilNanos = nanos() + TimeUnit.MILLISECONDS.toNanos(delay);
+    }
+    return delay;
+  }
+
+  private static boolean isEnding(TableDescriptor table, Destination destination) {
+    return destination.status() == Status.DISABLING || table.status() == TableStatus.DELETING;
+  }
+
+  private long endRound(TableDescriptor table, Destination destination) throws IOException {
+    if (isReportedAsBehind) {
+      isReportedAsBehind = false;
+      LOGGER.info("Kinesis has accepted the delayed changes of table {}", table.name());
+    }
+    return lastPass
+        ? end(table, destination, Status.DISABLED, null)
+        : foundChanges ? BUSY_MILLIS : IDLE_MILLIS;
+  }
+
+  private long send(ChangeReader current, TableDescriptor table, Destination destination)
+      throws IOException {
+    long startNanos = nanos();
+    // One record is enough to find out whether a failing stream works again.
+    int recordsMax = failures == 0 ? Batch.RECORDS_MAX : 1;
+    Batch batch =
+        new Batch(current, settled, recordsMax, change -> render(change, table, destination));
+    List<PutRecordsResultEntry> results = List.of();
+    if (!batch.records().isEmpty()) {
+      try {
+        results = destinations.producer().send(destination.streamArn(), batch.records());
+      } catch (IOException failed) {
+        return retry(table, destination, failed, startNanos);
+      }
+      failures = 0;
+    }
+    String rejection = null;
+    for (int index = 0; index < results.size(); index++) {
+      if (results.get(index).errorCode() == null) {
+        batch.accept(index);
+      } else {
+        rejection = results.get(index).errorCode();
+      }
+    }
+    batch.advance();
+    if (rejection == null) {
+      return 0;
+    }
+    warn(table, destination.streamArn() + ": some records were rejected: " + rejection);
+    return THROTTLED_MILLIS;
+  }
+
+  private @Nullable KinesisRecord render(
+      ChangeRecord change, TableDescriptor table, Destination destination) throws IOException {
+    KinesisRecord record = KinesisRecord.of(change, table, destination, engine);
+    if (record == null) {
+      destinations.skipped().increment();
+      LOGGER.warn("Skipped a Kinesis record of table {}: it exceeds 1 MiB", table.name());
+    }
+    return record;
+  }
+
+  /** Handles a batch of which Kinesis accepted nothing. */
+  private long retry(
+      TableDescriptor table, Destination destination, IOException failed, long startNanos)
+      throws IOException {
+    if (failures == 0) {
+      waitingSinceNanos = startNanos;
+    }
+    if (isOverdue() && isEnding(table, destination)) {
+      reportGap(table, failed);
+      return end(table, destination, Status.DISABLED, "Undelivered changes were dropped");
+    }
+    destinations.failures().increment();
+    long backoffMillis = BACKOFF.delayMillis(failures);
+    failures = Math.max(failures, failures + 1);
+    warn(table, String.valueOf(failed.getMessage()));
+    // Reports an overflow during the outage, not after it.
+    open(destination);
+    long now = nanos();
+    long turnNanos = destinations.limits().reserveRetry(now, now - startNanos);
+    // A table that fails only once does not wait behind those that keep failing.
+    return Math.max(backoffMillis, failures == 1 ? 0 : TimeUnit.NANOSECONDS.toMillis(turnNanos));
+  }
+
+  private void warn(TableDescriptor table, String cause) {
+    if (nanos() - mutedUntilNanos >= 0) {
+      mutedUntilNanos = nanos() + MUTED_NANOS;
+      isReportedAsBehind = true;
+      LOGGER.warn(
+          "Failed to deliver changes of table {} to Kinesis; retrying: {}",
+          table.name(),
+          cause.replaceAll("\\p{Cc}", "?"));
+    }
+  }
+
+  private long nanos() {
+    return engine.clock().monotonicNanos();
   }
 
   private ChangeReader open(Destination destination) throws IOException {
@@ -170,7 +264,7 @@ final class Delivery implements Workers.Step {
 
   private boolean isOverdue() throws IOException {
     Blocking.checkInterrupt();
-    return engine.clock().monotonicNanos() - progressNanos > TRANSITION_NANOS;
+    return nanos() - waitingSinceNanos > TRANSITION_NANOS;
   }
 
   private void reportGap(TableDescriptor table, IOException cause) {

@@ -3,6 +3,7 @@ package dev.partita.backup.kinesis;
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.Workers;
+import dev.partita.base.Internal;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwnership;
 import dev.partita.model.api.Operation;
@@ -22,17 +23,27 @@ public final class KinesisDestinations implements AutoCloseable {
   private final boolean configured;
   private final @Nullable URI endpoint;
   private final String region;
+  private final DeliveryLimits limits;
   private final LongAdder gaps = new LongAdder();
   private final LongAdder skipped = new LongAdder();
   private final LongAdder failures = new LongAdder();
   private @Nullable KinesisProducer producer;
   private volatile boolean isWarm;
 
+  /** Destinations that send one batch at a time. */
+  @Deprecated
+  public KinesisDestinations(boolean configured, @Nullable URI endpoint, String region) {
+    this(configured, endpoint, region, new DeliveryLimits(DeliveryLimits.BYTES_PER_BATCH));
+  }
+
   /**
    * @param configured if false, nothing is ever contacted
    * @param endpoint null for AWS
    */
-  public KinesisDestinations(boolean configured, @Nullable URI endpoint, String region) {
+  @Internal
+  public KinesisDestinations(
+      boolean configured, @Nullable URI endpoint, String region, DeliveryLimits limits) {
+    this.limits = limits;
     this.configured = configured;
     this.endpoint = endpoint;
     this.region = region;
@@ -98,6 +109,10 @@ public final class KinesisDestinations implements AutoCloseable {
   /** Counts the batches of which Kinesis accepted nothing. */
   public LongAdder failures() {
     return failures;
+  }
+
+  DeliveryLimits limits() {
+    return limits;
   }
 
   synchronized KinesisProducer producer() throws IOException {

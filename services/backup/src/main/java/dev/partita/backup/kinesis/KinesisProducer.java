@@ -11,8 +11,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
 import software.amazon.awssdk.services.kinesis.model.KinesisException;
 import software.amazon.awssdk.services.kinesis.model.LimitExceededException;
@@ -23,8 +26,6 @@ import software.amazon.awssdk.services.kinesis.model.PutRecordsResultEntry;
 final class KinesisProducer implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(KinesisProducer.class);
   static final int RECORD_BYTES_MAX = 1 << 20;
-  private static final int BATCH_RECORDS_MAX = 500;
-  private static final int BATCH_BYTES_MAX = 2 << 20;
   private final KinesisClient client;
 
   KinesisProducer(@Nullable URI endpoint, String region) {
@@ -32,7 +33,15 @@ final class KinesisProducer implements AutoCloseable {
       // kinesalite accepts CBOR but then returns unreadable data. The SDK has no per-client switch.
       System.setProperty("aws.cborEnabled", "false");
     }
-    client = AwsClients.build(KinesisClient.builder(), endpoint, region);
+    // The SDK's backoff would hold a thread and a batch for seconds. One immediate retry replaces a
+    // stale connection.
+    RetryStrategy retries =
+        AwsRetryStrategy.standardRetryStrategy().toBuilder()
+            .maxAttempts(2)
+            .backoffStrategy(BackoffStrategy.retryImmediately())
+            .throttlingBackoffStrategy(BackoffStrategy.retryImmediately())
+            .build();
+    client = AwsClients.build(KinesisClient.builder(), endpoint, region, retries);
   }
 
   /** Whether the stream exists and is accessible; throws if that is unknown. */
@@ -56,18 +65,10 @@ final class KinesisProducer implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends one batch from the front of {@code pending} and removes the accepted records. Throws if
-   * none was accepted; returns whether all were.
-   */
-  boolean send(String arn, List<KinesisRecord> pending) throws IOException {
+  /** Sends one batch, and returns a result for each record. Throws if none was accepted. */
+  List<PutRecordsResultEntry> send(String arn, List<KinesisRecord> records) throws IOException {
     List<PutRecordsRequestEntry> batch = new ArrayList<>();
-    long bytes = 0;
-    for (KinesisRecord record : pending) {
-      bytes += record.bytes();
-      if (batch.size() == BATCH_RECORDS_MAX || bytes > BATCH_BYTES_MAX) {
-        break;
-      }
+    for (KinesisRecord record : records) {
       batch.add(
           PutRecordsRequestEntry.builder()
               .partitionKey(record.partitionKey())
@@ -86,21 +87,10 @@ final class KinesisProducer implements AutoCloseable {
     if (results.size() != batch.size()) {
       throw new IOException(arn + ": the response does not match the request");
     }
-    removeAccepted(pending, results);
-    return results.stream().allMatch(result -> result.errorCode() == null);
-  }
-
-  static void removeAccepted(List<KinesisRecord> pending, List<PutRecordsResultEntry> results)
-      throws IOException {
-    int before = pending.size();
-    for (int i = results.size() - 1; i >= 0; i--) {
-      if (results.get(i).errorCode() == null) {
-        pending.remove(i);
-      }
+    if (results.stream().allMatch(result -> result.errorCode() != null)) {
+      throw new IOException(arn + ": all records were rejected: " + results.getFirst().errorCode());
     }
-    if (pending.size() == before) {
-      throw new IOException("Kinesis rejected all records: " + results.getFirst().errorCode());
-    }
+    return results;
   }
 
   /** Compatible services often know streams only by name. */

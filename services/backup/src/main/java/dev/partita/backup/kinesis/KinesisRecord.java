@@ -14,6 +14,7 @@ import dev.partita.model.Item;
 import dev.partita.protocol.encoding.ItemJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.UUID;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** A change in the format that DynamoDB sends to Kinesis. */
 record KinesisRecord(String partitionKey, byte[] data) {
   private static final JsonFactory JSON = new JsonFactory();
+
+  /** The JSON of an item can be this many times its size. */
+  private static final int EXPANSION_MAX = 45;
 
   /** The size that Kinesis counts. */
   int bytes() {
@@ -35,15 +39,11 @@ record KinesisRecord(String partitionKey, byte[] data) {
   static @Nullable KinesisRecord of(
       ChangeRecord change, TableDescriptor table, Destination destination, EngineAccess engine)
       throws IOException {
-    // The JSON of an item can be 45 times its size, so check each image before it is copied.
+    if (isTooLarge(change.newImage()) || isTooLarge(change.oldImage())) {
+      return null;
+    }
     byte[] newImage = encode(change.newImage(), destination);
-    if (newImage.length > KinesisProducer.RECORD_BYTES_MAX) {
-      return null;
-    }
     byte[] oldImage = encode(change.oldImage(), destination);
-    if (oldImage.length > KinesisProducer.RECORD_BYTES_MAX) {
-      return null;
-    }
     String partitionKey =
         HexFormat.of().withUpperCase().formatHex(Md5.of(change.itemKey(), change.itemKey().length));
     ByteArrayOutputStream data = new ByteArrayOutputStream();
@@ -86,6 +86,30 @@ record KinesisRecord(String partitionKey, byte[] data) {
     }
     KinesisRecord record = new KinesisRecord(partitionKey, data.toByteArray());
     return record.bytes() <= KinesisProducer.RECORD_BYTES_MAX ? record : null;
+  }
+
+  /** Measures the JSON of an image without keeping it. */
+  private static boolean isTooLarge(@Nullable Item image) throws IOException {
+    if (image == null || image.size() <= KinesisProducer.RECORD_BYTES_MAX / EXPANSION_MAX) {
+      return false;
+    }
+    ByteCounter counter = new ByteCounter();
+    new ItemJson().streamTo(counter).startObject().member("", image).drainTo(counter);
+    return counter.bytes > KinesisProducer.RECORD_BYTES_MAX;
+  }
+
+  private static final class ByteCounter extends OutputStream {
+    private long bytes;
+
+    @Override
+    public void write(int oneByte) {
+      bytes++;
+    }
+
+    @Override
+    public void write(byte[] source, int offset, int length) {
+      bytes += length;
+    }
   }
 
   /** The salt separates forks and copies, which share the table's id. */

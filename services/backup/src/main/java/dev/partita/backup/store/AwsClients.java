@@ -1,13 +1,17 @@
 package dev.partita.backup.store;
 
+import dev.partita.base.Internal;
 import java.net.URI;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
+import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.core.retry.RetryMode;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.RetryStrategy;
 
 /** The settings that all AWS SDK clients of a server share. */
 public final class AwsClients {
@@ -29,8 +33,25 @@ public final class AwsClients {
     return build(builder, endpoint, region, IDLE_TIMEOUT);
   }
 
+  /** The same with other retries. */
+  @Internal
+  public static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> C build(
+      B builder, @Nullable URI endpoint, String region, RetryStrategy retries) {
+    return build(builder, endpoint, region, IDLE_TIMEOUT, client -> client.retryStrategy(retries));
+  }
+
   static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> C build(
       B builder, @Nullable URI endpoint, String region, Duration idleTimeout) {
+    return build(
+        builder, endpoint, region, idleTimeout, client -> client.retryStrategy(RetryMode.STANDARD));
+  }
+
+  private static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> C build(
+      B builder,
+      @Nullable URI endpoint,
+      String region,
+      Duration idleTimeout,
+      Consumer<ClientOverrideConfiguration.Builder> retries) {
     if (endpoint != null) {
       builder.endpointOverride(endpoint);
     }
@@ -43,8 +64,7 @@ public final class AwsClients {
                     .socketTimeout(idleTimeout)
                     .build(),
                 idleTimeout))
-        .overrideConfiguration(
-            client -> client.apiCallTimeout(CALL_TIMEOUT).retryStrategy(RetryMode.STANDARD))
+        .overrideConfiguration(client -> retries.accept(client.apiCallTimeout(CALL_TIMEOUT)))
         .build();
   }
 }
