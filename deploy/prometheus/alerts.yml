@@ -189,7 +189,9 @@ groups:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value }} days"
           runbook: docs/operate/expired-certificates.md
       - alert: PartitaRecoveryBehind
-        expr: max by (job, table) (partita_recovery_lag_seconds) > 60
+        expr: >
+          max by (job, table) (partita_recovery_lag_seconds) > 60
+          or max by (job, table) (partita_table_backlog_age_seconds{consumer="archive"}) > 60
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -210,6 +212,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps failing to deliver to Kinesis"
+      - alert: PartitaKinesisBehind
+        # The range keeps the alert firing through a restart or a failover.
+        expr: max by (job) (max_over_time(partita_backlog_age_seconds{consumer="kinesis"}[2m])) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The oldest change that Kinesis has not accepted is {{ $value | humanizeDuration }} old"
       - alert: PartitaKinesisLoss
         expr: increase(partita_kinesis_gaps_total[1h]) + increase(partita_kinesis_skipped_records_total[1h]) > 0
         labels: {severity: critical}
@@ -233,11 +242,15 @@ groups:
         annotations:
           summary: "The audit log of {{ $labels.instance }} has gaps"
       - alert: PartitaReplicationBehind
-        expr: max by (job, table, from, to) (partita_replication_lag_seconds) > 60 or max by (job, table, from, to) (partita_replication_failing) == 1
+        expr: >
+          max by (job, table, from, to) (partita_replication_lag_seconds) > 60
+          or max by (job, table, from, to) (partita_replication_failing) == 1
+          or on (job, table)
+          max by (job, table) (partita_table_backlog_age_seconds{consumer="replication"}) > 60
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.table }} is not replicating from {{ $labels.from }} to {{ $labels.to }} in time"
+          summary: "{{ $labels.table }} is not replicating{{ if $labels.to }} from {{ $labels.from }} to {{ $labels.to }}{{ end }} in time"
       - alert: PartitaReplicationResync
         expr: increase(partita_replication_resyncs_total[1h]) > 0
         labels: {severity: warning}

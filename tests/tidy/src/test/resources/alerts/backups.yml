@@ -91,3 +91,37 @@ tests:
           - exp_labels: {severity: critical, job: partita, instance: a}
             exp_annotations:
               summary: "a dropped changes for Kinesis"
+
+  - name: changes wait for an archive that reports no lag
+    interval: 1m
+    input_series:
+      - series: partita_table_backlog_age_seconds{job="partita", instance="a", table="orders", consumer="archive"}
+        values: 60+60x9
+      - series: partita_table_backlog_age_seconds{job="partita", instance="a", table="carts", consumer="kinesis"}
+        values: 60+60x9
+    alert_rule_test:
+      - {alertname: PartitaRecoveryBehind, eval_time: 5m, exp_alerts: []}
+      - alertname: PartitaRecoveryBehind
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: partita, table: orders}
+            exp_annotations:
+              summary: "The latest restorable time of orders is 7m 0s old"
+
+  - name: Kinesis throttles briefly, then through a restart, then recovers
+    interval: 1m
+    input_series:
+      - series: partita_backlog_age_seconds{job="partita", instance="a", consumer="kinesis"}
+        values: 0 90 0x7 120+60x6 stale 600 0x5
+      - series: partita_backlog_age_seconds{job="partita", instance="a", consumer="archive"}
+        values: 900x24
+    alert_rule_test:
+      - {alertname: PartitaKinesisBehind, eval_time: 6m, exp_alerts: []}
+      - {alertname: PartitaKinesisBehind, eval_time: 14m, exp_alerts: []}
+      - alertname: PartitaKinesisBehind
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: partita}
+            exp_annotations:
+              summary: "The oldest change that Kinesis has not accepted is 10m 0s old"
+      - {alertname: PartitaKinesisBehind, eval_time: 21m, exp_alerts: []}

@@ -77,3 +77,23 @@ tests:
           - exp_labels: {severity: warning, job: partita, instance: a, from: east, to: west}
             exp_annotations:
               summary: "The clocks of east and west differ by 2s"
+
+  - name: changes wait in two tables, and only one has a sender that reports it
+    interval: 1m
+    input_series:
+      - series: partita_table_backlog_age_seconds{job="partita", instance="a", table="orders", consumer="replication"}
+        values: 61x6
+      - series: partita_table_backlog_age_seconds{job="partita", instance="a", table="carts", consumer="replication"}
+        values: 61x6
+      - series: partita_replication_lag_seconds{job="partita", instance="b", table="orders", from="east", to="west"}
+        values: 61x6
+    alert_rule_test:
+      - alertname: PartitaReplicationBehind
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: partita, table: orders, from: east, to: west}
+            exp_annotations:
+              summary: "orders is not replicating from east to west in time"
+          - exp_labels: {severity: critical, job: partita, table: carts}
+            exp_annotations:
+              summary: "carts is not replicating in time"

@@ -64,6 +64,7 @@ final class MetricsCommand implements AdminCommand.Action {
     }
     new TableMetrics(text, parts).write();
     new CapacityMetrics(text, parts).write();
+    BacklogMetrics.write(text, consumer -> consumer.backlogAgesMillis(parts));
     if (backups != null) {
       backups.writeMetrics(text);
     }

@@ -1,5 +1,6 @@
 package dev.partita.engine.stream;
 
+import dev.partita.base.Internal;
 import dev.partita.base.Scheduler;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.change.ChangeLogState;
@@ -13,6 +14,7 @@ import dev.partita.engine.group.PartitionFigures;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.PartitionPlacement;
+import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.task.LeaderTask;
@@ -21,7 +23,10 @@ import dev.partita.engine.task.TaskSettings;
 import dev.partita.storage.DamagedFileException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +36,15 @@ import org.jspecify.annotations.Nullable;
  * the shards of a stream on request, and reports what waits in them.
  */
 public final class ChangeLogUpkeep {
+  private final TableCatalog catalog;
   private final Groups groups;
+  private final ShiftableClock serviceClock;
   private final StreamRetention retention;
   private final TaskRunner<StreamExpiry> expiry;
   private final LeaderTask<ReplicationGroup> upkeep;
+
+  /** One for each group that this node leads. */
+  private final Set<UnconfirmedChanges> unconfirmed = ConcurrentHashMap.newKeySet();
 
   /**
    * Does nothing before {@link #start}.
@@ -49,7 +59,9 @@ public final class ChangeLogUpkeep {
       Scheduler scheduler,
       UpkeepSettings settings,
       StreamForgetter forgetter) {
+    this.catalog = catalog;
     this.groups = groups;
+    this.serviceClock = serviceClock;
     this.retention = new StreamRetention(serviceClock, settings.retention().toMillis());
     this.expiry =
         new TaskRunner<>(
@@ -62,7 +74,8 @@ public final class ChangeLogUpkeep {
             "change log maintenance",
             scheduler,
             (group, context) ->
-                new GroupUpkeep(catalog, group, serviceClock, context, settings, retention));
+                new GroupUpkeep(
+                    catalog, group, serviceClock, context, settings, retention, unconfirmed));
   }
 
   /** Starts the upkeep on the leader of each group; it ends with the scheduler. */
@@ -139,6 +152,30 @@ public final class ChangeLogUpkeep {
       }
     }
     return new ChangeLogStatistics(table.name(), records, oldestAge, indexLag);
+  }
+
+  /**
+   * The age of the oldest change that a subscriber of these kinds has not confirmed, by table name,
+   * in the partitions that this node leads. Tables without one are missing. It is up to one round
+   * behind the cursors, ignores shifts of the service clock, and does not block.
+   */
+  @Internal
+  public Map<String, Long> backlogAgesMillis(Set<String> subscriptionKinds) {
+    long now = serviceClock.wallMillis() - serviceClock.aheadMillis();
+    Map<String, Long> ages = new TreeMap<>();
+    unconfirmed.stream()
+        .flatMap(UnconfirmedChanges::all)
+        .forEach(oldest -> {
+          TableDescriptor table = catalog.find(oldest.tableId());
+          Subscription subscription =
+              table == null ? null : table.derived().subscription(oldest.subscription());
+          if (table != null
+              && subscription != null
+              && subscriptionKinds.contains(subscription.kind())) {
+            ages.merge(table.name(), Math.max(0, now - oldest.wallMillis()), Math::max);
+          }
+        });
+    return ages;
   }
 
   private static @Nullable LoggedChange firstReadable(

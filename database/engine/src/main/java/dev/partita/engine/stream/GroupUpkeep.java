@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -51,6 +52,10 @@ final class GroupUpkeep implements Task {
   private final TaskContext context;
   private final UpkeepSettings settings;
   private final StreamRetention retention;
+  private final UnconfirmedChanges unconfirmed;
+
+  /** Contains {@link #unconfirmed} until this task ends. */
+  private final Set<UnconfirmedChanges> published;
 
   /**
    * When to look at which partition, by the service clock. Used by the steps only, like all fields
@@ -73,13 +78,22 @@ final class GroupUpkeep implements Task {
       ShiftableClock serviceClock,
       TaskContext context,
       UpkeepSettings settings,
-      StreamRetention retention) {
+      StreamRetention retention,
+      Set<UnconfirmedChanges> published) {
     this.catalog = catalog;
     this.group = group;
     this.serviceClock = serviceClock;
     this.context = context;
     this.settings = settings;
     this.retention = retention;
+    this.unconfirmed = new UnconfirmedChanges(group);
+    this.published = published;
+    published.add(unconfirmed);
+  }
+
+  @Override
+  public void end() {
+    published.remove(unconfirmed);
   }
 
   @Override
@@ -116,6 +130,9 @@ final class GroupUpkeep implements Task {
         agenda.put(partition.id(), now);
       }
     }
+    for (PartitionId partition : unconfirmed.partitions()) {
+      agenda.put(partition, now);
+    }
     for (PartitionId partition : group.takeChanged()) {
       agenda.put(partition, now);
     }
@@ -135,8 +152,10 @@ final class GroupUpkeep implements Task {
     TableDescriptor table = partition == null ? null : catalog.find(partition.tableId());
     if (partition == null || table == null) {
       partitions.remove(id); // It is gone, or belongs to an index.
+      unconfirmed.remove(id);
       return;
     }
+    unconfirmed.update(partition, serviceClock.wallMillis() - serviceClock.aheadMillis());
     int tableId = table.tableId();
     long now = serviceClock.expiryMillis();
     long rollAt = endOfShard(partition);

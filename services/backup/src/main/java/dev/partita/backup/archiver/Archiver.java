@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * their tables write them.
  */
 public final class Archiver implements AutoCloseable {
-  static final String BACKUP_KIND = "backup";
+  /** The kind of the subscription of a backup in progress. */
+  public static final String BACKUP_KIND = "backup";
 
   /**
    * The owners of tables.

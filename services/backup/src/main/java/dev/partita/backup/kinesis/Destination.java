@@ -28,7 +28,7 @@ record Destination(
   /** Older nodes would encode once, and drop the setting. */
   static final int ENCODES_TWICE_FORMAT = 8;
 
-  private static final String KIND = "kinesis";
+  static final String KIND = "kinesis";
 
   enum Status {
     ENABLING,

@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 
 /** The Kinesis destinations of a node. The SDK loads on first use. */
 public final class KinesisDestinations implements AutoCloseable {
+  /** The kind of the subscription of a destination. */
+  public static final String SUBSCRIPTION_KIND = Destination.KIND;
+
   private static final Logger LOGGER = LoggerFactory.getLogger(KinesisDestinations.class);
   static final String UNCONFIGURED =
       "Kinesis destinations need the server setting kinesis-endpoint (aws or a URL)";
