@@ -12,14 +12,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
       - alert: PartitaNoMetrics
+        # A single server has no label cluster, and gets one when it is adopted, so its job names it.
         expr: >
-          absent(partita_node_info)
-          or (count by (cluster) (last_over_time(partita_node_info[1d]))
-          unless count by (cluster) (partita_node_info))
+          (count by (cluster) (last_over_time(partita_node_info{cluster!=""}[1d])
+          unless on (instance) partita_node_info) unless on (cluster) partita_node_info)
+          or (count by (job) (last_over_time(partita_node_info{cluster=""}[1d])
+          unless on (instance) partita_node_info) unless on (job) partita_node_info)
+          or on () absent(partita_node_info)
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "No node of cluster {{ $labels.cluster }} is being scraped"
+          summary: "No node of {{ if $labels.job }}job {{ $labels.job }}{{ else }}cluster {{ $labels.cluster }}{{ end }} is being scraped"
           runbook: docs/operate/disaster-recovery.md
       - alert: PartitaNoLeader
         expr: sum by (job, group) (partita_group_leader) == 0

@@ -50,6 +50,45 @@ tests:
               summary: "No node of cluster shop is being scraped"
               runbook: docs/operate/disaster-recovery.md
 
+  - name: a server is adopted, and later its node is down while the others are scraped
+    interval: 1m
+    input_series:
+      - series: partita_node_info{job="partita", instance="a"}
+        values: 1 1 stale
+      - series: partita_node_info{job="partita", instance="a", cluster="shop"}
+        values: _x2 1x9 stale
+      - series: partita_node_info{job="partita", instance="b", cluster="shop"}
+        values: _x9 1x20
+    alert_rule_test:
+      - {alertname: PartitaNoMetrics, eval_time: 8m, exp_alerts: []}
+      - {alertname: PartitaNoMetrics, eval_time: 25m, exp_alerts: []}
+
+  - name: a server is adopted and moves to another job
+    interval: 1m
+    input_series:
+      - series: partita_node_info{job="partita", instance="a"}
+        values: 1 1 stale
+      - series: partita_node_info{job="partita-shop", instance="a", cluster="shop"}
+        values: _x2 1x9
+    alert_rule_test:
+      - {alertname: PartitaNoMetrics, eval_time: 8m, exp_alerts: []}
+
+  - name: one of two single servers is no longer scraped
+    interval: 1m
+    input_series:
+      - series: partita_node_info{job="partita-shop", instance="a"}
+        values: 1 1 stale
+      - series: partita_node_info{job="partita-blog", instance="b"}
+        values: 1x9
+    alert_rule_test:
+      - alertname: PartitaNoMetrics
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: partita-shop}
+            exp_annotations:
+              summary: "No node of job partita-shop is being scraped"
+              runbook: docs/operate/disaster-recovery.md
+
   - name: no node was ever scraped
     interval: 1m
     input_series:
