@@ -148,6 +148,7 @@ record AdminMaker(
             regionCertificateDays),
         region.basics().account() == null ? null : region.basics().identity().accountId());
     commands.addOverloadMetrics(parts.groups(), region.reads()::refusals, shared.refusedRequests());
+    commands.addConnectionMetrics(shared.connections(), configuration.connectionsMax());
     commands.add(new SecurityMetrics(shared.tls(), shared.audit()), daxTls);
     commands.add(vectors);
     if (inspector != null) {

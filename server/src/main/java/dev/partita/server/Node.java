@@ -47,6 +47,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,7 @@ public final class Node implements AutoCloseable {
 
   private volatile InetSocketAddress address = new InetSocketAddress(0);
   private volatile LongSupplier refusedRequests = () -> 0;
+  private volatile IntSupplier connections = () -> 0;
   private volatile Contents contents = new Contents(0, 0);
   private volatile @Nullable AccessControl access;
   private volatile @Nullable Accounts accounts;
@@ -139,6 +141,7 @@ public final class Node implements AutoCloseable {
         home.directory(),
         this::address,
         () -> refusedRequests.getAsLong(),
+        () -> connections.getAsInt(),
         readiness(home, gatekeeper),
         conversions,
         isInitialized,
@@ -278,6 +281,7 @@ public final class Node implements AutoCloseable {
                 clock,
                 new SplittableRandom(random.nextLong())));
     refusedRequests = http::refusedRequests;
+    connections = http::openConnections;
     address = http.start();
   }
 

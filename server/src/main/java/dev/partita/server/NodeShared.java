@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param home the directory of the home region, which holds the default object store
  * @param address where the node listens, once it does
  * @param refusedRequests how many requests the HTTP server has refused for overload
+ * @param connections how many connections the HTTP server has open
  * @param conversions reads the files that are uploaded in the console
  * @param isInitialized whether the initial data is loaded
  * @param links null if there are no other regions
@@ -38,6 +40,7 @@ record NodeShared(
     DataDirectory home,
     Supplier<InetSocketAddress> address,
     LongSupplier refusedRequests,
+    IntSupplier connections,
     Readiness readiness,
     RequestHandler conversions,
     BooleanSupplier isInitialized,

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -226,6 +227,12 @@ public final class AdminCommands implements AutoCloseable {
   public void addOverloadMetrics(
       Groups groups, LongSupplier refusedReads, LongSupplier refusedRequests) {
     metrics.add(text -> OverloadMetrics.write(text, groups, refusedReads, refusedRequests));
+  }
+
+  /** Adds the HTTP connections and open files to the metrics. */
+  @Internal
+  public void addConnectionMetrics(IntSupplier connections, int connectionsMax) {
+    metrics.add(text -> ConnectionMetrics.write(text, connections.getAsInt(), connectionsMax));
   }
 
   private void addChanges(NodeControl control) {

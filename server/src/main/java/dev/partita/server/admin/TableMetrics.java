@@ -2,6 +2,7 @@ package dev.partita.server.admin;
 
 import dev.partita.engine.controlplane.BackfillProgress;
 import dev.partita.engine.group.ReplicationGroup;
+import dev.partita.engine.stream.ChangeLogUpkeep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +15,14 @@ final class TableMetrics {
   private static final double MILLIS_PER_SECOND = 1_000;
 
   private final MetricsText text;
+  private final ChangeLogUpkeep changeLogs;
   private final List<TableFigures> tables;
   private final List<BackfillProgress> backfills;
   private final Map<BackfillProgress, Duration> timesLeft;
 
   TableMetrics(MetricsText text, NodeParts parts) {
     this.text = text;
+    this.changeLogs = parts.changeLogUpkeep();
     this.tables =
         parts.catalog().tables().values().stream()
             .map(table -> TableFigures.of(table, parts, ReplicationGroup::isLeading))
@@ -43,6 +46,7 @@ final class TableMetrics {
         "partita_table_oldest_change_seconds",
         "Age of the oldest kept change.",
         of -> of.changes().oldestAgeMillis() / MILLIS_PER_SECOND);
+    changeBytes();
     String expired = "partita_table_expired_items_total";
     text.counter(expired, "Items deleted by time to live.");
     samples(expired, TableFigures::expiredItems);
@@ -57,6 +61,17 @@ final class TableMetrics {
     String remaining = "partita_backfill_remaining_seconds";
     text.gauge(remaining, "Estimated time until all existing items are processed.");
     timesLeft.forEach((backfill, time) -> sample(remaining, backfill, time.toSeconds()));
+  }
+
+  private void changeBytes() {
+    String name = "partita_table_change_bytes";
+    text.gauge(name, "Estimated size of the kept changes.");
+    for (TableFigures each : tables) {
+      long bytes = changeLogs.bytes(each.table());
+      if (bytes > 0) {
+        text.sample(name, bytes, "table", each.table().name());
+      }
+    }
   }
 
   private void gauge(String name, String help, Function<TableFigures, Number> values) {

@@ -155,6 +155,24 @@ public final class ChangeLogUpkeep {
   }
 
   /**
+   * Estimates the stored size of a table's change logs, of the partitions that this node leads.
+   * Retired partitions count too.
+   */
+  @Internal
+  public long bytes(TableDescriptor table) {
+    long bytes = 0;
+    for (PartitionPlacement placement : table.partitionMap().withShards()) {
+      ReplicationGroup group = groups.here(placement.group());
+      PartitionId id = placement.partition();
+      ChangeLogState log = group == null || !group.isLeading() ? null : group.changeLog(id);
+      if (group != null && log != null && log.trimmedThrough() < group.lastSequence(id)) {
+        bytes += group.changeBytesAfter(id, log.trimmedThrough());
+      }
+    }
+    return bytes;
+  }
+
+  /**
    * The age of the oldest change that a subscriber of these kinds has not confirmed, by table name,
    * in the partitions that this node leads. Tables without one are missing. It is up to one round
    * behind the cursors, ignores shifts of the service clock, and does not block.
