@@ -170,6 +170,11 @@ class KinesisDestinationTest {
         .contains("partita_kinesis_" + metric + "_total 0\n");
   }
 
+  private boolean hasBacklog() {
+    return !assertDoesNotThrow(() -> new AdminClient(server.address()).get("metrics"))
+        .contains("partita_backlog_age_seconds{consumer=\"kinesis\"} 0.0\n");
+  }
+
   @Test
   void lifecycleAndRecordFormat() {
     enable(ARN + "-absent");
@@ -228,6 +233,7 @@ class KinesisDestinationTest {
       }
     }
     Patience.await("a delivery fails", () -> !isZero("failures"));
+    Patience.await("the backlog has an age", this::hasBacklog);
     server.kill();
     client.close();
     kinesis.restart();
@@ -236,6 +242,7 @@ class KinesisDestinationTest {
       awaitEvent("INSERT k" + i);
     }
     assertTrue(isZero("gaps"));
+    Patience.await("the backlog has no age", () -> !hasBacklog());
     kinesis.kill();
     Patience.await(
         "the backlog overflows",
