@@ -1,5 +1,6 @@
 package dev.partita.global.replication;
 
+import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.change.VersionedWrite;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.ChangeWatch;
@@ -197,6 +198,12 @@ final class Sender implements Runnable {
     subscriber.opened(changes.since());
     figures.backlog(changes.backlog());
     measuredAt = host.millis();
+    if (isScanning && state.departures() == 0 && !subscriber.receiver().isJoining()) {
+      // Only a departure starts a scan that is younger than its subscription. That starts at
+      // the group's last write, which may precede the table.
+      long subscribed = HybridLogicalClock.wallMillis(changes.since());
+      figures.behind(Math.max(subscribed, feed.table().created()));
+    }
     boolean sent = window.sendAll(() -> next(changes), /* isMetered= */ true);
     figures.backlog(0);
     if (!isScanning || subscriber.receiver().isJoining()) {
