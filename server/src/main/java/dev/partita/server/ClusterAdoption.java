@@ -1,8 +1,11 @@
 package dev.partita.server;
 
+import dev.partita.backup.archive.StoredArchives;
+import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.system.StoredRecords;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.local.LocalLog;
 import dev.partita.server.cluster.ClusterConfiguration;
@@ -15,6 +18,9 @@ import dev.partita.storage.Durability;
 import dev.partita.storage.rocksdb.MissingLog;
 import dev.partita.storage.rocksdb.RocksDbStore;
 import dev.partita.storage.rocksdb.SharedMemory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * Implements {@code partita cluster adopt}: makes the data directory of a server without a cluster
@@ -50,18 +56,17 @@ public final class ClusterAdoption {
             directory.path() + " is empty: partita start needs no adoption for that", null);
       }
       // A replica does not make these checks: it has the replicated log and its peers.
-      checkStores(directory);
+      checkStores(configuration, directory);
       new ClusterSeat(cluster.cluster(), cluster.node(), 1, ClusterSeat.Founding.ALONE)
           .write(directory);
     }
   }
 
-  private static void checkStores(DataDirectory directory) {
+  private static void checkStores(NodeConfiguration configuration, DataDirectory directory) {
     MissingStores.checkDirectory(directory);
     DiskSpace space = DiskSpace.watching(directory.path(), BUFFER_BYTES, Clock.SYSTEM);
     try (SharedMemory memory = new SharedMemory(BUFFER_BYTES, BUFFER_BYTES);
-        RocksDbStore store =
-            RocksDbStore.open(directory.groupDirectory(0), Durability.SYNC, memory, Clock.SYSTEM);
+        RocksDbStore store = open(directory, 0, memory);
         LocalLog log = LocalLog.open(store, space, FatalErrorHandler.halting())) {
       TableCatalog catalog = new TableCatalog(store, log, Clock.SYSTEM, RandomSource.SYSTEM);
       for (int group : MissingStores.checkCatalog(directory, catalog)) {
@@ -69,6 +74,41 @@ public final class ClusterAdoption {
           MissingLog.check(directory.groupDirectory(group));
         }
       }
+      checkArchives(
+          configuration,
+          directory,
+          new StoredRecords(catalog, group -> open(directory, group, memory)));
     }
+  }
+
+  private static RocksDbStore open(DataDirectory directory, int group, SharedMemory memory) {
+    return RocksDbStore.open(
+        directory.groupDirectory(group), Durability.SYNC, memory, Clock.SYSTEM);
+  }
+
+  /** A cluster has no default object store, so it may not see the one that the server used. */
+  private static void checkArchives(
+      NodeConfiguration configuration, DataDirectory directory, StoredRecords records) {
+    try (ObjectStores stores = ObjectStoreWiring.open(configuration, directory)) {
+      StoredArchives.checkPresent(records, stores);
+    } catch (IOException failed) {
+      boolean hasStore = !configuration.backup().objectStore().isEmpty();
+      throw new DataDirectoryException(
+          "nothing was changed, because the cluster would lose backups or point-in-time recovery: "
+              + (hasStore ? failed.getMessage() : "object-store is not set")
+              + ". "
+              + remedy(configuration, directory)
+              + (hasStore ? ". If the files are lost, delete that backup or disable recovery" : ""),
+          failed);
+    }
+  }
+
+  private static String remedy(NodeConfiguration configuration, DataDirectory directory) {
+    Path folder = ObjectStoreWiring.defaultFolder(directory);
+    String bucket = configuration.backup().archiveBucket();
+    return Files.isDirectory(folder.resolve(bucket))
+        ? "Move the contents of %s to a folder that all nodes share, and set object-store to it"
+            .formatted(folder)
+        : "Set object-store to the store that has the server's bucket " + bucket;
   }
 }

@@ -53,8 +53,13 @@ public final class ObjectStoreWiring {
     if (isDefault && configuration.cluster() != null) {
       return new UnconfiguredStores();
     }
-    Path root = isDefault ? directory.path().resolve("objects") : Path.of(settings.objectStore());
+    Path root = isDefault ? defaultFolder(directory) : Path.of(settings.objectStore());
     return folder(configuration, root, isDefault, accountId);
+  }
+
+  /** The store of a single server without the setting. */
+  static Path defaultFolder(DataDirectory directory) {
+    return directory.path().resolve("objects");
   }
 
   private static ObjectStores folder(

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 public class SystemTable {
   private static final String KIND = "p";
   private static final String KEY = "s";
-  private static final String CONTENT = "c";
+  static final String CONTENT = "c";
   private static final String EXPIRES = "x";
   private static final int DELETIONS_AT_ONCE = 256;
 

@@ -56,7 +56,7 @@ public final class Archives {
       ShiftableClock clock,
       Clock groupClock,
       Consumer<String> wake) {
-    this.records = new Records<>(table, "archive", ArchiveRecord.class, _ -> 0);
+    this.records = new Records<>(table, ArchiveRecord.KIND, ArchiveRecord.class, _ -> 0);
     this.stores = stores;
     this.clock = clock;
     this.groupClock = groupClock;

@@ -7,7 +7,9 @@ import dev.partita.model.api.ApiException;
 public final class UnconfiguredStores implements ObjectStores {
   private static final String MESSAGE =
       "This cluster has no object store. Set object-store on every node to a shared folder,"
-          + " s3, or the URL of an S3-compatible store";
+          + " s3, or the URL of an S3-compatible store. If it was a single server with backups or"
+          + " point-in-time recovery, use that server's store: by default, move 'objects' from its"
+          + " data directory to the shared folder. In an empty store, these archives are damaged";
 
   @Override
   public void require() {
