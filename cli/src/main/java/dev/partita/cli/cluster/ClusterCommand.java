@@ -297,8 +297,7 @@ public final class ClusterCommand {
       throws InterruptedException {
     return ask(client -> {
       while (true) {
-        ClusterStatus status =
-            new ClusterStatus(client.get(ignoreClocks ? "cluster?IgnoreClocks=true" : "cluster"));
+        ClusterStatus status = ClusterStatus.fetch(client, ignoreClocks);
         out().print(json ? status.json() : status.text());
         out().println();
         out().flush();

@@ -1,5 +1,6 @@
 package dev.partita.cli.cluster;
 
+import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
 import dev.partita.json.JsonRecord;
@@ -75,6 +76,20 @@ final class ClusterStatus {
     report = JsonRecord.parse(ClusterReport.class, answer);
     report.groups().forEach(group -> states.put(group.group(), MoveText.word(group.state())));
     report.nodes().forEach(node -> nodes.add(row(node)));
+  }
+
+  /** Asks a node. An older one refuses the newer parameters, and sends all tables. */
+  static ClusterStatus fetch(AdminClient client, boolean ignoreClocks) throws IOException {
+    String clocks = "IgnoreClocks=true";
+    try {
+      return new ClusterStatus(
+          client.get("cluster?Brief=true" + (ignoreClocks ? "&" + clocks : "")));
+    } catch (IOException failed) {
+      if (!String.valueOf(failed.getMessage()).startsWith("unknown parameter")) {
+        throw failed;
+      }
+      return new ClusterStatus(client.get("cluster" + (ignoreClocks ? "?" + clocks : "")));
+    }
   }
 
   private static NodeRow row(ClusterReport.Member node) {

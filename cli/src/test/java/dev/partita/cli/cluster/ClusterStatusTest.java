@@ -4,9 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import dev.partita.cli.options.AdminClient;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +26,34 @@ class ClusterStatusTest {
       "Nodes": [{"Node": "a", "Zone": "z", "Status": {"Endpoint": "http://a", "Groups": [
         {"Group": 0, "Leader": "a"}, {"Group": 1, "Leader": "a", "Partitions": 4}]}}]
       """;
+
+  @Test
+  void asksForNoTablesUnlessTheNodeIsTooOld() throws IOException {
+    List<String> queries = new CopyOnWriteArrayList<>();
+    HttpServer older =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    older.createContext(
+        "/_partita/cluster",
+        exchange -> {
+          String query = exchange.getRequestURI().getQuery();
+          queries.add(query);
+          boolean isKnown = query.equals("IgnoreClocks=true");
+          String members =
+              isKnown ? NODES : "\"Error\": \"unknown parameter Brief; known are IgnoreClocks\"";
+          exchange.sendResponseHeaders(isKnown ? 200 : 400, 0);
+          exchange.getResponseBody().write(("{" + members + "}").getBytes(StandardCharsets.UTF_8));
+          exchange.close();
+        });
+    older.start();
+    try {
+      AdminClient client =
+          new AdminClient(URI.create("http://127.0.0.1:" + older.getAddress().getPort()));
+      assertEquals(0, ClusterStatus.fetch(client, /* ignoreClocks= */ true).exitCode());
+      assertEquals(List.of("Brief=true&IgnoreClocks=true", "IgnoreClocks=true"), queries);
+    } finally {
+      older.stop(0);
+    }
+  }
 
   @Test
   void showsTheHealthOfEachNodeOrThatItIsUnknown() throws IOException {

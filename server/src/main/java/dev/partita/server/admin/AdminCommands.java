@@ -118,7 +118,7 @@ public final class AdminCommands implements AutoCloseable {
           "cluster",
           new AdminCommand(
               "GET",
-              List.of(ClusterStatusCommand.IGNORE_CLOCKS),
+              ClusterStatusCommand.PARAMETERS,
               new ClusterStatusCommand(
                   parts, status, this::activity, fullDisks, control, condition)));
       addChanges(control);

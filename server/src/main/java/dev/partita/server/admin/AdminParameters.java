@@ -115,6 +115,15 @@ public final class AdminParameters {
     return text(name).strip().toLowerCase(Locale.ROOT);
   }
 
+  /** Either true or false; false if it is missing. */
+  boolean flag(String name) throws AdminException {
+    return switch (values.containsKey(name) ? word(name) : "false") {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw AdminException.badRequest(name + " must be true or false");
+    };
+  }
+
   /** A required whole number from {@code least} to {@code greatest}. */
   int number(String name, int least, int greatest) throws AdminException {
     text(name);

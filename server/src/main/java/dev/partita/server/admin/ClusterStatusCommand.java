@@ -30,7 +30,12 @@ import org.slf4j.LoggerFactory;
 /** {@code GET /_partita/cluster}: the nodes of the cluster, each with what it says of itself. */
 final class ClusterStatusCommand implements AdminCommand.Action {
   /** Lists the problems of clocks, which can last for years, but leaves them out of the verdict. */
-  static final String IGNORE_CLOCKS = "IgnoreClocks";
+  private static final String IGNORE_CLOCKS = "IgnoreClocks";
+
+  /** Does not ask for the tables of each node, which no verdict needs. */
+  private static final String BRIEF = "Brief";
+
+  static final List<String> PARAMETERS = List.of(IGNORE_CLOCKS, BRIEF);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterStatusCommand.class);
 
@@ -38,7 +43,8 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   private final StatusCommand status;
   private final Supplier<Activity> activity;
   private final Supplier<Set<String>> fullDisks;
-  private final BiConsumer<NodeId, Consumer<byte @Nullable []>> others;
+  private final NodeControl control;
+  private final @Nullable StatusRelay relay;
 
   ClusterStatusCommand(
       NodeParts parts,
@@ -51,10 +57,11 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     this.activity = activity;
     this.parts = parts;
     this.status = status;
-    this.others =
+    this.control = control;
+    this.relay =
         condition == null
-            ? control::ask
-            : new StatusRelay(condition.network(), condition.links(), control::ask)::ask;
+            ? null
+            : new StatusRelay(condition.network(), condition.links(), control::ask);
     control.answerWith(() -> forPeer(status.status()), () -> forPeer(status.brief()));
   }
 
@@ -64,25 +71,27 @@ final class ClusterStatusCommand implements AdminCommand.Action {
 
   @Override
   public void run(AdminParameters parameters, AdminReply reply) throws AdminException {
-    boolean ignoresClocks =
-        switch (parameters.optionalText(IGNORE_CLOCKS) == null
-            ? "false"
-            : parameters.word(IGNORE_CLOCKS)) {
-          case "true" -> true;
-          case "false" -> false;
-          default -> throw AdminException.badRequest(IGNORE_CLOCKS + " must be true or false");
-        };
+    boolean ignoresClocks = parameters.flag(IGNORE_CLOCKS);
+    boolean isBrief = parameters.flag(BRIEF);
     List<ClusterNode> members = List.copyOf(parts.catalog().membership().members());
     NodeCalls<NodeStatus> calls = new NodeCalls<>();
-    members.forEach(node -> ask(node.id(), calls.expect(node.id())));
+    members.forEach(node -> ask(node.id(), isBrief, calls.expect(node.id())));
     calls.whenDone((statuses, _) -> reply.done(report(members, statuses, ignoresClocks).toTree()));
   }
 
-  private void ask(NodeId node, Consumer<@Nullable NodeStatus> end) {
+  private void ask(NodeId node, boolean isBrief, Consumer<@Nullable NodeStatus> end) {
     if (parts.place() != null && node.text().equals(parts.place().node())) {
-      end.accept(status.status().withLeaderActivity(activity.get()));
+      end.accept((isBrief ? status.brief() : status.status()).withLeaderActivity(activity.get()));
+      return;
+    }
+    BiConsumer<NodeId, Consumer<byte @Nullable []>> direct =
+        isBrief ? control::askBrief : control::ask;
+    Consumer<byte @Nullable []> received =
+        json -> end.accept(json == null ? null : read(node, json));
+    if (relay == null) {
+      direct.accept(node, received);
     } else {
-      others.accept(node, json -> end.accept(json == null ? null : read(node, json)));
+      relay.ask(node, direct, received);
     }
   }
 

@@ -73,14 +73,7 @@ final class HealthVerdict {
    */
   ClusterVerdict addLinks(ClusterVerdict verdict, Set<String> fullDisks) {
     if (!hasBrokenLinks()) {
-      return isCutOff() && verdict.verdict().equals("unavailable")
-          ? new ClusterVerdict(
-              verdict.verdict(),
-              verdict.problems(),
-              "this node may be cut off: ask the other nodes, and check the network. If they are"
-                  + " down, "
-                  + verdict.nextStep())
-          : verdict;
+      return verdict.verdict().equals("unavailable") ? explainSilence(verdict) : verdict;
     }
     List<String> down = silent.stream().filter(node -> !linkEnds.contains(node)).toList();
     return degraded(
@@ -98,6 +91,36 @@ final class HealthVerdict {
                     : "check the network, firewalls and processes",
                 String.join(", ", suspects()),
                 down.isEmpty() ? "" : ", start " + String.join(", ", down)));
+  }
+
+  /** The leaders and quorums that seem to be missing may be on nodes that are running. */
+  private ClusterVerdict explainSilence(ClusterVerdict verdict) {
+    List<String> slow = silent.stream().filter(this::answersProbes).toList();
+    if (!slow.isEmpty()) {
+      return degraded(
+          verdict,
+          slow.stream()
+              .map(node -> "node " + node + " answers probes, but its replicas are unknown")
+              .toList(),
+          "the cluster may be overloaded but working: stop no node, check the load of %s, and ask"
+                  .formatted(String.join(", ", slow))
+              + " again");
+    }
+    return isCutOff()
+        ? new ClusterVerdict(
+            verdict.verdict(),
+            verdict.problems(),
+            "this node may be cut off: ask the other nodes, and check the network. If they are"
+                + " down, "
+                + verdict.nextStep())
+        : verdict;
+  }
+
+  /** A link counts as broken until a probe has succeeded. */
+  private boolean answersProbes(String node) {
+    return nodes.values().stream()
+        .anyMatch(
+            health -> health.brokenLinks().stream().noneMatch(link -> link.to().equals(node)));
   }
 
   /** The one node that several others fail to reach; otherwise both ends of each broken link. */

@@ -1,6 +1,7 @@
 package dev.partita.server.admin;
 
 import dev.partita.engine.feed.GroupTime;
+import dev.partita.engine.group.PartitionCounts;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -27,6 +28,7 @@ final class StatusCommand implements AdminCommand.Action {
   private final @Nullable ReplicaAdmin replicas;
   private final Supplier<Activity> activity;
   private final @Nullable NodeCondition condition;
+  private final PartitionCounts partitionCounts = new PartitionCounts();
 
   StatusCommand(
       NodeParts parts,
@@ -115,8 +117,7 @@ final class StatusCommand implements AdminCommand.Action {
     Long partitions = null;
     String fault = null;
     try {
-      // A partition that was split or moved stays for a while, without keys.
-      partitions = group.partitions().stream().filter(one -> !one.range().isEmpty()).count();
+      partitions = partitionCounts.of(group);
     } catch (DamagedFileException damage) {
       fault = String.valueOf(damage.getMessage());
     }

@@ -79,6 +79,20 @@ class HealthVerdictTest {
   }
 
   @Test
+  void nodesThatAnswerProbesButMissTheStatusAreNotGivenUp() {
+    ClusterVerdict verdict = judge(LOST, health(300, List.of()), "b", "c");
+    assertEquals(
+        "the cluster may be overloaded but working: stop no node, check the load of b, c, and ask"
+            + " again",
+        verdict.nextStep());
+    assertEquals("unavailable", verdict.verdict());
+
+    Link refused = new Link("b", "peer", "connection refused");
+    String step = judge(LOST, health(300, List.of(), refused), "b", "c").nextStep();
+    assertTrue(step.endsWith("check the load of c, and ask again"), step);
+  }
+
+  @Test
   void aStoppedNeighbourDoesNotShowThatTheOtherNodesAreDown() {
     Link refused = new Link("b", "peer", "connection refused");
     Link silent = new Link("c", "peer", "no answer");

@@ -135,20 +135,23 @@ class StatusRoutesTest {
       try (Node first = start("a", members);
           Node second = starting.get()) {
         for (Node node : List.of(first, second)) {
-          assertEquals(expected, shape(awaitSettled(node)));
+          assertEquals(expected, shape(awaitSettled(node, /* isBrief= */ false)));
+          assertEquals(
+              expected.replace(" Tables[]", ""), shape(awaitSettled(node, /* isBrief= */ true)));
         }
       }
     }
   }
 
   /** A node that is slow to respond leaves out its tables, and a new leader its activity. */
-  private Map<String, Object> awaitSettled(Node node) throws Exception {
+  private Map<String, Object> awaitSettled(Node node, boolean isBrief) throws Exception {
+    String path = "/_partita/cluster" + (isBrief ? "?Brief=true" : "");
     while (true) {
-      Map<String, Object> cluster = send(node, "/_partita/cluster", HttpRequest.newBuilder());
+      Map<String, Object> cluster = send(node, path, HttpRequest.newBuilder());
       if ("healthy".equals(cluster.get("Verdict"))
           && cluster.containsKey("Moves")
           && ((List<?>) cluster.get("Nodes"))
-              .stream().allMatch(each -> shape(each).contains("Tables"))) {
+              .stream().allMatch(each -> isBrief || shape(each).contains("Tables"))) {
         return cluster;
       }
       TimeUnit.MILLISECONDS.sleep(50);

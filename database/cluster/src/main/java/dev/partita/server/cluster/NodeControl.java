@@ -1,6 +1,7 @@
 package dev.partita.server.cluster;
 
 import dev.partita.base.Formats;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
@@ -109,6 +110,12 @@ public final class NodeControl {
    */
   public void ask(NodeId node, Consumer<byte @Nullable []> end) {
     statuses.ask(node, end);
+  }
+
+  /** The same without the tables. */
+  @Internal
+  public void askBrief(NodeId node, Consumer<byte @Nullable []> end) {
+    statuses.askBrief(node, end);
   }
 
   /** Has other nodes get this one's status from {@code source}. */

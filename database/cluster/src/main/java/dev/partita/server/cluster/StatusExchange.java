@@ -3,6 +3,7 @@ package dev.partita.server.cluster;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
 import dev.partita.engine.cluster.PeerMessage;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -10,14 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges the status of nodes. The full status reads figures of every table and queues behind
- * pages of items, so a busy node may miss its timeout. Such a node is not down: it is then asked
- * for a brief status, which has only its replicas and travels with the short messages.
+ * pages of items, so a busy node may miss its timeout. Such a node is not down, so it is first
+ * asked for a brief status, which has no tables and travels with the short messages.
  */
 final class StatusExchange {
   private static final int KIND = PeerMessage.NODE_STATUS.kind();
   private static final int FULL_BYTES_MAX = 4 << 20;
   private static final int BRIEF_BYTES_MAX = 256 << 10;
-  private static final int TIMEOUT_MILLIS = 2_000;
+  private static final int FULL_TIMEOUT_MILLIS = 2_000;
+  private static final int BRIEF_TIMEOUT_MILLIS = 4_000;
 
   private final Transport transport;
   private final Semaphore fullStatus = new Semaphore(1);
@@ -28,24 +30,32 @@ final class StatusExchange {
 
   /** Calls {@code end} once, with JSON; with null if the node does not respond. */
   void ask(NodeId node, Consumer<byte @Nullable []> end) {
+    CompletableFuture<byte @Nullable []> brief = new CompletableFuture<>();
+    askBrief(node, brief::complete);
     send(
         node,
-        new byte[0],
-        FULL_BYTES_MAX,
+        new Transport.Request(KIND, new byte[0], FULL_BYTES_MAX, FULL_TIMEOUT_MILLIS),
         full -> {
           if (full != null) {
             end.accept(full);
           } else {
-            // Builds before format 5 ignore the body and send the full status.
-            send(node, new byte[] {1}, BRIEF_BYTES_MAX, end);
+            var _ = brief.thenAccept(end);
           }
         });
   }
 
-  private void send(NodeId node, byte[] body, int bytesMax, Consumer<byte @Nullable []> end) {
+  /** The same without the tables. Builds before format 5 ignore the body and send them. */
+  void askBrief(NodeId node, Consumer<byte @Nullable []> end) {
+    send(
+        node,
+        new Transport.Request(KIND, new byte[] {1}, BRIEF_BYTES_MAX, BRIEF_TIMEOUT_MILLIS),
+        end);
+  }
+
+  private void send(NodeId node, Transport.Request request, Consumer<byte @Nullable []> end) {
     transport.send(
         node,
-        new Transport.Request(KIND, body, bytesMax, TIMEOUT_MILLIS),
+        request,
         reply -> end.accept(reply instanceof Transport.Reply.Answer(byte[] json) ? json : null));
   }
 

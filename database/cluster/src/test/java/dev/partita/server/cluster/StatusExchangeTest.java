@@ -14,6 +14,7 @@ import dev.partita.peer.PeerConfiguration;
 import dev.partita.peer.PeerNetwork;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class StatusExchangeTest {
 
   private final ThreadScheduler scheduler = new ThreadScheduler("status-test", 1);
   private final CompletableFuture<String> figures = new CompletableFuture<>();
+  private final AtomicInteger fullStatuses = new AtomicInteger();
   private PeerNetwork caller;
   private PeerNetwork busy;
 
@@ -34,8 +36,7 @@ class StatusExchangeTest {
     busy = network(BUSY);
     busy.know(new NodeId("caller"), caller.start());
     caller.know(BUSY, busy.start());
-    new StatusExchange(busy)
-        .answerWith(() -> figures.join().getBytes(UTF_8), () -> "brief".getBytes(UTF_8));
+    new StatusExchange(busy).answerWith(this::full, () -> "brief".getBytes(UTF_8));
   }
 
   @AfterEach
@@ -51,6 +52,22 @@ class StatusExchangeTest {
     assertEquals("brief", ask());
     figures.complete("full");
     awaitFull();
+  }
+
+  @Test
+  void aBriefStatusReadsNoFigures() {
+    CompletableFuture<byte[]> status;
+    do {
+      status = new CompletableFuture<>();
+      new StatusExchange(caller).askBrief(BUSY, status::complete);
+    } while (status.join() == null);
+    assertEquals("brief", new String(status.join(), UTF_8));
+    assertEquals(0, fullStatuses.get());
+  }
+
+  private byte[] full() {
+    fullStatuses.incrementAndGet();
+    return figures.join().getBytes(UTF_8);
   }
 
   private void awaitFull() {

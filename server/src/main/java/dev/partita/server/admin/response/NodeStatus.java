@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock null while the node trusts its clock
  * @param health null on a single server, and from a node that is too old to report it
  * @param activity of a single server
- * @param tables null if counting their items takes too long
+ * @param tables null in a brief status, and if counting their items takes too long
  * @param leaderActivity only between the nodes of a cluster
  */
 public record NodeStatus(

@@ -13,19 +13,17 @@ public final class StatusRelay {
   private static final int KIND = PeerMessage.STATUS_RELAY.kind();
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
 
-  /** The relay may need two attempts of 2 s. */
+  /** The relay waits up to 4 s. */
   private static final int TIMEOUT_MILLIS = 4_500;
 
   private final Transport transport;
   private final Links links;
-  private final BiConsumer<NodeId, Consumer<byte @Nullable []>> direct;
 
   /** Relays for other nodes from now on. {@code direct} asks a node without a relay. */
   public StatusRelay(
       Transport transport, Links links, BiConsumer<NodeId, Consumer<byte @Nullable []>> direct) {
     this.transport = transport;
     this.links = links;
-    this.direct = direct;
     transport.receive(
         KIND,
         (_, request, responder) ->
@@ -34,11 +32,18 @@ public final class StatusRelay {
                 json -> responder.answer(json == null ? new byte[0] : json)));
   }
 
-  /** Calls {@code end} once, with JSON; with null if the node does not respond. */
-  public void ask(NodeId node, Consumer<byte @Nullable []> end) {
+  /**
+   * Calls {@code end} once, with JSON; with null if the node does not respond.
+   *
+   * @param ifReachable asks a node that needs no relay. A relay always asks for the full status
+   */
+  public void ask(
+      NodeId node,
+      BiConsumer<NodeId, Consumer<byte @Nullable []>> ifReachable,
+      Consumer<byte @Nullable []> end) {
     NodeId relay = links.map().relayTo(node);
     if (relay == null) {
-      direct.accept(node, end);
+      ifReachable.accept(node, end);
       return;
     }
     byte[] name = node.text().getBytes(StandardCharsets.UTF_8);
