@@ -2,6 +2,7 @@ package dev.partita.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.partita.base.Clock;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,7 +15,11 @@ final class LocalNode implements AutoCloseable {
   private final HttpClient http;
 
   LocalNode(NodeConfiguration.Builder configuration) throws IOException {
-    node = Node.start(configuration.port(0).build());
+    this(configuration, Clock.SYSTEM);
+  }
+
+  LocalNode(NodeConfiguration.Builder configuration, Clock clock) throws IOException {
+    node = Node.start(configuration.port(0).build(), () -> true, clock);
     http = HttpClient.newHttpClient();
   }
 

@@ -293,11 +293,15 @@ public final class ClusterCommand {
       @Option(
               names = "--ignore-clocks",
               description = "Leaves wrong clocks and groups that are ahead out of the verdict.")
-          boolean ignoreClocks)
+          boolean ignoreClocks,
+      @Option(
+              names = "--ignore-backlogs",
+              description = "Likewise for stalled archives, Kinesis and replication.")
+          boolean ignoreBacklogs)
       throws InterruptedException {
     return ask(client -> {
       while (true) {
-        ClusterStatus status = ClusterStatus.fetch(client, ignoreClocks);
+        ClusterStatus status = ClusterStatus.fetch(client, ignoreClocks, ignoreBacklogs);
         out().print(json ? status.json() : status.text());
         out().println();
         out().flush();

@@ -6,6 +6,7 @@ import dev.partita.cli.text.Printable;
 import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.AdminJson;
 import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.Backlog;
 import dev.partita.server.admin.response.ClusterReport;
 import dev.partita.server.admin.response.Move;
 import dev.partita.server.admin.response.NodeHealth;
@@ -78,17 +79,19 @@ final class ClusterStatus {
     report.nodes().forEach(node -> nodes.add(row(node)));
   }
 
-  /** Asks a node. An older one refuses the newer parameters, and sends all tables. */
-  static ClusterStatus fetch(AdminClient client, boolean ignoreClocks) throws IOException {
-    String clocks = "IgnoreClocks=true";
+  /** Asks a node. An older one refuses the newer parameters, and does not judge backlogs. */
+  static ClusterStatus fetch(AdminClient client, boolean ignoreClocks, boolean ignoreBacklogs)
+      throws IOException {
+    String path =
+        "cluster?Brief=true&IgnoreClocks=%s&IgnoreBacklogs=%s"
+            .formatted(ignoreClocks, ignoreBacklogs);
     try {
-      return new ClusterStatus(
-          client.get("cluster?Brief=true" + (ignoreClocks ? "&" + clocks : "")));
+      return new ClusterStatus(client.get(path));
     } catch (IOException failed) {
       if (!String.valueOf(failed.getMessage()).startsWith("unknown parameter")) {
         throw failed;
       }
-      return new ClusterStatus(client.get("cluster" + (ignoreClocks ? "?" + clocks : "")));
+      return new ClusterStatus(client.get(ignoreClocks ? "cluster?IgnoreClocks=true" : "cluster"));
     }
   }
 
@@ -243,6 +246,9 @@ final class ClusterStatus {
         });
     String text = Columns.of(table, Set.of()) + "\n" + Columns.of(groups, Set.of());
     text += HealthText.table(report.nodes());
+    if (report.backlogs() != null) {
+      text += "\n" + BacklogText.table(report.backlogs());
+    }
     Activity activity = report.activity();
     if (!activity.movesInProgress().isEmpty()) {
       text += "\n" + MoveText.table(activity.movesInProgress());
@@ -341,6 +347,9 @@ final class ClusterStatus {
     answer.put("Moves", activity.movesInProgress().stream().map(Move::toTree).toList());
     if (activity.balancer() != null) {
       answer.put("Balancer", MoveText.word(activity.balancer()));
+    }
+    if (report.backlogs() != null) {
+      answer.put("Backlogs", report.backlogs().stream().map(Backlog::toTree).toList());
     }
     answer.put("Verdict", report.verdict());
     answer.put("Problems", report.problems());

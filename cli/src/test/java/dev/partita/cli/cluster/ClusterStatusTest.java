@@ -48,11 +48,29 @@ class ClusterStatusTest {
     try {
       AdminClient client =
           new AdminClient(URI.create("http://127.0.0.1:" + older.getAddress().getPort()));
-      assertEquals(0, ClusterStatus.fetch(client, /* ignoreClocks= */ true).exitCode());
-      assertEquals(List.of("Brief=true&IgnoreClocks=true", "IgnoreClocks=true"), queries);
+      assertEquals(
+          0,
+          ClusterStatus.fetch(client, /* ignoreClocks= */ true, /* ignoreBacklogs= */ true)
+              .exitCode());
+      assertEquals(
+          List.of("Brief=true&IgnoreClocks=true&IgnoreBacklogs=true", "IgnoreClocks=true"),
+          queries);
     } finally {
       older.stop(0);
     }
+  }
+
+  @Test
+  void showsBacklogs() throws IOException {
+    ClusterStatus status =
+        new ClusterStatus(
+            """
+            {"Backlogs": [{"Kind": "archive", "AgeMilliseconds": 399500, "TableName": "orders",
+              "StalledTables": 3}]}
+            """);
+    String text = status.text().replaceAll(" +", " ");
+    assertTrue(text.contains("stalled tables\narchive 399 s orders 3\n"), text);
+    assertTrue(status.json().contains("\"AgeMilliseconds\" : 399500"), status.json());
   }
 
   @Test

@@ -41,6 +41,7 @@ public final class AdminCommands implements AutoCloseable {
   private final IndexScrubber scrubber;
   private final ChecksumCommand checksums;
   private final MetricsCommand metrics;
+  private final Backlogs backlogs = new Backlogs();
   private @Nullable ReplicationRoutes replication;
   private volatile @Nullable GrowthRoutes growth;
   private final Map<String, AdminCommand> byName = new LinkedHashMap<>();
@@ -102,7 +103,7 @@ public final class AdminCommands implements AutoCloseable {
             "TableName",
             "IndexName"));
     byName.put("heat", heat(parts));
-    StatusCommand status = new StatusCommand(parts, replicas, this::activity, condition);
+    StatusCommand status = new StatusCommand(parts, replicas, this::activity, condition, backlogs);
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
     byName.put("checksum", AdminCommand.post(checksums));
@@ -125,6 +126,7 @@ public final class AdminCommands implements AutoCloseable {
     }
     if (backups != null) {
       backups.addTo(byName);
+      backups.addTo(backlogs);
     }
     if (replicas != null) {
       replicas.addTo(byName);
@@ -162,6 +164,7 @@ public final class AdminCommands implements AutoCloseable {
   public void add(ReplicationRoutes routes) {
     replication = routes;
     routes.addTo(byName);
+    routes.addTo(backlogs);
     metrics.add(routes::writeMetrics);
   }
 

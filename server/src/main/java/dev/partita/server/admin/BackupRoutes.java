@@ -75,6 +75,15 @@ public final class BackupRoutes implements AutoCloseable {
     }
   }
 
+  void addTo(Backlogs backlogs) {
+    backlogs.add(
+        Backlogs.Kind.ARCHIVE,
+        () -> {
+          BackupService service = host.serviceIfStarted();
+          return service == null ? Map.of() : service.recoveryLagMillis();
+        });
+  }
+
   private JsonRecord restoreMonitoring(Definitions present, AdminParameters given)
       throws IOException, AdminException {
     boolean isDryRun =

@@ -5,6 +5,7 @@ import dev.partita.engine.cluster.NodeCalls;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.json.JsonRecord;
 import dev.partita.server.admin.response.Activity;
+import dev.partita.server.admin.response.Backlog;
 import dev.partita.server.admin.response.ClusterReport;
 import dev.partita.server.admin.response.NodeHealth;
 import dev.partita.server.admin.response.NodeStatus;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,10 +34,13 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   /** Lists the problems of clocks, which can last for years, but leaves them out of the verdict. */
   private static final String IGNORE_CLOCKS = "IgnoreClocks";
 
+  /** The same for stalled backlogs, so that an outage elsewhere need not stop a rolling restart. */
+  private static final String IGNORE_BACKLOGS = "IgnoreBacklogs";
+
   /** Does not ask for the tables of each node, which no verdict needs. */
   private static final String BRIEF = "Brief";
 
-  static final List<String> PARAMETERS = List.of(IGNORE_CLOCKS, BRIEF);
+  static final List<String> PARAMETERS = List.of(IGNORE_CLOCKS, IGNORE_BACKLOGS, BRIEF);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterStatusCommand.class);
 
@@ -72,11 +77,13 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   @Override
   public void run(AdminParameters parameters, AdminReply reply) throws AdminException {
     boolean ignoresClocks = parameters.flag(IGNORE_CLOCKS);
+    boolean ignoresBacklogs = parameters.flag(IGNORE_BACKLOGS);
     boolean isBrief = parameters.flag(BRIEF);
     List<ClusterNode> members = List.copyOf(parts.catalog().membership().members());
     NodeCalls<NodeStatus> calls = new NodeCalls<>();
     members.forEach(node -> ask(node.id(), isBrief, calls.expect(node.id())));
-    calls.whenDone((statuses, _) -> reply.done(report(members, statuses, ignoresClocks).toTree()));
+    calls.whenDone((statuses, _) ->
+        reply.done(report(members, statuses, ignoresClocks, ignoresBacklogs).toTree()));
   }
 
   private void ask(NodeId node, boolean isBrief, Consumer<@Nullable NodeStatus> end) {
@@ -106,7 +113,10 @@ final class ClusterStatusCommand implements AdminCommand.Action {
   }
 
   private ClusterReport report(
-      List<ClusterNode> members, Map<NodeId, NodeStatus> statuses, boolean ignoresClocks) {
+      List<ClusterNode> members,
+      Map<NodeId, NodeStatus> statuses,
+      boolean ignoresClocks,
+      boolean ignoresBacklogs) {
     List<ClusterReport.Member> nodes = new ArrayList<>();
     Map<NodeId, Map<Integer, ClusterVerdict.Replica>> replicas = new TreeMap<>();
     Map<String, NodeHealth> healths = new TreeMap<>();
@@ -153,14 +163,18 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     verdict = DivergenceVerdict.addPreserved(verdict, healths);
     ClusterVerdict withClocks = ClockVerdict.add(verdict, statuses.values());
     verdict = ignoresClocks ? verdict : withClocks;
+    List<Backlog> backlogs = Backlogs.of(statuses.values());
+    verdict = ignoresBacklogs ? verdict : Backlogs.judge(verdict, backlogs);
     String uncertainty = health.uncertainty();
     return new ClusterReport(
         parts.catalog().format(),
         nodes,
         GrowthRoutes.groupStates(parts.catalog()),
         ofLeader,
+        backlogs,
         verdict.verdict(),
-        withClocks.problems(),
+        Stream.concat(withClocks.problems().stream(), Backlogs.problems(backlogs).stream())
+            .toList(),
         verdict.nextStep(),
         uncertainty == null ? tolerance(replicas) : unknownTolerance(members, uncertainty));
   }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,15 @@ public final class ReplicationRoutes implements AutoCloseable {
     BlockingCommands blocking = new BlockingCommands("region", threads);
     commands.put("regions", blocking.of("GET", _ -> status()));
     commands.put("regions/verify", blocking.of("POST", this::verify, "TableName", "From"));
+  }
+
+  void addTo(Backlogs backlogs) {
+    backlogs.add(
+        Backlogs.Kind.REPLICATION,
+        () ->
+            replication.localStatuses().stream()
+                .collect(
+                    Collectors.toMap(ReplicaStatus::table, ReplicaStatus::lagMillis, Math::max)));
   }
 
   private Status status() throws IOException {

@@ -28,13 +28,16 @@ final class StatusCommand implements AdminCommand.Action {
   private final @Nullable ReplicaAdmin replicas;
   private final Supplier<Activity> activity;
   private final @Nullable NodeCondition condition;
+  private final Backlogs backlogs;
   private final PartitionCounts partitionCounts = new PartitionCounts();
 
   StatusCommand(
       NodeParts parts,
       @Nullable ReplicaAdmin replicas,
       Supplier<Activity> activity,
-      @Nullable NodeCondition condition) {
+      @Nullable NodeCondition condition,
+      Backlogs backlogs) {
+    this.backlogs = backlogs;
     this.condition = condition;
     this.activity = activity;
     this.replicas = replicas;
@@ -80,6 +83,7 @@ final class StatusCommand implements AdminCommand.Action {
                 replicas.fullDisks().contains(condition.node().text()), replicas.preserved()),
         groups,
         place == null ? activity.get() : Activity.NONE,
+        backlogs.here(),
         /* tables= */ null,
         /* leaderActivity= */ null,
         Map.of());

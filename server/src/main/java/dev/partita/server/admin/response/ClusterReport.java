@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format the format that the cluster writes
  * @param groups empty from a node that is too old to report them
+ * @param backlogs null if no node reports one
  * @param verdict empty from a node that is too old to give one
  * @param tolerance null from a node that is too old to report it
  */
@@ -18,6 +19,7 @@ public record ClusterReport(
     List<Member> nodes,
     List<GroupState> groups,
     @Inline Activity activity,
+    @Nullable List<Backlog> backlogs,
     String verdict,
     List<String> problems,
     String nextStep,

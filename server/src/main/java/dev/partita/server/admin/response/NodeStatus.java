@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock null while the node trusts its clock
  * @param health null on a single server, and from a node that is too old to report it
  * @param activity of a single server
+ * @param backlogs of the tables that the node owns; null if none has a destination
  * @param tables null in a brief status, and if counting their items takes too long
  * @param leaderActivity only between the nodes of a cluster
  */
@@ -29,6 +30,7 @@ public record NodeStatus(
     @Nullable NodeHealth health,
     List<ReplicaStatus> groups,
     @Inline Activity activity,
+    @Nullable List<Backlog> backlogs,
     @Nullable List<TableSummary> tables,
     @Name("Activity") @Nullable Activity leaderActivity,
     @Unknown Map<String, Object> unknown)
@@ -46,6 +48,7 @@ public record NodeStatus(
         health,
         groups,
         activity,
+        backlogs,
         next,
         leaderActivity,
         unknown);
@@ -63,6 +66,7 @@ public record NodeStatus(
         health,
         groups,
         activity,
+        backlogs,
         tables,
         next,
         unknown);

@@ -233,9 +233,21 @@ final class Control {
     return response != null && response.statusCode() == 200 ? response.body() : "";
   }
 
-  /** Why the cluster is not healthy apart from its clocks, as one node sees it; null if it is. */
+  /**
+   * Why the cluster is not healthy, as one node sees it; null if it is. Ignores clocks, and
+   * backlogs, since the object store may have a fault.
+   */
   @Nullable String problems(int asked) {
-    if (!(ask(asked, "cluster?IgnoreClocks=true", null) instanceof Json.ObjectOf status)) {
+    return problems(asked, "cluster?IgnoreClocks=true&IgnoreBacklogs=true");
+  }
+
+  /** The same, but a stalled backlog is a problem. */
+  @Nullable String problemsWithBacklogs(int asked) {
+    return problems(asked, "cluster?IgnoreClocks=true");
+  }
+
+  private @Nullable String problems(int asked, String path) {
+    if (!(ask(asked, path, null) instanceof Json.ObjectOf status)) {
       return name(asked) + " does not answer";
     }
     return status.text("Verdict").orElseThrow().equals("healthy")

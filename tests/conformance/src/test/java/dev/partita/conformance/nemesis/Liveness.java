@@ -47,7 +47,10 @@ final class Liveness {
     }
   }
 
-  /** Every replica catches up, and then all groups accept writes while {@code other} is frozen. */
+  /**
+   * Every replica catches up, and then all groups accept writes while {@code other} is frozen. No
+   * archive stays stalled.
+   */
   void check(int other) {
     awaitHealthy();
     ServerProcess frozen = cluster.nodes().get(other);
@@ -58,6 +61,7 @@ final class Liveness {
       frozen.resume();
     }
     awaitHealthy();
+    await(() -> control.problemsWithBacklogs(other));
   }
 
   /** Waits until each node reports that all replicas vote and have caught up. */
