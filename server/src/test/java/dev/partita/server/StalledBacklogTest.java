@@ -104,7 +104,9 @@ class StalledBacklogTest {
     for (List<Backlog> backlogs :
         List.of(report.backlogs(), get(node, "status", NodeStatus.class).backlogs())) {
       Backlog backlog = backlogs.getFirst();
-      assertEquals(List.of(new Backlog(kind, backlog.ageMillis(), "orders", 1)), backlogs);
+      assertEquals(
+          List.of(new Backlog(kind, backlog.ageMillis(), "orders", 1, List.of("orders"))),
+          backlogs);
       assertTrue(backlog.ageMillis() > 60_000, backlog.toString());
     }
     assertEquals(200, node.send(node.request("/_partita/health/ready")).statusCode());

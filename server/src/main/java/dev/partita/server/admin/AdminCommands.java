@@ -103,6 +103,9 @@ public final class AdminCommands implements AutoCloseable {
             "TableName",
             "IndexName"));
     byName.put("heat", heat(parts));
+    for (ChangeConsumer consumer : ChangeConsumer.values()) {
+      backlogs.add(consumer, () -> consumer.backlogAgesMillis(parts));
+    }
     StatusCommand status = new StatusCommand(parts, replicas, this::activity, condition, backlogs);
     byName.put("status", AdminCommand.get(status));
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());

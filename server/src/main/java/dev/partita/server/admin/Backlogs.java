@@ -5,13 +5,18 @@ import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.health.ClusterVerdict;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Summarizes the changes that are not yet archived, delivered or replicated. Thread-safe. */
@@ -19,73 +24,83 @@ final class Backlogs {
   /** The threshold of the alerts on the same ages in {@code deploy/prometheus/alerts.yml}. */
   private static final long STALLED_MILLIS = 60_000;
 
+  /** Bounds the size of a status. */
+  private static final int NAMES_MAX = 100;
+
   private static final long MILLIS_PER_SECOND = 1_000;
 
-  enum Kind {
-    ARCHIVE("check the object store and the setting object-store on every node"),
-    KINESIS("check the Kinesis streams and their capacity"),
-    REPLICATION("see 'partita regions status'");
+  private record Source(ChangeConsumer consumer, Supplier<Map<String, Long>> agesMillis) {}
 
-    private final String remedy;
+  private final List<Source> sources = new CopyOnWriteArrayList<>();
 
-    Kind(String remedy) {
-      this.remedy = remedy;
-    }
-
-    String text() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+  /** Adds ages by table name; the greatest of each table counts. The supplier must not block. */
+  void add(ChangeConsumer consumer, Supplier<Map<String, Long>> agesMillis) {
+    sources.add(new Source(consumer, agesMillis));
   }
 
-  private final Map<Kind, Supplier<Map<String, Long>>> sources = new ConcurrentSkipListMap<>();
-
-  /** {@code agesMillis} is by the name of each table that this node owns, and must not block. */
-  void add(Kind kind, Supplier<Map<String, Long>> agesMillis) {
-    sources.put(kind, agesMillis);
-  }
-
-  /** One for each kind that the tables of this node use; null if there are none. */
+  /** One for each consumer of which this node knows an age; null if there are none. */
   @Nullable List<Backlog> here() {
+    Map<ChangeConsumer, Map<String, Long>> ages = new EnumMap<>(ChangeConsumer.class);
+    for (Source source : sources) {
+      source
+          .agesMillis
+          .get()
+          .forEach((table, millis) ->
+              ages.computeIfAbsent(source.consumer, _ -> new HashMap<>())
+                  .merge(table, millis, Math::max));
+    }
     List<Backlog> backlogs = new ArrayList<>();
-    sources.forEach((kind, source) -> {
-      String text = kind.text();
-      source.get().entrySet().stream()
-          .map(age ->
-              new Backlog(
-                  text, age.getValue(), age.getKey(), age.getValue() > STALLED_MILLIS ? 1 : 0))
-          .reduce(Backlogs::merge)
-          .ifPresent(backlogs::add);
-    });
+    ages.forEach((consumer, byTable) -> backlogs.add(summarize(consumer, byTable)));
     return backlogs.isEmpty() ? null : backlogs;
   }
 
-  /** The same for a cluster, in which each table has one owner. */
-  static @Nullable List<Backlog> of(Collection<NodeStatus> nodes) {
-    Map<String, Backlog> byKind = new TreeMap<>();
-    nodes.stream()
-        .map(NodeStatus::backlogs)
-        .filter(Objects::nonNull)
-        .flatMap(List::stream)
-        .forEach(backlog -> byKind.merge(backlog.kind(), backlog, Backlogs::merge));
-    return byKind.isEmpty() ? null : List.copyOf(byKind.values());
+  private static Backlog summarize(ChangeConsumer consumer, Map<String, Long> ages) {
+    Map.Entry<String, Long> oldest = Collections.max(ages.entrySet(), Map.Entry.comparingByValue());
+    List<String> stalled =
+        ages.entrySet().stream()
+            .filter(age -> age.getValue() > STALLED_MILLIS)
+            .map(Map.Entry::getKey)
+            .toList();
+    return new Backlog(
+        kind(consumer), oldest.getValue(), oldest.getKey(), stalled.size(), first(stalled));
   }
 
-  private static Backlog merge(Backlog one, Backlog other) {
-    Backlog oldest = other.ageMillis() > one.ageMillis() ? other : one;
-    return new Backlog(
-        oldest.kind(),
-        oldest.ageMillis(),
-        oldest.tableName(),
-        one.stalledTables() + other.stalledTables());
+  private static String kind(ChangeConsumer consumer) {
+    return consumer.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static List<String> first(List<String> names) {
+    return names.stream().sorted().limit(NAMES_MAX).toList();
+  }
+
+  /** The same for a cluster. */
+  static @Nullable List<Backlog> of(Collection<NodeStatus> nodes) {
+    Map<String, List<Backlog>> byKind =
+        nodes.stream()
+            .map(NodeStatus::backlogs)
+            .filter(Objects::nonNull)
+            .flatMap(List::stream)
+            .collect(Collectors.groupingBy(Backlog::kind, TreeMap::new, Collectors.toList()));
+    return byKind.isEmpty() ? null : byKind.values().stream().map(Backlogs::merge).toList();
+  }
+
+  /** Several nodes may report a table, so their counts cannot be added. */
+  private static Backlog merge(List<Backlog> parts) {
+    Backlog oldest = Collections.max(parts, Comparator.comparingLong(Backlog::ageMillis));
+    List<String> names =
+        parts.stream().flatMap(part -> part.stalledTableNames().stream()).distinct().toList();
+    long count = parts.stream().mapToLong(Backlog::stalledTables).reduce(names.size(), Math::max);
+    return new Backlog(oldest.kind(), oldest.ageMillis(), oldest.tableName(), count, first(names));
   }
 
   /** A line for each kind with stalled tables. */
   static List<String> problems(@Nullable List<Backlog> backlogs) {
     return stalled(backlogs).stream()
         .map(backlog ->
-            "%s backlog: %d %s stalled; %s is %d s behind"
+            "%s backlog: %s%d %s stalled; %s is %d s behind"
                 .formatted(
                     backlog.kind(),
+                    backlog.stalledTables() > NAMES_MAX ? "at least " : "",
                     backlog.stalledTables(),
                     backlog.stalledTables() == 1 ? "table is" : "tables are",
                     backlog.tableName(),
@@ -115,9 +130,13 @@ final class Backlogs {
 
   /** A newer node may report other kinds. */
   private static String remedy(Backlog backlog) {
-    for (Kind kind : Kind.values()) {
-      if (kind.text().equals(backlog.kind())) {
-        return kind.remedy;
+    for (ChangeConsumer consumer : ChangeConsumer.values()) {
+      if (kind(consumer).equals(backlog.kind())) {
+        return switch (consumer) {
+          case ARCHIVE -> "check the object store and the setting object-store on every node";
+          case KINESIS -> "check the Kinesis streams, their capacity and kinesis-endpoint";
+          case REPLICATION -> "see 'partita regions status'";
+        };
       }
     }
     return "read the logs of the nodes";

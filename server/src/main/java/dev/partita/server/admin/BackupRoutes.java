@@ -77,7 +77,7 @@ public final class BackupRoutes implements AutoCloseable {
 
   void addTo(Backlogs backlogs) {
     backlogs.add(
-        Backlogs.Kind.ARCHIVE,
+        ChangeConsumer.ARCHIVE,
         () -> {
           BackupService service = host.serviceIfStarted();
           return service == null ? Map.of() : service.recoveryLagMillis();

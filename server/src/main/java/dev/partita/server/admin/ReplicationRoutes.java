@@ -56,7 +56,7 @@ public final class ReplicationRoutes implements AutoCloseable {
 
   void addTo(Backlogs backlogs) {
     backlogs.add(
-        Backlogs.Kind.REPLICATION,
+        ChangeConsumer.REPLICATION,
         () ->
             replication.localStatuses().stream()
                 .collect(

@@ -1,5 +1,6 @@
 package dev.partita.server.admin;
 
+import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -10,10 +11,15 @@ import dev.partita.server.health.ClusterVerdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BacklogsTest {
   private static final ClusterVerdict HEALTHY = new ClusterVerdict("healthy", List.of(), "none");
+
+  private static Backlog backlog(String kind, long millis, String oldest, String... stalled) {
+    return new Backlog(kind, millis, oldest, stalled.length, List.of(stalled));
+  }
 
   private static NodeStatus node(Backlog... backlogs) throws IOException {
     return JsonRecord.fromTree(
@@ -24,11 +30,25 @@ class BacklogsTest {
   @Test
   void aNodeReportsItsOldestChangeAndCountsTablesPastTheThreshold() {
     Backlogs backlogs = new Backlogs();
-    backlogs.add(Backlogs.Kind.KINESIS, Map::of);
+    backlogs.add(ChangeConsumer.KINESIS, Map::of);
     assertNull(backlogs.here());
 
-    backlogs.add(Backlogs.Kind.ARCHIVE, () -> Map.of("a", 60_000L, "b", 90_000L, "c", 60_001L));
-    assertEquals(List.of(new Backlog("archive", 90_000, "b", 2)), backlogs.here());
+    backlogs.add(ChangeConsumer.ARCHIVE, () -> Map.of("a", 60_000L, "b", 90_000L, "c", 60_001L));
+    backlogs.add(ChangeConsumer.ARCHIVE, () -> Map.of("b", 70_000L));
+    assertEquals(List.of(backlog("archive", 90_000, "b", "b", "c")), backlogs.here());
+  }
+
+  @Test
+  void manyStalledTablesAreCountedButNotAllNamed() throws IOException {
+    Backlogs backlogs = new Backlogs();
+    backlogs.add(
+        ChangeConsumer.KINESIS,
+        () -> IntStream.range(0, 2_500).boxed().collect(toMap(n -> "t" + n, n -> 70_000L + n)));
+    Backlog backlog = backlogs.here().getFirst();
+    assertEquals(100, backlog.stalledTableNames().size());
+    assertEquals(
+        List.of("kinesis backlog: at least 2500 tables are stalled; t2499 is 72 s behind"),
+        Backlogs.problems(Backlogs.of(List.of(node(backlog), node(backlog)))));
   }
 
   @Test
@@ -37,9 +57,9 @@ class BacklogsTest {
     List<Backlog> backlogs =
         Backlogs.of(
             List.of(
-                node(new Backlog("archive", 70_000, "a", 2), new Backlog("kinesis", 9, "a", 0)),
+                node(backlog("archive", 70_000, "a", "a", "b"), backlog("kinesis", 9, "a")),
                 older,
-                node(new Backlog("archive", 80_000, "b", 1), new Backlog("new", 61_000, "c", 1))));
+                node(backlog("archive", 80_000, "b", "b", "c"), backlog("new", 61_000, "c", "c"))));
     assertEquals(
         List.of(
             "archive backlog: 3 tables are stalled; b is 80 s behind",
@@ -56,6 +76,6 @@ class BacklogsTest {
 
     ClusterVerdict down = new ClusterVerdict("degraded", List.of("b is down"), "start b");
     assertEquals(down, Backlogs.judge(down, backlogs));
-    assertEquals(HEALTHY, Backlogs.judge(HEALTHY, List.of(new Backlog("kinesis", 9, "a", 0))));
+    assertEquals(HEALTHY, Backlogs.judge(HEALTHY, List.of(backlog("kinesis", 9, "a"))));
   }
 }

@@ -234,6 +234,11 @@ class KinesisDestinationTest {
     }
     Patience.await("a delivery fails", () -> !isZero("failures"));
     Patience.await("the backlog has an age", this::hasBacklog);
+    Patience.await(
+        "the status shows the backlog",
+        () ->
+            assertDoesNotThrow(() -> new AdminClient(server.address()).get("status"))
+                .contains("\"Kind\" : \"kinesis\""));
     server.kill();
     client.close();
     kinesis.restart();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock null while the node trusts its clock
  * @param health null on a single server, and from a node that is too old to report it
  * @param activity of a single server
- * @param backlogs of the tables that the node owns; null if none has a destination
+ * @param backlogs of the tables that the node owns and the partitions that it leads, or null
  * @param tables null in a brief status, and if counting their items takes too long
  * @param leaderActivity only between the nodes of a cluster
  */
