@@ -35,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
@@ -54,6 +55,9 @@ final class MemoryBackups implements AutoCloseable {
    * records, or when the leader has chosen the job types for "resume jobs".
    */
   final Map<String, Executable> hooks = new ConcurrentHashMap<>();
+
+  /** How many records of archives all listings have visited. */
+  final AtomicInteger listedArchives = new AtomicInteger();
 
   private final Path store;
   private final EngineAccess access;
@@ -193,7 +197,8 @@ final class MemoryBackups implements AutoCloseable {
     @Override
     public Stream<Kept> stream(String kind, String first, String last) {
       runHook("list " + kind);
-      return super.stream(kind, first, last);
+      return super.stream(kind, first, last)
+          .peek(_ -> listedArchives.addAndGet(kind.equals("archive") ? 1 : 0));
     }
 
     @Override

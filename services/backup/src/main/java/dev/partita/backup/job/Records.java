@@ -1,5 +1,6 @@
 package dev.partita.backup.job;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.records.Decision;
 import dev.partita.engine.records.RecordCodec;
 import dev.partita.engine.records.RecordStore;
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
 
 /** A {@link RecordStore} of Java records as JSON. Strongly consistent; every method blocks. */
 public final class Records<T> {
+  /** No key sorts before this one. */
+  public static final String FIRST_KEY = " ";
+
   private static final Logger LOGGER = LoggerFactory.getLogger(Records.class);
 
   /** Computes the next version of a record. It is called again after a concurrent update. */
@@ -57,12 +61,23 @@ public final class Records<T> {
 
   /** Visits all records in key order, in bounded memory. Unreadable ones are logged and skipped. */
   public void forEach(Consumer<T> visitor) throws IOException {
+    visitUntil(
+        FIRST_KEY,
+        record -> {
+          visitor.accept(record);
+          return false;
+        });
+  }
+
+  /** The same from a key on, until the visitor returns true. Returns whether it did. */
+  @Internal
+  public boolean visitUntil(String firstKey, Predicate<T> visitor) throws IOException {
     try {
-      store.stream(
-              " ",
+      return store.stream(
+              firstKey,
               "~",
               (key, malformed) -> LOGGER.error("Failed to read {} record {}", kind, key, malformed))
-          .forEach(entry -> visitor.accept(entry.getValue()));
+          .anyMatch(entry -> visitor.test(entry.getValue()));
     } catch (CompletionException unavailable) {
       throw new IOException("failed to read the system table", unavailable.getCause());
     }

@@ -4,6 +4,7 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.job.Records;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiResponse;
@@ -70,18 +71,27 @@ public final class ListBackups extends BackupOperation<ListBackups.Request> {
     }
     String after = request.start == null ? "" : position(request.start);
     NavigableMap<String, BackupDescriptions> page = new TreeMap<>();
+    // A system backup is listed by the end of its archive, but its key is the start.
+    boolean isInKeyOrder = request.type == Filter.USER;
+    String firstKey =
+        isInKeyOrder && request.start != null
+            ? BackupArn.parse(request.start).id()
+            : Records.FIRST_KEY;
     service
         .archives()
         .records()
-        .forEach(record -> {
-          BackupDescriptions backup = new BackupDescriptions(record.manifest(), service);
-          if (request.matches(backup) && position(backup.arn()).compareTo(after) > 0) {
-            page.put(position(backup.arn()), backup);
-            if (page.size() > request.limit + 1) {
-              page.pollLastEntry();
-            }
-          }
-        });
+        .visitUntil(
+            firstKey,
+            record -> {
+              BackupDescriptions backup = new BackupDescriptions(record.manifest(), service);
+              if (request.matches(backup) && position(backup.arn()).compareTo(after) > 0) {
+                page.put(position(backup.arn()), backup);
+                if (page.size() > request.limit + 1) {
+                  page.pollLastEntry();
+                }
+              }
+              return isInKeyOrder && page.size() > request.limit;
+            });
     List<BackupDescriptions> shown = page.values().stream().limit(request.limit).toList();
     return new AnswerMembers()
         .addStructures("BackupSummaries", shown.stream().map(BackupDescriptions::summary).toList())
