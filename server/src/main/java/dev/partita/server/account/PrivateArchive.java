@@ -11,6 +11,11 @@ public record PrivateArchive(ObjectStores own, ObjectStores shared) implements O
   }
 
   @Override
+  public void consult(History history) {
+    own.consult(history);
+  }
+
+  @Override
   public ObjectStore archive() {
     return own.archive();
   }

@@ -95,6 +95,8 @@ public final class BackupService {
   }
 
   void start() {
+    stores.consult(
+        () -> archives.records().visitUntil(Records.FIRST_KEY, each -> each.copy() != null));
     stores.start();
     runner.start();
     if (owners.isCluster()) {

@@ -114,7 +114,9 @@ class BackupFaultsTest {
       backups.put(table, "k" + key, Backups.noise(random, key < 10 ? 100 : 400_000));
     }
     var expected = backups.items(table);
-    unmountStore();
+    // A missing folder would fail the request; this file only blocks its uploads.
+    Path obstacle =
+        Files.createFile(Files.createDirectory(store.resolve("partita-archive")).resolve("data"));
     String arn = backups.create(table);
     backups.put(table, "k0", "overwritten");
     server.sdk().deleteItem(r -> r.tableName(table).key(item("p", string("k1"))));
@@ -131,7 +133,7 @@ class BackupFaultsTest {
         server.sdk().describeTable(r -> r.tableName(target)).table().tableStatus());
     assertThrows(
         BackupInUseException.class, () -> server.sdk().deleteBackup(r -> r.backupArn(arn)));
-    mountStore();
+    Files.delete(obstacle);
     Patience.await(
         "the load has begun",
         () -> server.sdk().describeTable(r -> r.tableName(target)).table().itemCount() > 50);

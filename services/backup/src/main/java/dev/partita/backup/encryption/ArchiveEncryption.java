@@ -109,6 +109,11 @@ public final class ArchiveEncryption implements ObjectStores {
   }
 
   @Override
+  public void consult(History history) {
+    stores.consult(history);
+  }
+
+  @Override
   public ObjectStore archive() {
     return archive;
   }

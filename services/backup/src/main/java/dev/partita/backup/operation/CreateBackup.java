@@ -4,6 +4,8 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.store.MissingFolderException;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiResponse;
@@ -31,10 +33,22 @@ public final class CreateBackup extends BackupOperation<CreateBackup.Request> {
   protected ApiResponse run(Request request, BackupService service) throws IOException {
     TableDescriptor table = service.engine().table(request.table);
     service.prepare();
+    checkFolder(service);
     service.encryption().checkWritable();
     Manifest backup = service.archiver().backUp(table, request.name);
     service.archives().awaitBriefly(backup.id(), backup.time());
     return new AnswerMembers()
         .add("BackupDetails", new BackupDescriptions(backup, service).details());
+  }
+
+  /** A backup outlasts an outage of S3, but a missing folder returns only with an operator. */
+  private static void checkFolder(BackupService service) throws IOException {
+    if (service.stores().archive().isLocal()) {
+      try {
+        var _ = service.databases().list();
+      } catch (MissingFolderException missing) {
+        throw new PermanentFailure(String.valueOf(missing.getMessage()));
+      }
+    }
   }
 }

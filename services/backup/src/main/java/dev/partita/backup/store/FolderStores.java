@@ -23,6 +23,7 @@ public final class FolderStores implements ObjectStores {
   private final Reserve reserve;
   private final Clock clock;
   private volatile boolean archiveSeen;
+  private volatile History history = () -> false;
   private @Nullable ObjectStore archive;
 
   /**
@@ -47,6 +48,11 @@ public final class FolderStores implements ObjectStores {
 
   @Override
   public void require() {}
+
+  @Override
+  public void consult(History history) {
+    this.history = history;
+  }
 
   @Override
   public synchronized ObjectStore archive() {
@@ -83,13 +89,18 @@ public final class FolderStores implements ObjectStores {
   }
 
   private Path locateArchive(boolean forWrite) throws IOException {
-    boolean expected = archiveSeen && !createRoot;
     Path folder = resolve(archiveBucket);
+    // Decided before the next look at the folder, which a concurrent first put may create.
+    boolean expected =
+        !Files.isDirectory(folder) && ((archiveSeen && !createRoot) || history.hasObjects());
     if (Files.isDirectory(folder)) {
       archiveSeen = true;
     } else if (expected) {
       // An unmounted file system leaves its empty mount point behind.
-      throw new IOException("archive folder " + folder + " has disappeared");
+      throw new MissingFolderException(
+          "archive folder "
+              + folder
+              + " is missing. Mount it or move it back; if it is lost, create it");
     } else if (forWrite) {
       Files.createDirectories(folder);
       Directories.force(root);
@@ -103,7 +114,7 @@ public final class FolderStores implements ObjectStores {
 
   private Path resolve(String bucket) throws IOException {
     if (!createRoot && !Files.isDirectory(root)) {
-      throw new IOException("object-store folder " + root + " does not exist");
+      throw new MissingFolderException("object-store folder " + root + " does not exist");
     }
     return FolderKeys.resolve(root, bucket);
   }

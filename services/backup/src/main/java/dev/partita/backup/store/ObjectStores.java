@@ -1,5 +1,7 @@
 package dev.partita.backup.store;
 
+import dev.partita.base.Internal;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The buckets that this server can reach. No method performs I/O. */
@@ -17,6 +19,17 @@ public interface ObjectStores extends AutoCloseable {
    * @throws dev.partita.model.api.ApiException naming the setting if there is none
    */
   void require();
+
+  /** What the database knows about its archive. */
+  @Internal
+  interface History {
+    /** Whether the database has objects in the archive. May block. */
+    boolean hasObjects() throws IOException;
+  }
+
+  /** Keeps a store that creates the archive's bucket on demand from replacing a lost one. */
+  @Internal
+  default void consult(History history) {}
 
   /** The bucket of backups. */
   ObjectStore archive();
