@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.access.audit.AuditSettings;
 import dev.partita.access.audit.FileAuditLog;
 import dev.partita.backup.kinesis.DeliveryLimits;
+import dev.partita.backup.store.ParallelReads;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.base.time.ConfirmedClock;
@@ -57,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Node implements AutoCloseable {
   private final Parts parts = new Parts();
+  private final ParallelReads archiveReads = new ParallelReads();
   private final NodeConfiguration configuration;
   private final BooleanSupplier isInitialized;
   private final ConfirmedClock clock;
@@ -150,7 +152,8 @@ public final class Node implements AutoCloseable {
         tls,
         audit,
         deliveries,
-        new ConcurrentHashMap<>());
+        new ConcurrentHashMap<>(),
+        archiveReads);
   }
 
   /** There is no gate: the settings of access control and its commands are refused. */

@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.access.audit.FileAuditLog;
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.kinesis.DeliveryLimits;
+import dev.partita.backup.store.ParallelReads;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.tls.ServerTls;
 import dev.partita.server.access.AccessControl;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param audit null without an audit log
  * @param deliveries the limits of Kinesis destinations, which accounts share too
  * @param backups by region; each adds its own when it starts
+ * @param archiveReads shared by accounts too
  */
 record NodeShared(
     List<String> served,
@@ -49,4 +51,5 @@ record NodeShared(
     @Nullable ServerTls tls,
     @Nullable FileAuditLog audit,
     DeliveryLimits deliveries,
-    Map<String, BackupHost> backups) {}
+    Map<String, BackupHost> backups,
+    ParallelReads archiveReads) {}

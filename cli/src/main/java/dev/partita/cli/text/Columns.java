@@ -1,5 +1,6 @@
 package dev.partita.cli.text;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
@@ -16,12 +17,15 @@ public final class Columns {
    * @param right the columns, from 0, whose cells end below each other
    */
   public static String of(List<List<String>> rows, Set<Integer> right) {
+    int[] widths = new int[rows.isEmpty() ? 0 : rows.getFirst().size()];
+    for (List<String> row : rows) {
+      Arrays.setAll(widths, column -> Math.max(widths[column], TextWidth.of(row.get(column))));
+    }
     StringBuilder text = new StringBuilder();
     for (List<String> row : rows) {
       StringBuilder line = new StringBuilder();
       for (int column = 0; column < row.size(); column++) {
-        int place = column;
-        int width = rows.stream().mapToInt(each -> TextWidth.of(each.get(place))).max().orElse(0);
+        int width = widths[column];
         line.append(TextWidth.padded(row.get(column), width, right.contains(column))).append(GAP);
       }
       text.append(line.toString().stripTrailing()).append('\n');

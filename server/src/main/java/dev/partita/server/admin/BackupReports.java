@@ -43,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -68,15 +69,9 @@ final class BackupReports {
     BackupAdmin.Stored stored = admin.stored();
     Set<String> found = stored.archives().stream().map(Manifest::id).collect(Collectors.toSet());
     List<String> problems = new ArrayList<>(stored.problems());
-    for (Manifest own :
-        service.archives().list(each -> isUsable(each) && !found.contains(each.id()))) {
-      if (service.archives().files(own.id()).listManifests().isEmpty()
-          && isUsable(service.archives().own(own.id()))) {
-        problems.add(
-            "the manifest of archive %s of table %s is missing"
-                .formatted(own.id(), own.table().name()));
-      }
-    }
+    List<Manifest> unlisted =
+        service.archives().list(each -> isUsable(each) && !found.contains(each.id()));
+    service.reads().map(unlisted, this::missing).forEach(each -> each.ifPresent(problems::add));
     List<StoredDatabase> databases = databases(stored);
     Map<String, String> databaseByArchive = new HashMap<>();
     for (StoredDatabase database : databases) {
@@ -96,6 +91,15 @@ final class BackupReports {
               StoredDatabase.region(archive.table())));
     }
     return new Listing(archives, databases.stream().map(this::describe).toList(), problems);
+  }
+
+  private Optional<String> missing(Manifest own) throws IOException {
+    return service.archives().files(own.id()).listManifests().isEmpty()
+            && isUsable(service.archives().own(own.id()))
+        ? Optional.of(
+            "the manifest of archive %s of table %s is missing"
+                .formatted(own.id(), own.table().name()))
+        : Optional.empty();
   }
 
   private List<StoredDatabase> databases(BackupAdmin.Stored stored) throws IOException {
@@ -154,7 +158,9 @@ final class BackupReports {
   JsonRecord progress(String id) throws IOException, AdminException {
     Manifest archive = service.archives().own(checked(id));
     if (archive == null || archive.state() == Manifest.State.DELETED) {
-      return new Deleted(id, "DELETED");
+      ArchiveFiles files = service.archives().files(id);
+      long left = (long) files.listManifests().size() + files.listData().size();
+      return new Deleted(id, "DELETED", left);
     }
     Timeline.Scan scan = archive.timeline().scan();
     long scanned = scan == null ? 0 : scan.parts().stream().mapToLong(Run::rows).sum();

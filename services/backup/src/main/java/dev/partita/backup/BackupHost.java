@@ -11,6 +11,8 @@ import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.owner.OwnerServices;
 import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.ObjectStores;
+import dev.partita.backup.store.ParallelReads;
+import dev.partita.base.Internal;
 import dev.partita.base.Scheduler;
 import dev.partita.base.retry.Backoff;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -45,6 +47,7 @@ public final class BackupHost implements AutoCloseable {
   private final TaskGroup starter;
   private volatile @Nullable BackupService service;
   private volatile Pools pools = Pools.OWN;
+  private volatile ParallelReads reads = new ParallelReads();
   private boolean closed;
 
   /** What runs on top of the service. */
@@ -114,6 +117,12 @@ public final class BackupHost implements AutoCloseable {
   /** Runs backups and jobs on threads from {@code others}. Call it before {@link #start}. */
   public void useThreadsOf(Pools others) {
     pools = others;
+  }
+
+  /** Shares the limit of parallel reads with other hosts. Call it before {@link #start}. */
+  @Internal
+  public void shareReads(ParallelReads ofNode) {
+    reads = ofNode;
   }
 
   /** Resumes stored work whenever this node leads the metadata group. */
@@ -192,7 +201,8 @@ public final class BackupHost implements AutoCloseable {
               extensions,
               owners,
               calls,
-              pools);
+              pools,
+              reads);
       present.start();
       service = present;
     }

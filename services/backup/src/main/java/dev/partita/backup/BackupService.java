@@ -13,6 +13,8 @@ import dev.partita.backup.owner.BackupCalls;
 import dev.partita.backup.owner.OwnerServices;
 import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.ObjectStores;
+import dev.partita.backup.store.ParallelReads;
+import dev.partita.base.Internal;
 import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.TableFeed;
@@ -52,6 +54,7 @@ public final class BackupService {
   private final ArchiveEncryption stores;
   private final Archives archives;
   private final Databases databases;
+  private final ParallelReads reads;
   private final LongAdder gaps = new LongAdder();
   private final LongAdder failedJobs = new LongAdder();
   private final ReentrantLock admission = new ReentrantLock();
@@ -76,7 +79,9 @@ public final class BackupService {
       BackupHost.Extensions extensions,
       TableOwners owners,
       BackupCalls calls,
-      Pools pools) {
+      Pools pools,
+      ParallelReads reads) {
+    this.reads = reads;
     requests.allowCoreThreadTimeOut(true);
     this.owners = owners;
     this.calls = calls;
@@ -201,6 +206,11 @@ public final class BackupService {
 
   public Databases databases() {
     return databases;
+  }
+
+  @Internal
+  public ParallelReads reads() {
+    return reads;
   }
 
   /** The records of a job type, keyed by job id. */

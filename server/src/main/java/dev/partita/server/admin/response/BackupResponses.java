@@ -46,8 +46,13 @@ public final class BackupResponses {
   /** {@code GET backup/progress}. */
   public record Progress(@Inline Archive archive, long doneItems) implements JsonRecord {}
 
-  /** The only members of {@link Progress} that a deleted backup has. */
-  public record Deleted(String id, String status) implements JsonRecord {}
+  /**
+   * The {@link Progress} of a deleted or unknown backup.
+   *
+   * @param storedFiles how many of its files the store still has; older servers do not report it
+   */
+  public record Deleted(String id, String status, @Nullable Long storedFiles)
+      implements JsonRecord {}
 
   /**
    * {@code GET backup/plan}.

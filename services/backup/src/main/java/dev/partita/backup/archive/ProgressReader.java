@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Applies each database's {@link ProgressFile}, read once, to manifests. Not thread-safe. */
+/** Applies each database's {@link ProgressFile}, read once, to manifests. Thread-safe. */
 public final class ProgressReader {
   private final Consumer<String> onDamage;
   private final Map<String, Map<String, ProgressFile.Entry>> databases = new HashMap<>();
@@ -28,7 +28,7 @@ public final class ProgressReader {
     return entry == null || !entry.copy().equals(key) ? manifest : entry.advance(manifest);
   }
 
-  private Map<String, ProgressFile.Entry> entries(ObjectStore store, String database)
+  private synchronized Map<String, ProgressFile.Entry> entries(ObjectStore store, String database)
       throws IOException {
     Map<String, ProgressFile.Entry> entries = databases.get(database);
     if (entries == null) {

@@ -11,11 +11,13 @@ import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.base.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /** What operators need beyond the API. Usable on any node; every method blocks. */
@@ -51,24 +53,33 @@ public final class BackupAdmin {
     }
     List<Manifest> archives = new ArrayList<>();
     List<String> problems = new ArrayList<>();
-    ProgressReader progress = new ProgressReader(problems::add);
-    for (String id : ArchiveFiles.ids(service.stores().archive())) {
-      try {
-        Manifest manifest = service.archives().files(id).readManifest(progress);
-        if (manifest != null && manifest.state() != Manifest.State.DELETED) {
-          archives.add(manifest);
-        }
-      } catch (PermanentFailure unreadable) {
-        problems.add(String.valueOf(unreadable.getMessage()));
-      } catch (LockedObjectException locked) {
-        if (!others.contains(locked.writer())) {
-          problems.add(locked.keyProblemOrThrow());
-        }
-      } catch (ObjectStoreException rejected) {
-        problems.add(rejected.keyProblemOrThrow());
-      }
+    Set<String> damagedProgress = new ConcurrentSkipListSet<>();
+    ProgressReader progress = new ProgressReader(damagedProgress::add);
+    List<String> ids = ArchiveFiles.ids(service.stores().archive());
+    for (Stored each : service.reads().map(ids, id -> read(id, progress, others))) {
+      archives.addAll(each.archives);
+      problems.addAll(each.problems);
     }
+    problems.addAll(damagedProgress);
     return new Stored(archives, problems);
+  }
+
+  /** One archive, its problem, or nothing if it is deleted or locked by one of {@code others}. */
+  private Stored read(String id, ProgressReader progress, Set<String> others) throws IOException {
+    String problem = null;
+    try {
+      Manifest manifest = service.archives().files(id).readManifest(progress);
+      if (manifest != null && manifest.state() != Manifest.State.DELETED) {
+        return new Stored(List.of(manifest), List.of());
+      }
+    } catch (PermanentFailure unreadable) {
+      problem = String.valueOf(unreadable.getMessage());
+    } catch (LockedObjectException locked) {
+      problem = others.contains(locked.writer()) ? null : locked.keyProblemOrThrow();
+    } catch (ObjectStoreException rejected) {
+      problem = rejected.keyProblemOrThrow();
+    }
+    return new Stored(List.of(), problem == null ? List.of() : List.of(problem));
   }
 
   /**
@@ -79,12 +90,13 @@ public final class BackupAdmin {
    */
   public List<Step> plan(Stored stored) throws IOException {
     Map<String, Manifest> latest = new TreeMap<>();
-    for (Manifest archive : stored.archives) {
-      if (archive.timeline().isRestorable() && service.archives().own(archive.id()) == null) {
-        latest.merge(
-            archive.table().name(),
-            archive,
-            (left, right) -> left.time() >= right.time() ? left : right);
+    // Newest first, so that older archives cost no read of the system table.
+    Comparator<Manifest> newestFirst = Comparator.comparingLong(Manifest::time).reversed();
+    for (Manifest archive : stored.archives.stream().sorted(newestFirst).toList()) {
+      if (!latest.containsKey(archive.table().name())
+          && archive.timeline().isRestorable()
+          && service.archives().own(archive.id()) == null) {
+        latest.put(archive.table().name(), archive);
       }
     }
     List<Manifest> live =
