@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
     name = "create",
     description = "Backs up tables and prints each ARN when the backup is complete.")
 final class CreateCommand extends BackupSubcommand {
+  private static final String UNUSED_ID = "00000000000000-00000000";
 
   @Parameters(paramLabel = "TABLE")
   List<String> tables = new ArrayList<>();
@@ -40,7 +41,8 @@ final class CreateCommand extends BackupSubcommand {
     if (all != tables.isEmpty()) {
       throw wrongOptions("give either table names or --all");
     }
-    session.list(); // Fails at once if the store is unusable.
+    // Looks for the files of no backup, which fails at once if the store is unusable.
+    var _ = session.admin().get("backup/progress?Id=" + UNUSED_ID);
     List<String> arns = new ArrayList<>();
     for (String table : all ? listTables(session) : tables) {
       try {

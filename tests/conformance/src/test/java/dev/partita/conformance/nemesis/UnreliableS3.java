@@ -20,12 +20,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** An S3 endpoint on loopback that keeps its objects in memory and fails on demand. */
-final class UnreliableS3 implements AutoCloseable {
+public final class UnreliableS3 implements AutoCloseable {
   /** What happens to three requests in four. */
   enum Failure {
     /** The request takes effect, but the connection closes before the response is complete. */
@@ -43,6 +44,7 @@ final class UnreliableS3 implements AutoCloseable {
   private final Map<Failure, Integer> counts = new ConcurrentSkipListMap<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer server;
+  private volatile Predicate<String> allows = _ -> true;
 
   private record Response(int status, byte[] body) {
     static Response error(int status, String code) {
@@ -54,7 +56,7 @@ final class UnreliableS3 implements AutoCloseable {
     }
   }
 
-  UnreliableS3() throws IOException {
+  public UnreliableS3() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     server.setExecutor(threads);
     server.createContext("/", this::handle);
@@ -62,10 +64,20 @@ final class UnreliableS3 implements AutoCloseable {
   }
 
   /** The environment variables that a node needs. */
-  Map<String, String> environment() {
+  public Map<String, String> environment() {
     Map<String, String> environment = new HashMap<>(LoopbackServer.ENVIRONMENT);
     environment.put("PARTITA_OBJECT_STORE", "http://127.0.0.1:" + server.getAddress().getPort());
     return environment;
+  }
+
+  /** The objects by their paths, which begin with a slash and the bucket. */
+  public NavigableMap<String, byte[]> objects() {
+    return objects;
+  }
+
+  /** Shows the method and URI of each request to a filter, and denies access if it refuses. */
+  public void filter(Predicate<String> allows) {
+    this.allows = allows;
   }
 
   /** The failure lasts at least until it has hit a request. */
@@ -119,6 +131,9 @@ final class UnreliableS3 implements AutoCloseable {
 
   private Response execute(HttpExchange exchange, byte[] content) {
     URI uri = exchange.getRequestURI();
+    if (!allows.test(exchange.getRequestMethod() + " " + uri)) {
+      return Response.error(403, "AccessDenied");
+    }
     return switch (exchange.getRequestMethod()) {
       case "PUT" -> {
         objects.put(uri.getPath(), content);
