@@ -214,10 +214,14 @@ final class FolderStore implements ObjectStore {
 
   private static FileChannel openFile(Path bucket, String key) throws IOException {
     Path path = FolderKeys.resolve(bucket, key);
-    if (!isObject(path)) {
-      throw new ObjectStoreException(Reason.NO_SUCH_KEY, path + " does not exist");
+    try {
+      if (isObject(path)) {
+        return FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+      }
+    } catch (NoSuchFileException deleted) {
+      // A concurrent delete came after the check.
     }
-    return FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+    throw new ObjectStoreException(Reason.NO_SUCH_KEY, path + " does not exist");
   }
 
   private static boolean isObject(Path path) throws IOException {
