@@ -133,6 +133,25 @@ class SecureCommandsTest {
   }
 
   @Test
+  void pruningNeedsThePermissionToDeleteEachBackup() throws IOException {
+    String older = succeeds("backup create drinks" + ADMIN).lines().toList().getLast();
+    succeeds("backup create drinks" + ADMIN);
+    Files.writeString(
+        file("look.json"),
+        """
+        {"Version": "2012-10-17", "Statement": {"Effect": "Allow", "Resource": "*",
+          "Action": ["partita:BackupCheck", "partita:BackupVerify", "partita:BackupProgress"]}}
+        """);
+    succeeds("iam users create pruner" + ADMIN);
+    succeeds("iam policies put look @/look.json" + ADMIN);
+    succeeds("iam policies attach look --user pruner" + ADMIN);
+    succeeds("iam keys create pruner --output @/pruner" + ADMIN);
+    String prune = "backup prune --all --keep-last 1";
+    assertHas("failed to delete " + older, run(1, prune + " --credentials=@/pruner"));
+    assertHas("kept 1, deleted 1 of 1", succeeds(prune + ADMIN));
+  }
+
+  @Test
   void errorsSayWhatIsMissing() {
     String plain = url.replace("https:", "http:");
     for (String command : new String[] {"admin status", "sql -c SELECT~*~FROM~drinks", "health"}) {

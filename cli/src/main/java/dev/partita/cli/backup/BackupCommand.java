@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 /** {@code partita backup}. */
 @Command(
     name = "backup",
-    description = "Creates, lists, restores and verifies backups in the server's object store.",
+    description = "Creates, lists, restores, verifies and prunes backups in the object store.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Exit code: 0, 1 if anything failed, 2 for wrong options."})
 public final class BackupCommand {
@@ -29,6 +29,7 @@ public final class BackupCommand {
         .addSubcommand(new ListCommand(environment, surroundings))
         .addSubcommand(new RestoreCommand(environment, surroundings))
         .addSubcommand(new VerifyCommand(environment, surroundings))
+        .addSubcommand(new PruneCommand(environment, surroundings))
         .addSubcommand(new CreateKeyCommand())
         .addSubcommand(new RotateKeyCommand(environment, surroundings))
         .addSubcommand(new ResetKeyCommand(environment, surroundings));

@@ -9,9 +9,12 @@ import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
 import dev.partita.server.admin.AdminJson;
 import dev.partita.server.admin.response.BackupResponses.Listing;
+import dev.partita.server.admin.response.BackupResponses.VerifiedFiles;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -46,6 +49,19 @@ final class BackupSession {
 
   Listing list() throws IOException {
     return admin.get("backup/list", Listing.class);
+  }
+
+  /** Reads all files of an archive, and reports the share that is done before each request. */
+  void verify(String id, DoubleConsumer onProgress, Consumer<String> onProblem) throws IOException {
+    String after = "";
+    for (double share = 0; share < 1; ) {
+      onProgress.accept(share);
+      Map<String, String> request = Map.of("Id", id, "After", after);
+      VerifiedFiles slice = admin.post("backup/verify", request, VerifiedFiles.class);
+      slice.problems().forEach(onProblem);
+      after = slice.after();
+      share = slice.files() == 0 ? 1 : (double) slice.doneFiles() / slice.files();
+    }
   }
 
   JsonTree call(String operation, Map<String, ?> request) throws IOException {

@@ -4,10 +4,10 @@ import dev.partita.cli.options.Surroundings;
 import dev.partita.server.admin.response.BackupResponses.Archive;
 import dev.partita.server.admin.response.BackupResponses.Listing;
 import dev.partita.server.admin.response.BackupResponses.StoredArchive;
-import dev.partita.server.admin.response.BackupResponses.VerifiedFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -56,23 +56,19 @@ final class VerifyCommand extends BackupSubcommand {
 
   private static void verify(BackupSession session, Archive archive, long doneBefore, long total)
       throws IOException {
-    String after = "";
-    boolean intact = true;
-    double share = 0;
-    while (share < 1) {
-      session
-          .progress()
-          .show((doneBefore + (long) (share * (double) archive.bytes())) >> 20, total >> 20, "MiB");
-      Map<String, String> request = Map.of("Id", archive.id(), "After", after);
-      VerifiedFiles slice = session.admin().post("backup/verify", request, VerifiedFiles.class);
-      slice.problems().forEach(session::fail);
-      intact &= slice.problems().isEmpty();
-      after = slice.after();
-      long files = slice.files();
-      share = files == 0 ? 1 : (double) slice.doneFiles() / files;
-    }
+    AtomicBoolean intact = new AtomicBoolean(true);
+    session.verify(
+        archive.id(),
+        share -> {
+          long done = doneBefore + (long) (share * (double) archive.bytes());
+          session.progress().show(done >> 20, total >> 20, "MiB");
+        },
+        problem -> {
+          intact.set(false);
+          session.fail(problem);
+        });
     String verdict =
-        !intact ? "DAMAGED" : archive.status().equals("AVAILABLE") ? "intact" : "incomplete";
+        !intact.get() ? "DAMAGED" : archive.status().equals("AVAILABLE") ? "intact" : "incomplete";
     session.print(archive.id() + " " + archive.tableName() + ": " + verdict);
   }
 }

@@ -55,6 +55,12 @@ public final class BackupRoutes implements AutoCloseable {
     commands.put(
         "backup/progress",
         route("GET", (reports, given) -> reports.progress(given.text("Id")), "Id"));
+    commands.put(
+        "backup/check",
+        route(
+            "GET",
+            (_, given) -> new BackupCheck(host.service()).run(given.optionalText("TableName")),
+            "TableName"));
     commands.put("backup/plan", route("GET", BackupRoutes::plan, "Id", "Time", "Database"));
     commands.put("backup/restores", route("GET", (reports, _) -> reports.restores()));
     commands.put(

@@ -100,6 +100,25 @@ public final class BackupResponses {
   public record VerifiedFiles(String after, long doneFiles, long files, List<String> problems)
       implements JsonRecord {}
 
+  /**
+   * {@code GET backup/check}.
+   *
+   * @param time by which the server may delete data for its age
+   */
+  public record Check(List<CheckedBackup> backups, Instant time) implements JsonRecord {}
+
+  /** An on-demand backup of this database. {@code problem} is null unless it is damaged. */
+  public record CheckedBackup(
+      String id,
+      String arn,
+      String name,
+      String tableName,
+      String tableId,
+      Instant time,
+      String status,
+      boolean isBeingRestored,
+      @Nullable String problem) {}
+
   /** {@code POST backup/rotate-key}. */
   public record KeyRotation(String key, List<String> notes, long otherDataKeys, long ownDataKeys)
       implements JsonRecord {}

@@ -7,9 +7,11 @@ import dev.partita.engine.records.RecordStore;
 import dev.partita.engine.system.SystemTable;
 import dev.partita.model.api.ApiException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -61,23 +63,45 @@ public final class Records<T> {
 
   /** Visits all records in key order, in bounded memory. Unreadable ones are logged and skipped. */
   public void forEach(Consumer<T> visitor) throws IOException {
-    visitUntil(
-        FIRST_KEY,
-        record -> {
-          visitor.accept(record);
-          return false;
-        });
+    visitUntil(FIRST_KEY, endless(visitor));
   }
 
   /** The same from a key on, until the visitor returns true. Returns whether it did. */
   @Internal
   public boolean visitUntil(String firstKey, Predicate<T> visitor) throws IOException {
+    return visit(
+        firstKey,
+        visitor,
+        (key, malformed) -> LOGGER.error("Failed to read {} record {}", kind, key, malformed));
+  }
+
+  /** Like {@link #forEach}, but fails at an unreadable record. */
+  @Internal
+  public void forEachOrFail(Consumer<T> visitor) throws IOException {
     try {
-      return store.stream(
-              firstKey,
-              "~",
-              (key, malformed) -> LOGGER.error("Failed to read {} record {}", kind, key, malformed))
-          .anyMatch(entry -> visitor.test(entry.getValue()));
+      visit(
+          FIRST_KEY,
+          endless(visitor),
+          (key, malformed) -> {
+            throw new UncheckedIOException("failed to read " + kind + " record " + key, malformed);
+          });
+    } catch (UncheckedIOException failed) {
+      throw new IOException(failed.getMessage(), failed.getCause());
+    }
+  }
+
+  private Predicate<T> endless(Consumer<T> visitor) {
+    return record -> {
+      visitor.accept(record);
+      return false;
+    };
+  }
+
+  private boolean visit(
+      String firstKey, Predicate<T> isLast, BiConsumer<String, IOException> malformed)
+      throws IOException {
+    try {
+      return store.stream(firstKey, "~", malformed).anyMatch(each -> isLast.test(each.getValue()));
     } catch (CompletionException unavailable) {
       throw new IOException("failed to read the system table", unavailable.getCause());
     }
