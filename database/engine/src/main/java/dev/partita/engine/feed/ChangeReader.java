@@ -14,6 +14,7 @@ import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.RetiredPartition;
+import dev.partita.engine.metadata.TableDescriptor;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class ChangeReader {
   private final Deque<Unread> unread = new ArrayDeque<>();
   private final Map<PartitionPlacement, Long> unconfirmed = new HashMap<>();
   private final Map<PartitionPlacement, Long> readBefore;
+  private final FeedEnd end;
   private boolean isReplicated = true;
   private long backlog;
   private long since;
@@ -54,7 +56,8 @@ public final class ChangeReader {
     this.feed = feed;
     this.groups = groups;
     this.subscription = subscription;
-    PartitionMap map = feed.table().partitionMap();
+    TableDescriptor table = feed.table();
+    PartitionMap map = table.partitionMap();
     this.tableId = map.tableId();
     Map<PartitionId, PartitionFigures> all =
         Blocking.await(() -> groups.figures(PartitionPlacement.byGroup(map.withShards()), true));
@@ -65,11 +68,14 @@ public final class ChangeReader {
         add(retired.placement(), figures);
       }
     }
+    Map<PartitionPlacement, FeedCursor> ends = new HashMap<>();
     for (PartitionPlacement placement : map.partitions()) {
       PartitionFigures figures = TableFeed.live(all.get(placement.partition()));
       add(placement, figures);
       isReplicated &= figures.descriptor().schema().isReplicated();
+      ends.put(placement, cursor(figures).advance(figures.counters().lastSequence()));
     }
+    this.end = new FeedEnd(tableId, table.version(), Map.copyOf(ends));
   }
 
   private void add(PartitionPlacement placement, PartitionFigures figures) throws IOException {
@@ -102,6 +108,11 @@ public final class ChangeReader {
   /** The group time from which every partition has recorded for the subscriber. */
   public long since() {
     return since;
+  }
+
+  /** Where this reader ends; see {@link IdleFeeds}. */
+  public FeedEnd end() {
+    return end;
   }
 
   /** The number of items that the table had when the reader was opened. */

@@ -25,10 +25,12 @@ final class FeedEvaluator {
   }
 
   private long closed(int tableId, long now) {
-    long closed = now;
+    boolean isAll = tableId == GroupCommand.CloseTime.ALL_TABLES;
+    long closed = isAll ? now - 1 : now;
     // A transaction commits after all its prepare times, but possibly before now.
     for (PreparedTransaction held : state.transactions.held.values()) {
-      if (held.items().stream().anyMatch(item -> ItemKeyFormat.tableId(item.key()) == tableId)) {
+      if (isAll
+          || held.items().stream().anyMatch(item -> ItemKeyFormat.tableId(item.key()) == tableId)) {
         closed = Math.min(closed, held.preparedTime());
       }
     }

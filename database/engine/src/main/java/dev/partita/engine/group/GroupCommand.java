@@ -335,10 +335,18 @@ public sealed interface GroupCommand {
   /**
    * Asks for a time at or before which the table gets no further change in this group.
    *
+   * @param tableId or {@link #ALL_TABLES}
    * @param observed a group time that all later writes must exceed; 0 for none
    */
   record CloseTime(int tableId, long observed, Consumer<Outcome> callback)
-      implements ControlCommand {}
+      implements ControlCommand {
+    /**
+     * Closes time for the whole group. The result is valid only if its closed time is before its
+     * present time: older builds see an unknown table, ignore all prepared transactions and return
+     * equal times.
+     */
+    public static final int ALL_TABLES = 0;
+  }
 
   /** Releases the change records that a subscriber has processed. Idempotent. */
   record ConfirmChanges(

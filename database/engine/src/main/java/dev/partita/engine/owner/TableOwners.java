@@ -56,6 +56,15 @@ public final class TableOwners {
     return transport != null;
   }
 
+  /**
+   * Whether a node of a build without {@link dev.partita.engine.feed.IdleFeeds} may be serving
+   * requests. It asks all nodes; one that cannot be reached does not count.
+   */
+  public boolean hasOlderNodes() throws IOException {
+    return transport != null
+        && (catalog.format() < FORMAT || edits.channel.reachesOlderNode(transport));
+  }
+
   /** The group whose leader owns a table, as far as this node knows. */
   public int home(String tableName) {
     TableDescriptor table = catalog.find(tableName);

@@ -18,11 +18,14 @@ import dev.partita.engine.controlplane.TransitionDelay;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.MemoryLog;
+import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.storage.format.FieldWriter;
 import dev.partita.testing.reference.Reply;
 import java.io.IOException;
 import java.time.Duration;
@@ -122,6 +125,23 @@ class TableOwnersTest {
     assertTrue(first.isOver());
     assertThrows(IOException.class, first::confirm);
     assertNull(a.find(TABLE));
+  }
+
+  @Test
+  void aReachableNodeThatRespondsWithoutARevisionIsOlder() throws Exception {
+    ClusterNode member =
+        new ClusterNode(new NodeId("a"), 1, 1, "zone", "localhost", 1, ClusterNode.State.ACTIVE);
+    node.catalog().found(Membership.NONE.with(member));
+    finalized();
+    assertFalse(b.hasOlderNodes());
+
+    receivers.put(
+        "a" + PeerMessage.TABLE_OWNER.kind(),
+        (_, _, responder) -> responder.answer(new FieldWriter().integer(1, 7).toRecord()));
+    assertTrue(b.hasOlderNodes());
+
+    isConnected = false;
+    assertFalse(b.hasOlderNodes());
   }
 
   @Test
