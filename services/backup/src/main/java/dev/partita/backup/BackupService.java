@@ -89,7 +89,12 @@ public final class BackupService {
     this.stores = stores;
     this.archives =
         new Archives(
-            engine.systemTable(), stores, engine.serviceClock(), engine.clock(), this::wakeArchive);
+            engine.systemTable(),
+            stores,
+            engine.serviceClock(),
+            engine.clock(),
+            this::wakeArchive,
+            this::recordProgress);
     this.databases = new Databases(engine.systemTable(), stores);
     this.runner =
         new TaskRunner<>(
@@ -135,6 +140,15 @@ public final class BackupService {
       calls.wake(table.name(), id);
     } else if (present != null) {
       present.archiver.wake(id);
+    }
+  }
+
+  private void recordProgress(String tableName, String id) throws IOException {
+    LeaderWork present = runner.current();
+    if (owners.home(tableName) != TableOwners.METADATA_GROUP) {
+      calls.recordProgress(tableName, id);
+    } else if (present != null) {
+      present.archiver.recordProgress(id);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.pool.Pools;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwners;
 import dev.partita.engine.owner.TableOwnership;
@@ -52,7 +53,9 @@ final class OwnerWork implements OwnerServices, AutoCloseable {
                 // The key may have been reset on another node.
                 service.encryption()::reload),
             threads,
-            Ownership.LOCAL);
+            Ownership.LOCAL,
+            owners,
+            Pools.OWN);
   }
 
   void start() {
@@ -91,6 +94,11 @@ final class OwnerWork implements OwnerServices, AutoCloseable {
   @Override
   public void purge(String tableName, String id) throws IOException {
     archives.purge(id);
+  }
+
+  @Override
+  public void recordProgress(String tableName, String id) throws IOException {
+    archives.recordProgress(id);
   }
 
   @Override

@@ -3,11 +3,15 @@ package dev.partita.backup;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.features.Features;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Workers;
+import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.FolderStores;
+import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.Formats;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.Engine;
@@ -37,6 +41,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
@@ -44,6 +49,8 @@ import org.junit.jupiter.api.function.Executable;
  * The backup service over an engine in memory, with the table "orders" in the first of two groups.
  */
 final class MemoryBackups implements AutoCloseable {
+  private static final String ACCOUNT = "000000000000";
+
   final MemoryNode node = new MemoryNode(2);
   final BackupService service;
 
@@ -59,7 +66,7 @@ final class MemoryBackups implements AutoCloseable {
   /** How many records of archives all listings have visited. */
   final AtomicInteger listedArchives = new AtomicInteger();
 
-  private final Path store;
+  private final Function<MemoryNode, ObjectStores> stores;
   private final EngineAccess access;
   private final BackupHost host;
   private final JsonProtocol protocol;
@@ -71,11 +78,36 @@ final class MemoryBackups implements AutoCloseable {
   }
 
   MemoryBackups(Path store, int format) throws Exception {
+    this(
+        node -> new FolderStores(store, true, "archive", ACCOUNT, _ -> 0, node.clock),
+        format,
+        Pools.OWN);
+  }
+
+  MemoryBackups(ObjectStore archive, Pools pools) throws Exception {
+    this(_ -> new OneBucket(archive), Formats.CURRENT.newest(), pools);
+  }
+
+  private record OneBucket(ObjectStore archive) implements ObjectStores {
+    @Override
+    public void require() {}
+
+    @Override
+    public ObjectStore bucket(Bucket bucket) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private MemoryBackups(Function<MemoryNode, ObjectStores> stores, int format, Pools pools)
+      throws Exception {
     node.catalog().useFormat(format);
     node.create("orders", 1, DerivedData.NONE);
     Engine engine = memory.engine();
-    ServerIdentity identity = new ServerIdentity("us-east-1", "000000000000");
-    this.store = store;
+    ServerIdentity identity = new ServerIdentity("us-east-1", ACCOUNT);
+    this.stores = stores;
     access =
         new EngineAccess(
             node.catalog(),
@@ -89,6 +121,7 @@ final class MemoryBackups implements AutoCloseable {
             node.clock,
             node.serviceClock);
     host = newHost(node.scheduler);
+    host.useThreadsOf(pools);
     protocol = new JsonProtocol(engine, Features.operations(host));
     // The first review must not trigger a test's hook.
     hooks.put("list archive", () -> {});
@@ -102,12 +135,7 @@ final class MemoryBackups implements AutoCloseable {
 
   /** A host over the same engine and store, which has not started its service. */
   BackupHost newHost(Scheduler scheduler) {
-    String account = access.identity().accountId();
-    return new BackupHost(
-        access,
-        () -> new FolderStores(store, true, "archive", account, _ -> 0, node.clock),
-        scheduler,
-        new InterceptedExtensions());
+    return new BackupHost(access, () -> stores.apply(node), scheduler, new InterceptedExtensions());
   }
 
   /** Sends a request whose JSON has single quotes. */
@@ -118,6 +146,14 @@ final class MemoryBackups implements AutoCloseable {
         new WireRequest("DynamoDB_20120810." + operation, "application/x-amz-json-1.0", null, body),
         source -> response.complete(source.encode()));
     return response.join();
+  }
+
+  /** Creates a table with point-in-time recovery, and returns the id of its archive. */
+  String createWithRecovery(String name, int partitions) {
+    Recovery recovery = Recovery.enable(35, node.clock.wallMillis());
+    node.create(
+        name, partitions, DerivedData.NONE.withSubscriptions(List.of(recovery.subscription())));
+    return recovery.archiveId();
   }
 
   TableDescriptor table() {

@@ -5,6 +5,7 @@ import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.TableFeed;
@@ -20,11 +21,17 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds and reads archives. Usable on any node; every method blocks. */
 public final class Archives {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Archives.class);
   private static final long POLL_MILLIS = 20;
   private static final int POLLS_PER_WAKE = 25;
+
+  /** A record of this age is as recent as the next upload would make it. */
+  private static final long CURRENT_MILLIS = 5_000;
 
   /** How long a request waits for the archiver before it responds with what is stored. */
   private static final Duration REQUEST_WAIT = Duration.ofSeconds(2);
@@ -37,11 +44,28 @@ public final class Archives {
   private final ShiftableClock clock;
   private final Clock groupClock;
   private final Consumer<String> wake;
+  private final ProgressRecorder progress;
+
+  /** Asks the owner of a table to bring the record of its idle archive up to the object store. */
+  @Internal
+  public interface ProgressRecorder {
+    void record(String tableName, String id) throws IOException;
+  }
 
   /** The archives of groups that run on the system clock. */
   public Archives(
       SystemTable table, ObjectStores stores, ShiftableClock clock, Consumer<String> wake) {
     this(table, stores, clock, Clock.SYSTEM, wake);
+  }
+
+  /** Archives whose windows end at the recorded time, which is old for an idle table. */
+  public Archives(
+      SystemTable table,
+      ObjectStores stores,
+      ShiftableClock clock,
+      Clock groupClock,
+      Consumer<String> wake) {
+    this(table, stores, clock, groupClock, wake, (_, _) -> {});
   }
 
   /**
@@ -55,7 +79,9 @@ public final class Archives {
       ObjectStores stores,
       ShiftableClock clock,
       Clock groupClock,
-      Consumer<String> wake) {
+      Consumer<String> wake,
+      ProgressRecorder progress) {
+    this.progress = progress;
     this.records = new Records<>(table, ArchiveRecord.KIND, ArchiveRecord.class, _ -> 0);
     this.stores = stores;
     this.clock = clock;
@@ -111,6 +137,9 @@ public final class Archives {
               "Point in time recovery is not enabled for table '" + table.name() + "'"));
     }
     Manifest current = await(recovery.archiveId(), _ -> true, START_WAIT);
+    if (current != null && mayBeIdle(current)) {
+      current = withProgress(current);
+    }
     List<Manifest> all =
         recovery.archiveId().equals(recovery.windowId())
             ? Stream.ofNullable(current).toList()
@@ -126,6 +155,22 @@ public final class Archives {
         all.stream().map(each -> each.with(each.timeline().dating().checked(now))).toList(),
         recovery.days(),
         clock);
+  }
+
+  private boolean mayBeIdle(Manifest archive) {
+    return archive.state() == Manifest.State.OPEN
+        && archive.timeline().isRestorable()
+        && Math.abs(groupClock.wallMillis() - archive.millis()) > CURRENT_MILLIS;
+  }
+
+  private @Nullable Manifest withProgress(Manifest archive) throws IOException {
+    try {
+      progress.record(archive.table().name(), archive.id());
+    } catch (IOException unavailable) {
+      // The recorded time is restorable, and no request has seen a later one.
+      LOGGER.debug("Failed to record the progress of archive {}", archive.id(), unavailable);
+    }
+    return own(archive.id());
   }
 
   /**

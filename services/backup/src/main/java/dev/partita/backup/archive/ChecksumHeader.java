@@ -1,6 +1,9 @@
 package dev.partita.backup.archive;
 
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -21,6 +24,20 @@ public record ChecksumHeader(String format) {
     return ByteBuffer.allocate(header.length + body.length).put(header).put(body).array();
   }
 
+  /** Whether a stored object starts with a {@link #header}. It reads only that line. */
+  public static boolean isStored(ObjectStore store, String key, byte[] header) throws IOException {
+    try {
+      return Arrays.equals(header, store.read(key, 0, header.length));
+    } catch (PermanentFailure damaged) {
+      return false;
+    } catch (ObjectStoreException failed) {
+      if (failed.reason() != ObjectStoreException.Reason.NO_SUCH_KEY) {
+        var _ = failed.keyProblemOrThrow();
+      }
+      return false;
+    }
+  }
+
   /** The body of a stored object; fails with its key if it is corrupt. */
   public byte[] unwrap(String key, byte[] content) throws PermanentFailure {
     int length = Math.min(format.length() + CHECKSUM_BYTES, content.length);
@@ -31,7 +48,8 @@ public record ChecksumHeader(String format) {
     return body;
   }
 
-  private byte[] header(byte[] body) {
+  /** The first line of the object for {@code body}. */
+  public byte[] header(byte[] body) {
     CRC32C checksum = new CRC32C();
     checksum.update(body);
     return (format + " " + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n")

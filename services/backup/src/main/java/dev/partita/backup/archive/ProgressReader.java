@@ -33,7 +33,7 @@ public final class ProgressReader {
     Map<String, ProgressFile.Entry> entries = databases.get(database);
     if (entries == null) {
       try {
-        entries = new ProgressFile(store, database).read();
+        entries = new ProgressFile(store, database).read(onDamage);
       } catch (PermanentFailure damaged) {
         onDamage.accept(damaged.getMessage() + "; idle tables are dated by their last upload");
         entries = Map.of();

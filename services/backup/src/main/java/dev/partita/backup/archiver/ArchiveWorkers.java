@@ -8,8 +8,10 @@ import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.pool.Pools;
+import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwners;
 import dev.partita.engine.owner.TableOwnership;
 import dev.partita.engine.task.Ownership;
 import dev.partita.model.api.TableStatus;
@@ -46,6 +48,8 @@ public final class ArchiveWorkers implements AutoCloseable {
       Runnable onClaim) {}
 
   final Parts parts;
+  final IdleArchives idle;
+  final StoredProgress storedProgress;
   private final Workers followers;
   private final Workers maintenance;
   private final Map<String, Claim> claims = new ConcurrentHashMap<>();
@@ -54,13 +58,19 @@ public final class ArchiveWorkers implements AutoCloseable {
   /** Archives for which a caller waits, so their next upload is not batched. */
   private final Set<String> urgent = ConcurrentHashMap.newKeySet();
 
-  /** Workers that start no step once {@code lifetime} is over. */
+  /** Workers of a single server that start no step once {@code lifetime} is over. */
   public ArchiveWorkers(Parts parts, int threads, Ownership lifetime) {
-    this(parts, threads, lifetime, Pools.OWN);
+    this(parts, threads, lifetime, parts.engine.leaderOwnsAll(), Pools.OWN);
   }
 
-  ArchiveWorkers(Parts parts, int threads, Ownership lifetime, Pools pools) {
+  /** The same on any node, on threads from {@code pools}. */
+  public ArchiveWorkers(
+      Parts parts, int threads, Ownership lifetime, TableOwners owners, Pools pools) {
     this.parts = parts;
+    this.storedProgress = new StoredProgress(parts.archives, this::monotonicMillis);
+    this.idle =
+        new IdleArchives(
+            this, new Workers("archive-idle", IdleArchives.THREADS, lifetime, pools), owners);
     this.followers = new Workers("archive", threads, lifetime, pools);
     this.maintenance = new Workers("archive-maintenance", threads, lifetime, pools);
   }
@@ -105,6 +115,17 @@ public final class ArchiveWorkers implements AutoCloseable {
   void wake(String id) {
     urgent.add(id);
     followers.wake(id);
+  }
+
+  /** Wakes a follower whose upload may be batched. */
+  void resume(String id) {
+    followers.wake(id);
+  }
+
+  /** Brings the record of an idle archive up to the object store; false if it is there. */
+  public boolean recordProgress(String id) throws IOException {
+    Claim claim = claims.get(id);
+    return claim != null && claim.writer.recordProgress();
   }
 
   boolean takeUrgency(String id) {
@@ -160,6 +181,7 @@ public final class ArchiveWorkers implements AutoCloseable {
   public void cancelDeposed() {
     followers.cancelDeposed();
     maintenance.cancelDeposed();
+    storedProgress.dropExpired();
     claims.values().removeIf(claim -> claim.ownership.isOver());
     restorable.entrySet().removeIf(each -> recovering(each.getKey(), each.getValue()) == null);
   }
@@ -184,16 +206,24 @@ public final class ArchiveWorkers implements AutoCloseable {
   /** Updates the lag. After a gap it keeps growing until the new archive is restorable. */
   void observe(TableOwnership ownership, int tableId, Manifest manifest) {
     if (manifest.kind() == Manifest.Kind.RECOVERY) {
-      long wall = parts.engine.clock().wallMillis();
-      long monotonic = monotonicMillis();
-      long age = wall - manifest.asOfMillis(manifest.time(), wall);
-      // A time that is slightly in the future counts from now.
+      long millis = manifest.asOfMillis(manifest.time(), parts.engine.clock().wallMillis());
       restorable.merge(
           tableId,
-          new Restorable(Math.min(monotonic, monotonic - age), ownership),
+          restorableAt(millis, ownership),
           (before, now) ->
               manifest.timeline().isRestorable() || before.ownership.isOver() ? now : before);
     }
+  }
+
+  /** The same for the closed time of an idle archive. */
+  void observe(TableOwnership ownership, int tableId, long closed) {
+    restorable.put(tableId, restorableAt(HybridLogicalClock.wallMillis(closed), ownership));
+  }
+
+  private Restorable restorableAt(long wallMillis, TableOwnership ownership) {
+    // A time that is slightly in the future counts from now.
+    long age = Math.max(0, parts.engine.clock().wallMillis() - wallMillis);
+    return new Restorable(monotonicMillis() - age, ownership);
   }
 
   int tablesWithRecovery() {
@@ -206,6 +236,7 @@ public final class ArchiveWorkers implements AutoCloseable {
 
   @Override
   public void close() {
+    idle.close();
     followers.close();
     maintenance.close();
   }

@@ -33,7 +33,13 @@ final class ArchiveWriter {
   private long commits;
 
   /** The last commit; null if the store's newest manifest may differ from it. */
-  private @Nullable ArchiveRecord stored;
+  private volatile @Nullable ArchiveRecord stored;
+
+  /** Guards the next field and the clearing of {@link #stored}. Never held during an upload. */
+  private final Object progressLock = new Object();
+
+  /** A closed time that the store has for {@link #stored} and the record lacks; 0 for none. */
+  private long unrecorded;
 
   /** Claims an archive. */
   ArchiveWriter(Archives archives, String id) throws IOException {
@@ -118,7 +124,7 @@ final class ArchiveWriter {
   }
 
   private synchronized ArchiveRecord commit(UnaryOperator<Manifest> change) throws IOException {
-    stored = null;
+    forgetStored();
     Set<String> replaced = new HashSet<>();
     ArchiveRecord committed =
         archives
@@ -132,9 +138,12 @@ final class ArchiveWriter {
                   }
                   Manifest next = change.apply(record.manifest());
                   long version = record.version() + 1;
-                  return new ArchiveRecord(
-                      next, token, version, files().writeManifest(next, version));
+                  String copy = files().writeManifest(next, version);
+                  // After a conflict, this copy would hide the next one, which has its version.
+                  replaced.add(copy);
+                  return new ArchiveRecord(next, token, version, copy);
                 });
+    replaced.remove(committed.copy());
     for (String key : replaced) {
       files().store().delete(key);
     }
@@ -174,6 +183,56 @@ final class ArchiveWriter {
         .manifest();
   }
 
+  /** Whether a key is that of the store's newest manifest. Does not block. */
+  boolean isCurrent(String copy) {
+    ArchiveRecord last = stored;
+    return !deposed && last != null && copy.equals(last.copy());
+  }
+
+  boolean owns(ArchiveRecord record) {
+    return record.owner() == token;
+  }
+
+  /** Notes progress that is in the store; false if another manifest has replaced its subject. */
+  boolean published(String copy, long closed) {
+    synchronized (progressLock) {
+      boolean isCurrent = isCurrent(copy);
+      if (isCurrent) {
+        unrecorded = Math.max(unrecorded, closed);
+      }
+      return isCurrent;
+    }
+  }
+
+  /** Records the {@linkplain #published published} progress; false if there is none. */
+  boolean recordProgress() throws IOException {
+    synchronized (progressLock) {
+      long closed = unrecorded;
+      if (closed == 0 || deposed) {
+        return false;
+      }
+      archives
+          .records()
+          .update(
+              id,
+              record -> {
+                checkOwner(record);
+                Manifest manifest = record.manifest();
+                return record.with(manifest.with(manifest.timeline().closeAt(closed)));
+              });
+      unrecorded = 0;
+      return true;
+    }
+  }
+
+  /** The next manifest voids the published progress, so it must start from there. */
+  private void forgetStored() throws IOException {
+    synchronized (progressLock) {
+      recordProgress();
+      stored = null;
+    }
+  }
+
   /**
    * Deletes the files that the manifest does not name. No base or compaction may be in progress on
    * another thread.
@@ -197,7 +256,7 @@ final class ArchiveWriter {
   /** Changes only the record, so it works on a full store. Invalidates commits in flight. */
   synchronized ArchiveRecord record(UnaryOperator<Timeline> change) throws IOException {
     // Every sweep gets here, so a lost or damaged manifest of an idle table is replaced.
-    stored = null;
+    forgetStored();
     return archives
         .records()
         .update(
@@ -214,7 +273,7 @@ final class ArchiveWriter {
   }
 
   private void checkOwner(ArchiveRecord record) throws IOException {
-    if (record.owner() != token) {
+    if (!owns(record)) {
       deposed = true;
       throw new IOException("another leader has claimed archive " + id);
     }

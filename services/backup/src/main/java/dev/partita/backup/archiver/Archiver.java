@@ -122,6 +122,7 @@ public final class Archiver implements AutoCloseable {
                 () -> {}),
             threads,
             leadership,
+            owners.tables,
             pools);
   }
 
@@ -175,7 +176,7 @@ public final class Archiver implements AutoCloseable {
             }
           } else if (lifecycle.source(manifest) == null) {
             orphans.add(manifest);
-          } else {
+          } else if (!workers.idle.contains(manifest.id())) {
             // On other nodes, the archive's follower starts its maintenance.
             workers.maintain(tableName, manifest.id());
           }
@@ -195,6 +196,11 @@ public final class Archiver implements AutoCloseable {
   /** The age of the latest restorable time, by the names of the tables it owns. Does not block. */
   public Map<String, Long> recoveryLagMillis() {
     return workers.recoveryLagMillis();
+  }
+
+  /** Brings the record of an idle archive that it owns up to the object store. */
+  public void recordProgress(String id) throws IOException {
+    workers.recordProgress(id);
   }
 
   /** Uploads the changes of an archive now. */

@@ -11,6 +11,7 @@ import dev.partita.backup.job.Workers;
 import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.feed.ChangeReader;
 import dev.partita.engine.feed.FeedBrokenException;
+import dev.partita.engine.feed.FeedEnd;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Uploads the changes of one subscription, and ends the subscription with its archive. */
 final class Follower implements Workers.Step {
-  private static final long INTERVAL_MILLIS = 5_000;
+  static final long INTERVAL_MILLIS = 5_000;
   private static final long SEALING_MILLIS = 200;
   private static final long RUN_HEAP_BYTES = 12 << 20;
   private static final int ROW_HEAP_BYTES = 200;
@@ -38,12 +39,13 @@ final class Follower implements Workers.Step {
   /** The last moment of a table that is being deleted; 0 before. */
   private long finalTime;
 
+  private boolean hasStarted;
   private boolean isUrgent;
   private @Nullable Offer offer;
 
   /** The progress of an idle table that waits for a shared upload. */
   private record Offer(
-      ProgressFile.Entry entry, UnaryOperator<Timeline> closing, long nextMillis) {}
+      ProgressFile.Entry entry, UnaryOperator<Timeline> closing, FeedEnd end, long nextMillis) {}
 
   Follower(OwnedArchives archiver, TableFeed feed, int tableId, String id) {
     this.archiver = archiver;
@@ -54,6 +56,12 @@ final class Follower implements Workers.Step {
 
   @Override
   public long run() throws IOException {
+    archiver.workers().idle.remove(id);
+    if (!hasStarted) {
+      // A gap or a skew must be recorded even while the store is unavailable.
+      var _ = archiver.workers().storedProgress.record(id);
+      hasStarted = true;
+    }
     TableDescriptor table = archiver.catalog().find(tableId);
     Subscription subscription = table == null ? null : table.derived().subscription(id);
     if (table == null || subscription == null) {
@@ -62,7 +70,7 @@ final class Follower implements Workers.Step {
     try {
       Manifest manifest = archiver.adopt(feed, subscription);
       if (manifest != null && manifest.state() == Manifest.State.OPEN) {
-        return follow(table, subscription, manifest);
+        return follow(table, subscription, withProgress(manifest));
       }
     } catch (NotReadyException starting) {
       return SEALING_MILLIS; // The request wakes this task when it ends.
@@ -71,6 +79,12 @@ final class Follower implements Workers.Step {
     }
     unsubscribe();
     return Workers.DONE;
+  }
+
+  private Manifest withProgress(Manifest manifest) throws IOException {
+    return archiver.workers().recordProgress(id)
+        ? Objects.requireNonNullElse(archiver.archives().own(id), manifest)
+        : manifest;
   }
 
   /** Recovery continues in a new archive, unless this one is the backup of the deleted table. */
@@ -133,7 +147,9 @@ final class Follower implements Workers.Step {
       return waitMillis;
     }
     archiver.observe(tableId, archiver.writer(id).advance(waiting.entry, waiting.closing));
-    return Math.max(0, waiting.nextMillis - archiver.workers().monotonicMillis());
+    return archiver.rest(id, waiting.entry, waiting.end)
+        ? Workers.IDLE
+        : Math.max(0, waiting.nextMillis - archiver.workers().monotonicMillis());
   }
 
   private Manifest upload(Manifest manifest) throws IOException {
@@ -177,7 +193,7 @@ final class Follower implements Workers.Step {
       if (entry != null && IdleProgress.covers(present, archiver.catalog())) {
         reader.confirm();
         long nextMillis = archiver.workers().monotonicMillis() + INTERVAL_MILLIS;
-        offer = new Offer(entry, closing, nextMillis);
+        offer = new Offer(entry, closing, reader.end(), nextMillis);
         return present;
       }
     }

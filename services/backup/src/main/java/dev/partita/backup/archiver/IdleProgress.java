@@ -3,11 +3,15 @@ package dev.partita.backup.archiver;
 import dev.partita.backup.archive.ArchiveFiles;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.ProgressFile;
+import dev.partita.backup.archive.ProgressWriter;
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.owner.LeaderServices;
 import dev.partita.engine.metadata.TableCatalog;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -19,7 +23,7 @@ final class IdleProgress {
   private static final Logger LOGGER = LoggerFactory.getLogger(IdleProgress.class);
   static final long UPLOAD_INTERVAL_MILLIS = 2_000;
 
-  private final ProgressFile file;
+  private final ProgressWriter writer;
   private final LongSupplier monotonicMillis;
   private final Map<String, ProgressFile.Entry> entries = new HashMap<>();
   private final Set<String> pending = new HashSet<>();
@@ -28,7 +32,7 @@ final class IdleProgress {
 
   /** Keeps the previous leader's entries, which count until their archives are taken over. */
   IdleProgress(ProgressFile file, LongSupplier monotonicMillis) throws IOException {
-    this.file = file;
+    this.writer = new ProgressWriter(file);
     this.monotonicMillis = monotonicMillis;
     this.dueMillis = monotonicMillis.getAsLong();
     try {
@@ -56,6 +60,25 @@ final class IdleProgress {
     return pending.contains(id) ? uploads + 1 : uploads;
   }
 
+  /** Advances existing entries to a closed time; see {@link LeaderServices#publishAll}. */
+  synchronized LeaderServices.Published publishAll(Map<String, String> copies, long closed)
+      throws IOException {
+    List<String> unknown = new ArrayList<>();
+    long upload = uploads;
+    for (var copy : copies.entrySet()) {
+      ProgressFile.Entry present = entries.get(copy.getKey());
+      if (present != null && present.copy().equals(copy.getValue())) {
+        ProgressFile.Entry next =
+            new ProgressFile.Entry(
+                present.copy(), Math.max(closed, present.closed()), present.skews());
+        upload = Math.max(upload, offer(copy.getKey(), next));
+      } else if (unknown.size() < LeaderServices.Published.UNKNOWN_MAX) {
+        unknown.add(copy.getKey());
+      }
+    }
+    return new LeaderServices.Published(publish(upload), unknown);
+  }
+
   /** Performs an upload if it is due. Returns 0 once it is stored, else the time to wait. */
   synchronized long publish(long upload) throws IOException {
     if (upload > uploads) {
@@ -63,7 +86,7 @@ final class IdleProgress {
       if (waitMillis > 0) {
         return waitMillis;
       }
-      file.write(entries);
+      writer.write(entries, monotonicMillis.getAsLong());
       pending.clear();
       uploads++;
       dueMillis = monotonicMillis.getAsLong() + UPLOAD_INTERVAL_MILLIS;
@@ -76,7 +99,7 @@ final class IdleProgress {
     entries.remove(id);
     pending.remove(id);
     if (entries.isEmpty()) {
-      file.write(entries);
+      writer.write(entries, monotonicMillis.getAsLong());
     }
   }
 }

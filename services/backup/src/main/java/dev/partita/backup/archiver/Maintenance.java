@@ -1,6 +1,7 @@
 package dev.partita.backup.archiver;
 
 import dev.partita.backup.archive.ArchiveFiles;
+import dev.partita.backup.archive.ArchiveRecord;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.Run;
 import dev.partita.backup.archive.Timeline;
@@ -50,6 +51,7 @@ final class Maintenance implements Workers.Step {
   /** Whether the store may hold files that the manifest does not name. */
   private boolean hasGarbage = true;
 
+  private boolean hasFinalTime;
   private long sweptMillis;
   private List<Run> sweptChanges = List.of();
 
@@ -60,10 +62,20 @@ final class Maintenance implements Workers.Step {
 
   @Override
   public long run() throws IOException {
-    Manifest manifest = archiver.archives().own(id);
-    if (manifest == null) {
+    ArchiveRecord record = archiver.archives().records().find(id);
+    if (record == null) {
       archiver.workers().release(id);
       return Workers.DONE;
+    }
+    archiver.workers().idle.check(record);
+    Manifest manifest = record.manifest();
+    if (manifest.state() == Manifest.State.SEALED && record.owner() != 0 && !hasFinalTime) {
+      // The archive expires by its closed time, which may be later than the record says.
+      if (!archiver.workers().storedProgress.record(id)) {
+        throw new IOException("failed to read the progress of archive " + id + " from the store");
+      }
+      hasFinalTime = true;
+      return 0;
     }
     // Asking the metadata leader also updates the catalog, which has the recovery period.
     boolean pinned = archiver.isPinned(id);
@@ -120,8 +132,11 @@ final class Maintenance implements Workers.Step {
     if ((open && scan(writer, manifest)) || compacted) {
       return 0;
     }
-    if (open || pinned) {
-      return pinned ? PINNED_MILLIS : IDLE_MILLIS;
+    if (pinned) {
+      return PINNED_MILLIS;
+    }
+    if (open) {
+      return archiver.workers().idle.contains(id) ? Workers.IDLE : IDLE_MILLIS;
     }
     // Updates the stored manifest of an archive that was sealed while the store was down.
     writer.change(UnaryOperator.identity());

@@ -3,13 +3,17 @@ package dev.partita.backup.archiver;
 import dev.partita.backup.archive.ArchivedTable;
 import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.ProgressFile;
 import dev.partita.backup.archive.Recovery;
+import dev.partita.backup.archive.Skew;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.NotReadyException;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.base.Clock;
+import dev.partita.base.HybridLogicalClock;
 import dev.partita.base.ShiftableClock;
 import dev.partita.engine.feed.ChangeReader;
+import dev.partita.engine.feed.FeedEnd;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableCatalog;
@@ -17,6 +21,7 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwnership;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,6 +106,20 @@ final class OwnedArchives {
     lifecycle.seal(id);
     workers.wake(id);
     maintain(id);
+  }
+
+  /** Leaves an archive to {@link IdleArchives}; false if its follower must keep polling. */
+  boolean rest(String id, ProgressFile.Entry entry, FeedEnd end) throws IOException {
+    ArchiveWriter writer = writer(id);
+    long millis = HybridLogicalClock.wallMillis(entry.closed());
+    List<Skew> skews = entry.skews();
+    if (skews == null
+        || skews.stream().anyMatch(skew -> skew.toMillis() >= millis)
+        || !writer.isCurrent(entry.copy())) {
+      return false;
+    }
+    workers.idle.add(new IdleArchives.Idle(id, ownership, writer, entry.copy(), end));
+    return true;
   }
 
   void maintain(String id) {

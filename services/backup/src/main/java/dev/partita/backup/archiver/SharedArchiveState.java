@@ -9,6 +9,7 @@ import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.owner.LeaderServices;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,6 +64,12 @@ final class SharedArchiveState implements LeaderServices {
   public long publish(String id, ProgressFile.Entry entry) throws IOException {
     IdleProgress shared = progress(id, Objects.requireNonNull(identify()));
     return shared.publish(shared.offer(id, entry));
+  }
+
+  @Override
+  public Published publishAll(Map<String, String> copies, long closed) throws IOException {
+    String anyId = copies.keySet().iterator().next();
+    return progress(anyId, Objects.requireNonNull(identify())).publishAll(copies, closed);
   }
 
   @Override

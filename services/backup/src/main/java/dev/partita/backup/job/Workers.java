@@ -13,6 +13,9 @@ public final class Workers implements AutoCloseable {
   /** Returned by the last step of a task. */
   public static final long DONE = Task.DONE;
 
+  /** Returned by a step to wait until the task is woken. */
+  public static final long IDLE = Task.IDLE;
+
   /** One step of a task; returns the milliseconds until the next, or {@link #DONE}. */
   public interface Step {
     long run() throws IOException;

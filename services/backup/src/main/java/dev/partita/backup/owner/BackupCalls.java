@@ -7,6 +7,7 @@ import dev.partita.engine.owner.OwnerChannel;
 import dev.partita.engine.owner.TableOwners;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
 
   /** Some calls wait for the object store. */
   private static final int TIMEOUT_MILLIS = 30_000;
+
+  /** For a call that delays a client's request. */
+  private static final int REQUEST_TIMEOUT_MILLIS = 2_000;
 
   /** The services of this node, which are started if necessary. */
   public interface Local {
@@ -37,7 +41,9 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
     WAKE,
     MAINTAIN,
     PURGE,
-    RUN
+    RUN,
+    PUBLISH_ALL,
+    RECORD_PROGRESS
   }
 
   record Call(
@@ -45,7 +51,14 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
       String tableName,
       String kind,
       String id,
-      ProgressFile.@Nullable Entry entry) {}
+      ProgressFile.@Nullable Entry entry,
+      @Nullable Idle idle) {
+    static Call of(Method method, String tableName, String id) {
+      return new Call(method, tableName, "", id, null, null);
+    }
+  }
+
+  record Idle(Map<String, String> copies, long closed) {}
 
   private final TableOwners owners;
   private final Local local;
@@ -76,6 +89,11 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
       case MAINTAIN -> local.owner().maintain(call.tableName, call.id);
       case PURGE -> local.owner().purge(call.tableName, call.id);
       case RUN -> local.owner().run(call.tableName, call.kind, call.id);
+      case PUBLISH_ALL -> {
+        Idle idle = Objects.requireNonNull(call.idle);
+        result = local.leader().publishAll(idle.copies, idle.closed);
+      }
+      case RECORD_PROGRESS -> local.owner().recordProgress(call.tableName, call.id);
     }
     return RecordJson.write(result);
   }
@@ -86,7 +104,7 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
   }
 
   private <T> T askLeader(Method method, String id, Class<T> result) throws IOException {
-    return call(TableOwners.METADATA_GROUP, new Call(method, "", "", id, null), result);
+    return call(TableOwners.METADATA_GROUP, Call.of(method, "", id), result);
   }
 
   private void post(Call call) {
@@ -121,7 +139,13 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
   @Override
   public long publish(String id, ProgressFile.Entry entry) throws IOException {
     return call(
-        TableOwners.METADATA_GROUP, new Call(Method.PUBLISH, "", "", id, entry), Long.class);
+        TableOwners.METADATA_GROUP, new Call(Method.PUBLISH, "", "", id, entry, null), Long.class);
+  }
+
+  @Override
+  public Published publishAll(Map<String, String> copies, long closed) throws IOException {
+    Call call = new Call(Method.PUBLISH_ALL, "", "", "", null, new Idle(copies, closed));
+    return call(TableOwners.METADATA_GROUP, call, Published.class);
   }
 
   @Override
@@ -131,22 +155,28 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
 
   @Override
   public void wake(String tableName, String id) {
-    post(new Call(Method.WAKE, tableName, "", id, null));
+    post(Call.of(Method.WAKE, tableName, id));
   }
 
   @Override
   public void maintain(String tableName, String id) {
-    post(new Call(Method.MAINTAIN, tableName, "", id, null));
+    post(Call.of(Method.MAINTAIN, tableName, id));
   }
 
   @Override
   public void purge(String tableName, String id) throws IOException {
-    var _ =
-        call(owners.home(tableName), new Call(Method.PURGE, tableName, "", id, null), String.class);
+    var _ = call(owners.home(tableName), Call.of(Method.PURGE, tableName, id), String.class);
   }
 
   @Override
   public void run(String tableName, String kind, String id) {
-    post(new Call(Method.RUN, tableName, kind, id, null));
+    post(new Call(Method.RUN, tableName, kind, id, null, null));
+  }
+
+  @Override
+  public void recordProgress(String tableName, String id) throws IOException {
+    byte[] request = RecordJson.write(Call.of(Method.RECORD_PROGRESS, tableName, id));
+    var _ =
+        channel.call(owners.home(tableName), request, RESPONSE_BYTES_MAX, REQUEST_TIMEOUT_MILLIS);
   }
 }

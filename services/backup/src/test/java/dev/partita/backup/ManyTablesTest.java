@@ -1,0 +1,203 @@
+package dev.partita.backup;
+
+import static dev.partita.backup.MemoryBackups.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.backup.archive.ArchiveRecord;
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Run;
+import dev.partita.backup.restore.BackupAdmin;
+import dev.partita.backup.store.MemoryStore;
+import dev.partita.engine.group.ReplicationGroup;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Point-in-time recovery of many tables, in simulated time and judged by counts. */
+class ManyTablesTest {
+  private static final int MANY = Integer.getInteger("partita.archives.tables", 250);
+  private static final int SECONDS = Integer.getInteger("partita.archives.seconds", 120);
+
+  /** Two rounds and the wait for a shared upload. */
+  private static final long LAG_MILLIS_MAX = 12_000;
+
+  private final AtomicLong uploadedBytes = new AtomicLong();
+  private final SteppedPools pools = new SteppedPools();
+  private final List<String> ids = new ArrayList<>();
+  private volatile boolean isDown;
+  private final MemoryStore store =
+      new MemoryStore() {
+        @Override
+        public String put(String key, byte[] content, int length) throws IOException {
+          if (isDown) {
+            throw new IOException("the store rejects uploads");
+          }
+          uploadedBytes.addAndGet(length);
+          return super.put(key, content, length);
+        }
+      };
+  @AutoClose private final MemoryBackups backups = new MemoryBackups(store, pools);
+
+  ManyTablesTest() throws Exception {}
+
+  /** Each log entry is an fsync. */
+  private record Cost(long entries, long bytes, long requests, long steps) {}
+
+  private Cost total() {
+    List<ReplicationGroup> groups = backups.node.groups().all();
+    return new Cost(
+        groups.stream().mapToLong(ReplicationGroup::lastEntry).sum(),
+        groups.stream().mapToLong(group -> group.counts().bytes()).sum() + uploadedBytes.get(),
+        store.requests.size(),
+        pools.scheduledSteps());
+  }
+
+  private Cost pass(int seconds) {
+    Cost before = total();
+    for (int second = 0; second < seconds; second++) {
+      backups.skip(Duration.ofSeconds(1));
+      pools.advance(1_000);
+    }
+    Cost after = total();
+    return new Cost(
+        after.entries - before.entries,
+        after.bytes - before.bytes,
+        after.requests - before.requests,
+        after.steps - before.steps);
+  }
+
+  private void addTable() throws IOException {
+    String name = "table" + ids.size();
+    ids.add(backups.createWithRecovery(name, 2));
+    backups.service.archiver().follow(backups.node.catalog().find(name));
+  }
+
+  private void growIdleTo(int tables) throws IOException {
+    while (ids.size() < tables) {
+      addTable();
+    }
+    pass(90);
+  }
+
+  private long latestMillis(String table) throws IOException {
+    return backups.service.archives().window(backups.node.catalog().find(table)).latestMillis();
+  }
+
+  private Manifest stored(int table) throws IOException {
+    return backups.service.archives().files(ids.get(table)).readManifest();
+  }
+
+  private long nowMillis() {
+    return backups.node.clock.wallMillis();
+  }
+
+  /** The node's clock also runs by itself, so the lag is compared with a time before the rounds. */
+  private void assertAllAdvance() throws IOException {
+    long before = nowMillis();
+    pass((int) LAG_MILLIS_MAX / 1_000);
+    BackupAdmin.Stored all = new BackupAdmin(backups.service).stored();
+    assertEquals(List.of(), all.problems());
+    assertEquals(
+        ids.size(), all.archives().stream().filter(each -> each.millis() > before).count());
+    Map<String, Long> lags = backups.service.recoveryLagMillis();
+    assertEquals(ids.size(), lags.size());
+    assertTrue(Collections.max(lags.values()) <= nowMillis() - before, lags::toString);
+  }
+
+  @Test
+  void idleTablesCostLittleMoreThanAFew() throws IOException {
+    growIdleTo(25);
+    Cost few = pass(SECONDS);
+    growIdleTo(MANY);
+    Cost many = pass(SECONDS);
+
+    String costs = "25 tables: " + few + "; " + MANY + " tables: " + many;
+    System.out.println(costs);
+    assertTrue(many.entries <= 3 * few.entries, costs);
+    assertTrue(many.bytes <= 3 * few.bytes, costs);
+    assertTrue(many.requests <= 3 * few.requests, costs);
+    assertTrue(many.steps <= 3 * few.steps, costs);
+    assertAllAdvance();
+  }
+
+  @Test
+  void theReportedTimeFollowsTheStoreAndNeverPassesAMissingWrite() throws IOException {
+    growIdleTo(100);
+    long written = Long.MAX_VALUE;
+    long latest = 0;
+    for (int second = 0; second < 90; second++) {
+      isDown = second >= 20 && second < 40;
+      if (second == 22) {
+        backups.send("PutItem", "{'TableName':'table7','Item':{'p':{'S':'a'},'c':{'N':'1'}}}");
+        written = nowMillis();
+      }
+      pass(1);
+      long reported = latestMillis("table7");
+      Manifest stored = stored(7);
+      long rows = stored.timeline().changes().stream().mapToLong(Run::rows).sum();
+      assertTrue(reported >= latest && reported <= stored.millis(), "second " + second);
+      assertTrue(stored.millis() <= written || rows == 1, "second " + second);
+      latest = reported;
+    }
+    assertTrue(latest > written);
+    assertAllAdvance();
+    assertTrue(latestMillis("table8") > latest, "a table that stayed idle");
+  }
+
+  @Test
+  void theNextOwnerContinuesFromTheStoredTime() throws Exception {
+    growIdleTo(100);
+    pass(120);
+    long published = stored(0).millis();
+    assertTrue(backups.service.archives().own(ids.getFirst()).millis() < published - 100_000);
+
+    isDown = true;
+    backups.failOver();
+    await(() -> {
+      pools.advance(0);
+      return backups.service.recoveryLagMillis().size() == ids.size();
+    });
+
+    assertEquals(published, latestMillis("table0"));
+    assertTrue(backups.service.recoveryLagMillis().get("table0") <= nowMillis() - published);
+    isDown = false;
+    pass(90);
+    assertAllAdvance();
+  }
+
+  @Test
+  void anArchiveThatEndsWithoutItsOwnerKeepsItsStoredTime() throws Exception {
+    growIdleTo(1);
+    long published = stored(0).millis();
+    backups.depose();
+    backups
+        .service
+        .archives()
+        .records()
+        .update(
+            ids.getFirst(), record -> record.with(record.manifest().with(Manifest.State.SEALED)));
+    backups.elect();
+    backups.service.archiver().review();
+    pass(10);
+
+    ArchiveRecord sealed = backups.service.archives().records().find(ids.getFirst());
+    assertEquals(0, sealed.owner());
+    assertEquals(published, sealed.manifest().millis());
+    assertEquals(published, stored(0).millis());
+  }
+
+  @Test
+  void lostProgressIsReplaced() throws IOException {
+    growIdleTo(100);
+    store.objects.keySet().removeIf(key -> key.startsWith("progress/"));
+    pass(60);
+    assertAllAdvance();
+  }
+}
