@@ -29,6 +29,7 @@ class ManyTablesTest {
   private static final long LAG_MILLIS_MAX = 12_000;
 
   private final AtomicLong uploadedBytes = new AtomicLong();
+  private final AtomicLong databaseBytes = new AtomicLong();
   private final SteppedPools pools = new SteppedPools();
   private final List<String> ids = new ArrayList<>();
   private volatile boolean isDown;
@@ -40,6 +41,7 @@ class ManyTablesTest {
             throw new IOException("the store rejects uploads");
           }
           uploadedBytes.addAndGet(length);
+          databaseBytes.addAndGet(key.startsWith("databases/") ? length : 0);
           return super.put(key, content, length);
         }
       };
@@ -191,6 +193,28 @@ class ManyTablesTest {
     assertEquals(0, sealed.owner());
     assertEquals(published, sealed.manifest().millis());
     assertEquals(published, stored(0).millis());
+  }
+
+  @Test
+  void enablingRecoveryOnEveryTableUploadsTheDatabaseAtABoundedRate() throws Exception {
+    long beganMillis = nowMillis();
+    while (ids.size() < 200) {
+      addTable();
+      pools.advance(1);
+    }
+    long bytes = databaseBytes.get();
+    long sizeMax = store.objects.get("databases/" + backups.service.databases().ownId()).length;
+    assertTrue(bytes <= 1_000 * (nowMillis() - beganMillis) + 3 * sizeMax, bytes + " bytes");
+
+    for (int round = 0; round < 30; round++) {
+      pass(1);
+      int recorded =
+          backups.service.databases().read(backups.service.databases().ownId()).tables().size();
+      long restorable =
+          backups.service.archives().list(each -> each.timeline().isRestorable()).size();
+      assertTrue(restorable < recorded, "an archive needs the record of its table");
+    }
+    assertAllAdvance();
   }
 
   @Test

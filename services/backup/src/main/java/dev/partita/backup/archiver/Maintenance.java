@@ -129,8 +129,9 @@ final class Maintenance implements Workers.Step {
       sweptChanges = timeline.changes();
     }
     boolean compacted = compact(writer, timeline);
-    if ((open && scan(writer, manifest)) || compacted) {
-      return 0;
+    long scanMillis = open ? scan(writer, manifest) : Workers.DONE;
+    if (compacted || scanMillis != Workers.DONE) {
+      return compacted ? 0 : scanMillis;
     }
     if (pinned) {
       return PINNED_MILLIS;
@@ -232,20 +233,24 @@ final class Maintenance implements Workers.Step {
     }
   }
 
-  private boolean scan(ArchiveWriter writer, Manifest manifest) throws IOException {
+  /** Returns the time until the next slice; {@link Workers#DONE} if no base is needed. */
+  private long scan(ArchiveWriter writer, Manifest manifest) throws IOException {
     TableFeed feed = archiver.feed(manifest);
     if (feed == null || !Compaction.needsBase(manifest, archiver.clock())) {
-      return false;
+      return Workers.DONE;
     }
     if (scan == null) {
       // No archive becomes restorable without the settings that the database had at its start.
-      archiver.leader().saveDatabase();
+      long waitMillis = archiver.leader().saveDatabase(id);
+      if (waitMillis > 0) {
+        return waitMillis;
+      }
       scan = new BaseScan(writer, feed, manifest.timeline());
     }
     if (scan.advance()) {
       scan = null;
       archiver.workers().wake(id);
     }
-    return true;
+    return 0;
   }
 }

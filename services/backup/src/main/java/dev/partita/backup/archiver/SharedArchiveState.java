@@ -54,10 +54,15 @@ final class SharedArchiveState implements LeaderServices {
   }
 
   @Override
-  public void saveDatabase() throws IOException {
-    if (recorder != null) {
-      var _ = recorder.saveOnce().run();
+  public long saveDatabase(String id) throws IOException {
+    if (recorder == null) {
+      return 0;
     }
+    if (id.isEmpty()) {
+      var _ = recorder.saveOnce().run();
+      return 0;
+    }
+    return recorder.saveFor(id);
   }
 
   @Override

@@ -140,9 +140,15 @@ public final class Databases {
     return new ProgressFile(stores.archive(), id).exists();
   }
 
-  void write(String id, byte[] json) throws IOException {
+  /** Returns the header of the stored object. */
+  byte[] write(String id, byte[] json) throws IOException {
     byte[] content = HEADER.wrap(json);
     stores.archive().put(PREFIX + id, content, content.length);
+    return HEADER.header(json);
+  }
+
+  boolean hasHeader(String id, byte[] header) throws IOException {
+    return ChecksumHeader.isStored(stores.archive(), PREFIX + id, header);
   }
 
   void delete(String id) throws IOException {

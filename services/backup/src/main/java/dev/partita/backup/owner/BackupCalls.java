@@ -82,7 +82,7 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
       case READERS -> result = local.leader().readers(call.id);
       case IS_STARTING -> result = local.leader().isStarting(call.id);
       case IDENTIFY -> result = Objects.requireNonNullElse(local.leader().identify(), "");
-      case SAVE_DATABASE -> local.leader().saveDatabase();
+      case SAVE_DATABASE -> result = Long.toString(local.leader().saveDatabase(call.id));
       case PUBLISH -> result = local.leader().publish(call.id, Objects.requireNonNull(call.entry));
       case UNPUBLISH -> local.leader().unpublish(call.id);
       case WAKE -> local.owner().wake(call.tableName, call.id);
@@ -132,8 +132,10 @@ public final class BackupCalls implements LeaderServices, OwnerServices {
   }
 
   @Override
-  public void saveDatabase() throws IOException {
-    var _ = askLeader(Method.SAVE_DATABASE, "", String.class);
+  public long saveDatabase(String id) throws IOException {
+    // An older leader saves at once and returns an empty string.
+    String waitMillis = askLeader(Method.SAVE_DATABASE, id, String.class);
+    return waitMillis.isEmpty() ? 0 : Long.parseLong(waitMillis);
   }
 
   @Override

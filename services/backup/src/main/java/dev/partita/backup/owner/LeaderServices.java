@@ -24,8 +24,13 @@ public interface LeaderServices {
   /** The id of the database, which is created if necessary; null in older formats. */
   @Nullable String identify() throws IOException;
 
-  /** Returns once the store has a record of the database that is younger than this call. */
-  void saveDatabase() throws IOException;
+  /**
+   * Returns 0 once the store has a record of the database that is younger than an archive, else the
+   * time to wait.
+   *
+   * @param id empty from older nodes, which expect the call to wait for a new record
+   */
+  long saveDatabase(String id) throws IOException;
 
   /** Adds an entry to the shared upload. Returns 0 once it is stored, else the time to wait. */
   long publish(String id, ProgressFile.Entry entry) throws IOException;
