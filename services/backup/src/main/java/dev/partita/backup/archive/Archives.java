@@ -97,6 +97,11 @@ public final class Archives {
     return new ArchiveFiles(stores.archive(), id);
   }
 
+  /** Whether their store is a folder, whose requests do not wait for a network. */
+  public boolean isLocal() {
+    return stores.archive().isLocal();
+  }
+
   /** An archive of this database; null if there is none. */
   public @Nullable Manifest own(String id) throws IOException {
     ArchiveRecord record = records.find(id);

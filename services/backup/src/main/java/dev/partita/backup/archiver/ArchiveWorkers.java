@@ -7,6 +7,7 @@ import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.LeaderServices;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.pool.Pools;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.metadata.Subscription;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the followers and the maintenance of the archives whose tables this node owns. */
 public final class ArchiveWorkers implements AutoCloseable {
+  /** An upload takes three requests. At 100 ms each, these threads serve 800 tables in a round. */
+  private static final int REMOTE_THREADS_MAX = 48;
+
   private record Claim(ArchiveWriter writer, TableOwnership ownership) {}
 
   /** The latest restorable time of a table, in monotonic time. */
@@ -50,6 +54,8 @@ public final class ArchiveWorkers implements AutoCloseable {
   final Parts parts;
   final IdleArchives idle;
   final StoredProgress storedProgress;
+  final HeapBudget followerHeap;
+  final HeapBudget maintenanceHeap;
   private final Workers followers;
   private final Workers maintenance;
   private final Map<String, Claim> claims = new ConcurrentHashMap<>();
@@ -71,8 +77,11 @@ public final class ArchiveWorkers implements AutoCloseable {
     this.idle =
         new IdleArchives(
             this, new Workers("archive-idle", IdleArchives.THREADS, lifetime, pools), owners);
-    this.followers = new Workers("archive", threads, lifetime, pools);
-    this.maintenance = new Workers("archive-maintenance", threads, lifetime, pools);
+    Pools wide = parts.archives.isLocal() ? pools : pools.widened(REMOTE_THREADS_MAX);
+    this.followers = new Workers("archive", threads, lifetime, wide);
+    this.maintenance = new Workers("archive-maintenance", threads, lifetime, wide);
+    this.followerHeap = new HeapBudget(threads);
+    this.maintenanceHeap = new HeapBudget(threads);
   }
 
   /** Follows the subscriptions of a table that are not followed yet. Does not block. */

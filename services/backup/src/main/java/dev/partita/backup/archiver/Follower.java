@@ -8,6 +8,7 @@ import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.NotReadyException;
 import dev.partita.backup.job.Workers;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.feed.ChangeReader;
 import dev.partita.engine.feed.FeedBrokenException;
@@ -159,9 +160,17 @@ final class Follower implements Workers.Step {
       throw new FeedBrokenException("a partition was recreated and has lost its change log");
     }
     ArchiveWriter writer = archiver.writer(id);
-    boolean oldImages = !manifest.timeline().isRestorable();
     checkRuns(manifest);
-    List<Row> rows = new ArrayList<>();
+    try (HeapBudget.Share heap = archiver.workers().followerHeap.reserve()) {
+      List<Row> rows = new ArrayList<>();
+      heap.shrinkTo(read(reader, writer, rows, !manifest.timeline().isRestorable()));
+      return finish(manifest, closing, reader, writer, rows);
+    }
+  }
+
+  /** Stores all full runs, leaves the rest in {@code rows} and returns its size. */
+  private long read(ChangeReader reader, ArchiveWriter writer, List<Row> rows, boolean oldImages)
+      throws IOException {
     long heapBytes = 0;
     for (List<ChangeRecord> page = reader.next(); page != null; page = reader.next()) {
       for (ChangeRecord change : page) {
@@ -183,6 +192,17 @@ final class Follower implements Workers.Step {
         heapBytes = 0;
       }
     }
+    return heapBytes;
+  }
+
+  /** Stores the last rows with the closed time, or offers that time if nothing else is new. */
+  private Manifest finish(
+      Manifest manifest,
+      UnaryOperator<Timeline> closing,
+      ChangeReader reader,
+      ArchiveWriter writer,
+      List<Row> rows)
+      throws IOException {
     TableDescriptor table = feed.table();
     UnaryOperator<Manifest> change =
         present -> close(present.with(closing.apply(present.timeline())), table, reader);

@@ -7,6 +7,7 @@ import dev.partita.backup.archive.Run;
 import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.Workers;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.engine.feed.TableFeed;
 import java.io.IOException;
@@ -201,17 +202,19 @@ final class Maintenance implements Workers.Step {
     List<Run> runs =
         Compaction.pick(
             timeline, merges.stream().flatMap(merge -> merge.inputs().stream()).toList());
-    try {
+    if (runs.isEmpty() && merges.isEmpty()) {
+      return false;
+    }
+    try (HeapBudget.Share heap = archiver.workers().maintenanceHeap.reserve()) {
       if (!runs.isEmpty()
           && (merges.isEmpty()
               || Run.totalBytes(runs) * OVERTAKING_RATIO
                   < Run.totalBytes(merges.element().inputs()))) {
         merges.push(new Merge(writer, runs));
       }
-      if (merges.isEmpty()) {
-        return false;
-      }
+      heap.shrinkTo(Run.totalBytes(merges.element().inputs()));
       if (merges.element().advance()) {
+        heap.shrinkTo(0);
         discard(writer.files(), merges.pop().inputs());
       }
       return true;
@@ -247,9 +250,11 @@ final class Maintenance implements Workers.Step {
       }
       scan = new BaseScan(writer, feed, manifest.timeline());
     }
-    if (scan.advance()) {
-      scan = null;
-      archiver.workers().wake(id);
+    try (var _ = archiver.workers().maintenanceHeap.reserve()) {
+      if (scan.advance()) {
+        scan = null;
+        archiver.workers().wake(id);
+      }
     }
     return 0;
   }

@@ -7,9 +7,20 @@ import dev.partita.base.ThreadScheduler;
 public interface Pools {
   /** Gives each caller new threads. */
   Pools OWN =
-      (name, threads) -> {
-        ThreadScheduler scheduler = new ThreadScheduler(name, threads);
-        return new Pool(scheduler, scheduler::close);
+      new Pools() {
+        @Override
+        public Pool open(String name, int threads) {
+          ThreadScheduler scheduler = new ThreadScheduler(name, threads);
+          return new Pool(scheduler, scheduler::close);
+        }
+
+        @Override
+        public Pools widened(int threadsMax) {
+          return (name, _) -> {
+            ElasticScheduler scheduler = new ElasticScheduler(name, threadsMax);
+            return new Pool(scheduler, scheduler::close);
+          };
+        }
       };
 
   /** {@code close} drops the pending steps and waits briefly for the running ones. */
@@ -17,4 +28,12 @@ public interface Pools {
 
   /** A pool whose {@code name} stands for one kind of work. */
   Pool open(String name, int threads);
+
+  /**
+   * Pools that may grow to {@code threadsMax}, for steps that mostly wait and have a {@link
+   * HeapBudget}. Shared threads do not grow, because their callers share no budget.
+   */
+  default Pools widened(int threadsMax) {
+    return this;
+  }
 }

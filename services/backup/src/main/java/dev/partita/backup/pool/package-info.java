@@ -1,6 +1,6 @@
 /**
- * The threads of backups and jobs. Their number also bounds the heap for buffers, so the accounts
- * of a process share them.
+ * The threads of backups and jobs. Their number or a budget bounds the heap for buffers, so the
+ * accounts of a process share them.
  */
 @Internal
 @NullMarked
