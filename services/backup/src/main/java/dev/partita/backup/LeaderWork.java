@@ -30,6 +30,7 @@ final class LeaderWork implements Task {
   private final BackupHost.Extensions extensions;
   private final TableOwners owners;
   private final Workers subscribers;
+  private final TablePasses passes;
   private boolean resumed;
   private long reviewedMillis;
 
@@ -42,6 +43,8 @@ final class LeaderWork implements Task {
       Pools pools) {
     int threads = threads();
     this.owners = owners;
+    this.passes =
+        new TablePasses(service.engine().catalog(), service.engine().groups(), TICK_MILLIS);
     this.service = service;
     this.extensions = extensions;
     this.leadership = leadership;
@@ -101,6 +104,20 @@ final class LeaderWork implements Task {
   @Override
   public long step() throws IOException {
     resumeOnce();
+    if (passes.isDue()) {
+      visitTables();
+    }
+    long now = service.engine().serviceClock().wallMillis();
+    if (Math.abs(now - reviewedMillis) >= REVIEW_MILLIS) {
+      // Also finds jobs whose start was stored although the request timed out.
+      resumeJobs();
+      archiver.review();
+      reviewedMillis = now;
+    }
+    return TICK_MILLIS;
+  }
+
+  private void visitTables() throws IOException {
     archiver.cancelDeposed();
     subscribers.cancelDeposed();
     for (TableDescriptor table : service.engine().catalog().tables().values()) {
@@ -117,14 +134,6 @@ final class LeaderWork implements Task {
         service.admit(() -> abortIfOrphaned(table, load));
       }
     }
-    long now = service.engine().serviceClock().wallMillis();
-    if (Math.abs(now - reviewedMillis) >= REVIEW_MILLIS) {
-      // Also finds jobs whose start was stored although the request timed out.
-      resumeJobs();
-      archiver.review();
-      reviewedMillis = now;
-    }
-    return TICK_MILLIS;
   }
 
   private boolean abortIfOrphaned(TableDescriptor table, TableLoad load) throws IOException {

@@ -23,6 +23,7 @@ final class OwnerWork implements OwnerServices, AutoCloseable {
   private final BackupHost.Extensions extensions;
   private final TableOwners owners;
   private final Workers subscribers;
+  private final TablePasses passes;
   private final Workers supervisor = new Workers("backup-owner", 1);
 
   OwnerWork(
@@ -34,6 +35,8 @@ final class OwnerWork implements OwnerServices, AutoCloseable {
     this.service = service;
     this.extensions = extensions;
     this.owners = owners;
+    this.passes =
+        new TablePasses(service.engine().catalog(), service.engine().groups(), TICK_MILLIS);
     this.subscribers = new Workers("subscriber", threads);
     this.jobs =
         new JobPool(
@@ -63,8 +66,11 @@ final class OwnerWork implements OwnerServices, AutoCloseable {
   }
 
   private long step() {
-    archives.cancelDeposed();
     jobs.cancelDeposed();
+    if (!passes.isDue()) {
+      return TICK_MILLIS;
+    }
+    archives.cancelDeposed();
     subscribers.cancelDeposed();
     for (TableDescriptor table : service.engine().catalog().tables().values()) {
       if (table.derived().subscriptions().isEmpty()) {
