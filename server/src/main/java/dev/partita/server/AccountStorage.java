@@ -23,5 +23,6 @@ record AccountStorage(
     AccountLimits limits,
     RegionReads reads,
     Pools pools,
+    SharedHeap heap,
     Path archive,
     @Nullable InspectorPool inspectors) {}

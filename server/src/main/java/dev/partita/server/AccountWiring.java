@@ -47,6 +47,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
   private final Supplier<InetSocketAddress> address;
   private final Sharing sharing;
   private final RegionReads reads;
+  private final SharedHeap heap;
   private final @Nullable InspectorPool inspectors;
   private final SharedPools pools = new SharedPools();
   private final AtomicLong opened = new AtomicLong();
@@ -63,6 +64,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     this.address = address;
     this.sharing = sharing;
     this.reads = new RegionReads(configuration, /* regionCount= */ 1, clock);
+    this.heap = SharedHeap.of(configuration.memory(), clock);
     this.limits = AccountLimits.of(configuration.memoryBytes(), configuration.memory().heapBytes());
     this.inspectors =
         configuration.get(Settings.INSPECT)
@@ -105,7 +107,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     AutoCloseable removal = () -> Directories.deleteTree(archive);
     parts.open(removal);
     AccountStorage storage =
-        new AccountStorage(volume, budget.space(), limits, reads, pools, archive, inspectors);
+        new AccountStorage(volume, budget.space(), limits, reads, pools, heap, archive, inspectors);
     String inArns =
         DynamoDbLocal.separatesKeys(configuration) ? configuration.accountId() : accountId;
     NodeBasics basics =

@@ -197,6 +197,7 @@ public final class Node implements AutoCloseable {
     boolean isAlone = cluster == null || cluster.others().isEmpty();
     ClockWatch watch =
         parts.open(new ClockWatch(clock, isAlone ? configuration.dataDirectory() : null));
+    SharedHeap heap = SharedHeap.of(configuration.memory(), clock);
     List<Region> regions = new ArrayList<>();
     for (String name : names) {
       Region home = regions.isEmpty() ? null : regions.getFirst();
@@ -208,7 +209,7 @@ public final class Node implements AutoCloseable {
         RegionDirectories.check(directory, name);
       }
       AccountFile.claim(directory, configuration.get(Settings.ACCOUNT_ID));
-      NodeBasics basics = NodeBasics.of(configuration, name, names.size(), clock, random);
+      NodeBasics basics = NodeBasics.of(configuration, name, names.size(), heap, clock, random);
       regions.add(Region.open(parts, basics, directory, home, this::address));
     }
     watch.start();

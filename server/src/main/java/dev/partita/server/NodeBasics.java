@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param capacities what tables may use and have used here
  * @param splits the latest splits of partitions
  * @param regionCount the number of regions that share the budgets of this process
+ * @param heap the budgets of the whole process
  * @param controls null unless tests may make the node behave badly, or as AWS
  * @param account null unless the node has several accounts
  */
@@ -40,23 +41,26 @@ record NodeBasics(
     Capacities capacities,
     SplitHistory splits,
     int regionCount,
+    SharedHeap heap,
     @Nullable TestControls controls,
     @Nullable AccountStorage account) {
   private static final int SIDE_FLOW_THREADS = 2;
 
   static NodeBasics of(NodeConfiguration configuration, Clock clock, RandomSource random) {
     ConfirmedClock confirmed = confirming(configuration, clock);
-    return of(configuration, configuration.region(), /* regionCount= */ 1, confirmed, random);
+    SharedHeap heap = SharedHeap.of(configuration.memory(), clock);
+    return of(configuration, configuration.region(), /* regionCount= */ 1, heap, confirmed, random);
   }
 
   static NodeBasics of(
       NodeConfiguration configuration,
       String region,
       int regionCount,
+      SharedHeap heap,
       ConfirmedClock clock,
       RandomSource random) {
     ServerIdentity identity = new ServerIdentity(region, configuration.accountId());
-    return of(configuration, identity, regionCount, /* account= */ null, clock, random);
+    return of(configuration, identity, regionCount, heap, /* account= */ null, clock, random);
   }
 
   static NodeBasics ofAccount(
@@ -66,13 +70,15 @@ record NodeBasics(
       ConfirmedClock clock,
       RandomSource random) {
     ServerIdentity identity = new ServerIdentity(configuration.region(), accountId);
-    return of(configuration, identity, /* regionCount= */ 1, account, clock, random);
+    return of(
+        configuration, identity, /* regionCount= */ 1, account.heap(), account, clock, random);
   }
 
   private static NodeBasics of(
       NodeConfiguration configuration,
       ServerIdentity identity,
       int regionCount,
+      SharedHeap heap,
       @Nullable AccountStorage account,
       ConfirmedClock clock,
       RandomSource random) {
@@ -88,9 +94,10 @@ record NodeBasics(
         random,
         scheduler,
         halting,
-        new Capacities(serviceClock, configuration.capacity()),
+        new Capacities(serviceClock, configuration.capacity(), heap.samples()),
         new SplitHistory(clock),
         regionCount,
+        heap,
         configuration.testControls() || configuration.likeAws() != null
             ? new TestControls(clock, scheduler, configuration.likeAws())
             : null,

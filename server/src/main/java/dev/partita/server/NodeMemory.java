@@ -94,6 +94,11 @@ record NodeMemory(long totalBytes, long heapBytes) {
     return heapBytes / 8;
   }
 
+  /** The memory for the sampled keys of all partitions. */
+  long sampleBytes() {
+    return heapBytes / 32;
+  }
+
   /** The limits between nodes, for each of {@code regions} in this process. */
   PeerConfiguration.Limits peerLimits(int regions) {
     PeerConfiguration.Limits limits = PeerConfiguration.Limits.DEFAULT;

@@ -22,8 +22,11 @@ public final class Capacities {
   /** The most that all provisioned tables and indexes of an account have together. */
   public static final long ACCOUNT_UNITS_MAX = 80_000;
 
+  private static final long OWN_SAMPLE_BYTES = 8 << 20;
+
   private final Clock clock;
   private final Settings settings;
+  private final SampleBudget samples;
 
   /** By the id that names the table or global index in storage keys. */
   private final Map<Integer, ResourceMeter> resources = new ConcurrentHashMap<>();
@@ -74,6 +77,12 @@ public final class Capacities {
    * @param clock by which units accrue
    */
   public Capacities(Clock clock, Settings settings) {
+    this(clock, settings, new SampleBudget(OWN_SAMPLE_BYTES, clock, Runnable::run));
+  }
+
+  /** As above, with a budget for access samples that other regions and accounts may share. */
+  public Capacities(Clock clock, Settings settings, SampleBudget samples) {
+    this.samples = samples;
     this.clock = clock;
     this.settings = settings;
   }
@@ -86,6 +95,11 @@ public final class Capacities {
   /** The clock by which units accrue; tests may shift it. */
   public Clock clock() {
     return clock;
+  }
+
+  /** The memory for the access samples of the partitions. */
+  public SampleBudget samples() {
+    return samples;
   }
 
   /** The time by which units accrue. */
@@ -109,7 +123,12 @@ public final class Capacities {
     ResourceMeter resource = resource(tableId);
     PartitionMeter created =
         new PartitionMeter(
-            clock, tableId, resource, settings.partitionReadUnits(), settings.partitionWriteUnits);
+            clock,
+            tableId,
+            resource,
+            samples,
+            settings.partitionReadUnits(),
+            settings.partitionWriteUnits);
     resource.add(created);
     return created;
   }

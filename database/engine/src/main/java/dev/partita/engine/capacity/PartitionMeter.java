@@ -24,8 +24,7 @@ public final class PartitionMeter {
   /** Unused units of a partition are lost after a second: its limit is never passed for longer. */
   private static final int BURST_SECONDS = 1;
 
-  /** The load of the last half minute decides where to split. */
-  private static final long LOAD_NANOS = 30_000_000_000L;
+  private static final long LOAD_NANOS = AccessSamples.KEPT_NANOS;
 
   /**
    * Three replicas answer eventually consistent reads. So a partition gives 9,000 of them a second,
@@ -52,6 +51,7 @@ public final class PartitionMeter {
   private final TokenBucket writes;
   private final UseCounter readCounter = new UseCounter();
   private final UseCounter writeCounter = new UseCounter();
+  private final SampleBudget sampleBudget;
   private final AccessSamples samples;
 
   /** Until then another node, which leads the partition, refuses writes. */
@@ -64,14 +64,20 @@ public final class PartitionMeter {
   private record Halves(byte[] cut, PartitionMeter lower, PartitionMeter upper) {}
 
   PartitionMeter(
-      Clock clock, int tableId, ResourceMeter resource, double readUnitsMax, double writeUnitsMax) {
-    this(clock, tableId, resource, readUnitsMax, writeUnitsMax, 0);
+      Clock clock,
+      int tableId,
+      ResourceMeter resource,
+      SampleBudget sampleBudget,
+      double readUnitsMax,
+      double writeUnitsMax) {
+    this(clock, tableId, resource, sampleBudget, readUnitsMax, writeUnitsMax, 0);
   }
 
   private PartitionMeter(
       Clock clock,
       int tableId,
       ResourceMeter resource,
+      SampleBudget sampleBudget,
       double readUnitsMax,
       double writeUnitsMax,
       int depth) {
@@ -82,7 +88,8 @@ public final class PartitionMeter {
     this.resource = resource;
     this.reads = new TokenBucket(readUnitsMax, BURST_SECONDS, now);
     this.writes = new TokenBucket(writeUnitsMax, BURST_SECONDS, now);
-    this.samples = new AccessSamples(now);
+    this.sampleBudget = sampleBudget;
+    this.samples = new AccessSamples(sampleBudget, readCounter, writeCounter, now);
     this.refusedElsewhereUntilNanos = now;
   }
 
@@ -136,7 +143,13 @@ public final class PartitionMeter {
 
   private PartitionMeter half() {
     return new PartitionMeter(
-        clock, tableId, resource, reads.unitsPerSecond(), writes.unitsPerSecond(), depth + 1);
+        clock,
+        tableId,
+        resource,
+        sampleBudget,
+        reads.unitsPerSecond(),
+        writes.unitsPerSecond(),
+        depth + 1);
   }
 
   /** The meters that have a partition's limit each: this one, or its assumed parts. */

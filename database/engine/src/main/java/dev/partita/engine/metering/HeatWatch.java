@@ -29,6 +29,9 @@ public final class HeatWatch {
   /** Where no split helps now, it may later. */
   private static final int PAUSE_SECONDS = 20;
 
+  /** Each takes two meters for as long as its partition is here. */
+  private static final int ASSUMED_SPLITS_MAX = 2_048;
+
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final TableCatalog catalog;
@@ -102,6 +105,7 @@ public final class HeatWatch {
                   look(id, part, last, seconds);
                 }));
     seen = next;
+    capacities.samples().expire();
     scheduler.schedule(this::look, LOOK_MILLIS);
   }
 
@@ -141,7 +145,7 @@ public final class HeatWatch {
     byte[] cut = table == null ? null : meter.cut(keepsCollections);
     if (cut != null && meter.isEnforced()) {
       splitter.split(meter.tableId(), new PartitionId(id), cut);
-    } else if (cut != null) {
+    } else if (cut != null && seen.size() - capacities.partitions().size() < ASSUMED_SPLITS_MAX) {
       meter.assumeSplit(cut);
     }
   }
