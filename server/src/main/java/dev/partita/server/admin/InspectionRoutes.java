@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -77,6 +78,9 @@ final class InspectionRoutes {
     CompletableFuture<Map<String, Object>> result;
     try {
       result = command.get();
+    } catch (RejectedExecutionException full) {
+      running.release();
+      throw new AdminException(UNAVAILABLE, "too many reports of the advisor are waiting");
     } catch (RuntimeException failure) {
       running.release();
       throw failure;

@@ -1,6 +1,7 @@
 package dev.partita.inspect;
 
 import dev.partita.base.Clock;
+import dev.partita.inspect.InspectorCalls.Responses;
 import dev.partita.inspect.advice.AdviceReport;
 import dev.partita.inspect.advice.Report;
 import dev.partita.inspect.capture.Inspector;
@@ -11,9 +12,9 @@ import dev.partita.inspect.traffic.Traffic;
 import dev.partita.inspect.trial.Sandbox;
 import dev.partita.inspect.trial.StoredTables;
 import dev.partita.inspect.trial.Trials;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the reports of one region or account, in the background. Thread-safe. */
@@ -49,19 +50,25 @@ public final class Advisor implements Suite.Member, AutoCloseable {
     return advisor;
   }
 
-  /** The time for trials begins now, so that waiting reports do not add up. */
+  /**
+   * The time for trials begins now, so that waiting reports do not add up.
+   *
+   * @param collector blocks for the traffic of all nodes; a waiting report holds none
+   */
   CompletableFuture<AdviceReport> report(
-      Traffic own, List<String> silentNodes, double rate, boolean isSuite) {
+      Supplier<Responses<Traffic>> collector, double rate, boolean isSuite) {
     long deadline = clock.monotonicNanos() + Trials.TIME_MAX.toNanos();
     return CompletableFuture.supplyAsync(
         () -> {
+          Responses<Traffic> responses = collector.get();
+          Traffic own = responses.byNode().values().stream().reduce(Traffic.NONE, Traffic::plus);
           Suite.Snapshot seen =
               isSuite
                   ? pool.suite.snapshot(this, own)
                   : new Suite.Snapshot(own, (_, name) -> items(name));
           Trials trials = new Trials(seen.tables(), sandboxes, pool.heapBytes, clock, deadline);
           boolean hasOthers = !isSuite && pool.suite.hasOthers(this);
-          return Report.of(seen.traffic(), rate, trials, silentNodes, hasOthers);
+          return Report.of(seen.traffic(), rate, trials, responses.unreachable(), hasOthers);
         },
         pool.reports);
   }

@@ -119,14 +119,14 @@ public final class Inspection {
    * The access patterns with their cost at {@code rate} requests a second, and the advice.
    *
    * @param isSuite whether to merge all accounts, and tables with generated suffixes
+   * @throws java.util.concurrent.RejectedExecutionException if too many reports wait
    */
   public CompletableFuture<Map<String, Object>> advice(double rate, boolean isSuite) {
-    return nodes
-        .call(Traffic.class, _ -> new Request("Traffic", null, null))
-        .thenCompose(responses -> {
-          Traffic all = responses.byNode().values().stream().reduce(Traffic.NONE, Traffic::plus);
-          return advisor.report(all, responses.unreachable(), rate, isSuite);
-        })
+    return advisor
+        .report(
+            () -> nodes.call(Traffic.class, _ -> new Request("Traffic", null, null)).join(),
+            rate,
+            isSuite)
         .thenApply(JsonRecord::toTree);
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class InspectorPool {
   private static final int HEAP_SHARE = 16;
   private static final int CACHED_TEXTS = 500;
+  private static final int REPORTS_WAITING_MAX = 256;
 
   /** Each use of memory gets this much whatever the others hold. */
   private static final long BYTES_MIN = 64 << 10;
@@ -27,10 +28,18 @@ public final class InspectorPool {
   /** The traffic of all these inspectors. */
   public final Suite suite;
 
-  /** Makes one report at a time, because each may hold copies of a table. */
+  /**
+   * Makes one report at a time, because each may hold copies of a table. Throws a {@link
+   * java.util.concurrent.RejectedExecutionException} if too many wait.
+   */
   public final Executor reports =
       new ThreadPoolExecutor(
-          0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), BulkThread.factory("advisor"));
+          0,
+          1,
+          1,
+          TimeUnit.MINUTES,
+          new LinkedBlockingQueue<>(REPORTS_WAITING_MAX),
+          BulkThread.factory("advisor"));
 
   /** The heap of which it uses a share. */
   public final long heapBytes;
