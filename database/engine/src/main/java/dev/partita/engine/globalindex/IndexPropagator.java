@@ -174,7 +174,7 @@ final class IndexPropagator {
       return 0;
     }
     Chunk chunk = new Chunk(due);
-    chunk.send(latest, descriptor.epoch());
+    chunk.send(due, latest, descriptor.epoch());
     return task.await(chunk.answered, isApplied -> afterChunk(task, chunk, isApplied));
   }
 
@@ -229,9 +229,13 @@ final class IndexPropagator {
             .commands(source, descriptor.epoch(), _ -> {});
   }
 
-  /** Some changes on their way to the index partitions. */
+  /**
+   * Some changes on their way to the index partitions. It does not keep them: only their rows wait,
+   * in queues that have a budget.
+   */
   private final class Chunk {
-    private final List<LoggedChange> changes;
+    private final long lastSequence;
+    private final long recordBytes;
     private final AtomicInteger missing = new AtomicInteger();
 
     /** Whether all index partitions have applied it. */
@@ -241,10 +245,11 @@ final class IndexPropagator {
     private volatile boolean isUnavailable;
 
     Chunk(List<LoggedChange> changes) {
-      this.changes = changes;
+      this.lastSequence = changes.getLast().sequence();
+      this.recordBytes = changes.stream().mapToLong(LoggedChange::recordBytes).sum();
     }
 
-    void send(TableDescriptor table, long epoch) {
+    void send(List<LoggedChange> changes, TableDescriptor table, long epoch) {
       IndexRows rows = new IndexRows(table, changes, carriedBefore);
       List<ReplicationGroupId> groups = rows.groups();
       if (groups.isEmpty()) {
@@ -276,11 +281,7 @@ final class IndexPropagator {
 
     /** Runs on the answering thread, because it releases the answers that wait for the indexes. */
     private void finish() {
-      long bytes = 0;
-      for (LoggedChange change : changes) {
-        bytes += change.recordBytes();
-      }
-      group.indexed(source, changes.getLast().sequence(), bytes);
+      group.indexed(source, lastSequence, recordBytes);
       answered.complete(true);
     }
   }
