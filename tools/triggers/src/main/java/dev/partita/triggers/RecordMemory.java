@@ -26,6 +26,11 @@ final class RecordMemory {
     this.units = new Semaphore((int) Math.min(whole, Integer.MAX_VALUE), true);
   }
 
+  /** For several consumers: at least two pages, so that a waiting batch does not stop the rest. */
+  static RecordMemory shared(long bytes) {
+    return new RecordMemory(Math.max(bytes, 2L * PAGE_BYTES_MAX));
+  }
+
   /** Waits for room for a page, and takes it. */
   void awaitPage() throws InterruptedException {
     units.acquire(PAGE_UNITS);

@@ -42,7 +42,7 @@ public final class TriggerConsumer {
   private static final Duration CHILD_MISSING_INTERVAL = Duration.ofSeconds(1);
   private static final Duration TIMES_SAVE_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ABANDON_MAX = Duration.ofSeconds(15);
-  private static final long MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 4;
+  static final long MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 4;
   private static final Semaphore GAPLESS_MEMORY = PageRoom.limit(MEMORY_BYTES);
 
   private final TriggerSettings settings;
@@ -60,6 +60,7 @@ public final class TriggerConsumer {
   private @Nullable Thread runner;
   private boolean stopping;
   private Optional<DeadLetters> deadLetters;
+  private RecordMemory memory = new RecordMemory(MEMORY_BYTES);
   private boolean isGapless;
   private boolean isInGroup;
   private boolean isShardGone;
@@ -86,14 +87,19 @@ public final class TriggerConsumer {
   public static TriggerConsumer gapless(TriggerSettings settings, TriggerHandler handler) {
     TriggerConsumer consumer = new TriggerConsumer(settings, handler);
     consumer.isGapless = true;
+    consumer.memory = new RecordMemory(Long.MAX_VALUE);
     return consumer;
   }
 
   /** Creates a consumer for a {@link TriggerGroup}: it has no checkpoint file, and logs less. */
   static TriggerConsumer inGroup(
-      TriggerSettings settings, TriggerHandler handler, Optional<DeadLetters> deadLetters) {
+      TriggerSettings settings,
+      TriggerHandler handler,
+      Optional<DeadLetters> deadLetters,
+      RecordMemory memory) {
     TriggerConsumer consumer = new TriggerConsumer(settings, handler);
     consumer.isInGroup = true;
+    consumer.memory = memory;
     consumer.deadLetters = deadLetters;
     consumer.progress.drain().enable();
     return consumer;
@@ -183,7 +189,7 @@ public final class TriggerConsumer {
               settings,
               client,
               checkpoints,
-              new RecordMemory(isGapless ? Long.MAX_VALUE : MEMORY_BYTES),
+              memory,
               GAPLESS_MEMORY,
               clock,
               pause,

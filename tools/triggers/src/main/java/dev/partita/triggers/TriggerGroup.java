@@ -60,6 +60,7 @@ public final class TriggerGroup implements AutoCloseable {
     TriggerGroup group = new TriggerGroup();
     // Two writers of one file would mix their lines.
     Map<Path, DeadLetters> files = new HashMap<>();
+    RecordMemory memory = RecordMemory.shared(TriggerConsumer.MEMORY_BYTES);
     for (Trigger trigger : triggers) {
       Optional<DeadLetters> deadLetters =
           trigger
@@ -68,7 +69,7 @@ public final class TriggerGroup implements AutoCloseable {
               .deadLetters()
               .map(file -> files.computeIfAbsent(file, _ -> new DeadLetters(file, Clock.SYSTEM)));
       TriggerConsumer consumer =
-          TriggerConsumer.inGroup(trigger.settings, trigger.handler, deadLetters);
+          TriggerConsumer.inGroup(trigger.settings, trigger.handler, deadLetters, memory);
       Thread thread =
           Thread.ofVirtual().name(trigger.name).start(() -> group.run(trigger.name, consumer));
       group.members.add(new Member(trigger.name, consumer, thread));
