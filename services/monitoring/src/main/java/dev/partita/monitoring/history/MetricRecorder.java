@@ -14,10 +14,12 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.Throughput;
 import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.monitoring.metric.Metric;
+import dev.partita.monitoring.metric.MetricBudget;
 import dev.partita.monitoring.metric.MetricKey;
 import dev.partita.monitoring.metric.MetricPoint;
 import dev.partita.monitoring.metric.TablePoints;
 import dev.partita.monitoring.requests.TableRequestPoints;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,17 +30,25 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gathers each minute what tables did on this node. Minutes in which nothing happens cost nothing.
  */
 public final class MetricRecorder {
+  private static final Logger LOGGER = LoggerFactory.getLogger(MetricRecorder.class);
   private static final long MINUTE_SECONDS = 60;
   private static final long MILLIS = 1_000;
   private static final double PERCENT = 100;
 
   /** So many may wait for a leader, or for the table in which they are kept. */
   private static final int MINUTES_WAITING_MAX = 30;
+
+  /** The heap of a waiting point with a typical histogram, or of a table's map of points. */
+  private static final int POINT_BYTES = 128;
+
+  private static final long OWN_BYTES = 8 << 20;
 
   private static final Map<Access, Map<Limit, Metric>> THROTTLES =
       Map.of(
@@ -62,6 +72,7 @@ public final class MetricRecorder {
   private final Supplier<List<BackfillProgress>> backfills;
   private final MetricHistory history;
   private final Scheduler scheduler;
+  private final MetricBudget.Share memory;
 
   /** What was counted when the last minute ended, by the id of the table or global index. */
   private final Map<Integer, Counted> recorded = new HashMap<>();
@@ -115,6 +126,28 @@ public final class MetricRecorder {
       Supplier<List<BackfillProgress>> backfills,
       MetricHistory history,
       Scheduler scheduler) {
+    this(
+        catalog,
+        capacities,
+        requests,
+        expiredItems,
+        backfills,
+        history,
+        scheduler,
+        new MetricBudget(OWN_BYTES).new Share());
+  }
+
+  /** As above, with memory for waiting minutes that other regions and accounts may share. */
+  public MetricRecorder(
+      TableCatalog catalog,
+      Capacities capacities,
+      TableRequestPoints requests,
+      ToLongFunction<TableDescriptor> expiredItems,
+      Supplier<List<BackfillProgress>> backfills,
+      MetricHistory history,
+      Scheduler scheduler,
+      MetricBudget.Share memory) {
+    this.memory = memory;
     this.catalog = catalog;
     this.capacities = capacities;
     this.requests = requests;
@@ -162,7 +195,7 @@ public final class MetricRecorder {
           CountedMinute next = null;
           if (isKept) {
             synchronized (this) {
-              waiting.remove(minute);
+              forget(minute);
               next = waiting.peekFirst();
             }
           }
@@ -183,13 +216,32 @@ public final class MetricRecorder {
     }
     Map<String, TablePoints> points = drain();
     if (!points.isEmpty()) {
-      waiting.addLast(new CountedMinute(key, minute, points));
-    }
-    if (waiting.size() > MINUTES_WAITING_MAX) {
-      waiting.removeFirst();
+      CountedMinute ended = new CountedMinute(key, minute, points);
+      long bytes = heapBytes(ended);
+      while (!waiting.isEmpty()
+          && (waiting.size() >= MINUTES_WAITING_MAX || !memory.hasRoom(bytes))) {
+        CountedMinute oldest = waiting.getFirst();
+        LOGGER.warn(
+            "failed to store the metrics of {} before newer ones needed their memory",
+            Instant.ofEpochSecond(oldest.second()));
+        forget(oldest);
+      }
+      waiting.addLast(ended);
+      memory.add(bytes);
     }
     minute = present;
     key = history.nextKey(minute);
+  }
+
+  private void forget(CountedMinute counted) {
+    if (waiting.remove(counted)) {
+      memory.add(-heapBytes(counted));
+    }
+  }
+
+  private static long heapBytes(CountedMinute counted) {
+    return POINT_BYTES
+        * counted.points().values().stream().mapToLong(each -> 1 + each.points().size()).sum();
   }
 
   /** What this node has counted for a table and not kept yet; the present minute is the last. */

@@ -11,6 +11,7 @@ import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.system.SystemTable;
 import dev.partita.monitoring.history.InternalTable;
+import dev.partita.monitoring.metric.MetricBudget;
 import dev.partita.monitoring.wire.TreeCodec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ public final class InsightRecorder {
   private static final Logger LOGGER = LoggerFactory.getLogger(InsightRecorder.class);
   private static final long MILLIS = 1_000;
   private static final long MINUTE_SECONDS = 60;
+  private static final long OWN_BYTES = 8 << 20;
   private static final long KEPT_SECONDS = Duration.ofDays(15).toSeconds();
 
   private final TableCatalog catalog;
@@ -38,6 +40,7 @@ public final class InsightRecorder {
   private final String node;
   private final Scheduler scheduler;
   private final Clock clock;
+  private final MetricBudget.Share memory;
 
   /** By the id of the table or global index. */
   private final Map<Integer, RuleSketches> sketches = new ConcurrentHashMap<>();
@@ -61,6 +64,18 @@ public final class InsightRecorder {
       InternalTable records,
       String node,
       Scheduler scheduler) {
+    this(catalog, capacities, records, node, scheduler, new MetricBudget(OWN_BYTES).new Share());
+  }
+
+  /** As above, with memory for keys that other regions and accounts may share. */
+  public InsightRecorder(
+      TableCatalog catalog,
+      Capacities capacities,
+      InternalTable records,
+      String node,
+      Scheduler scheduler,
+      MetricBudget.Share memory) {
+    this.memory = memory;
     this.catalog = catalog;
     this.capacities = capacities;
     this.records = records;
@@ -98,13 +113,21 @@ public final class InsightRecorder {
     RuleSketches present = sketches.get(id);
     if (rules.isEmpty()) {
       if (present != null) {
-        sketches.remove(id);
+        forget(id);
         capacities.resource(id).watchKeys(null);
       }
     } else if (present == null || !present.rules().equals(rules)) {
-      RuleSketches next = new RuleSketches(rules);
+      RuleSketches next = new RuleSketches(rules, memory);
+      forget(id);
       sketches.put(id, next);
       capacities.resource(id).watchKeys(next);
+    }
+  }
+
+  private void forget(int id) {
+    RuleSketches gone = sketches.remove(id);
+    if (gone != null) {
+      gone.close();
     }
   }
 
@@ -119,14 +142,24 @@ public final class InsightRecorder {
     if (present == minute || (!sketches.isEmpty() && !records.isReady())) {
       return;
     }
-    sketches.keySet().removeIf(id -> catalog.owner(id) == null);
+    sketches.keySet().stream().filter(id -> catalog.owner(id) == null).forEach(this::forget);
+    keeping.values().removeIf(List::isEmpty);
+    int limited = 0;
     for (RuleSketches ofResource : sketches.values()) {
       for (InsightRule rule : ofResource.rules()) {
-        Map<String, Object> counted = counted(ofResource, rule, /* drains= */ true);
+        KeySketch.Counted drained = ofResource.counted(rule, /* drains= */ true);
+        limited += drained.isLimited() ? 1 : 0;
+        Map<String, Object> counted = describe(rule, drained);
         if (counted != null) {
           keep(rule, new Minute(key, minute, counted));
         }
       }
+    }
+    if (limited > 0) {
+      LOGGER.warn(
+          "{} rules of Contributor Insights lacked memory and may miss keys of the last minute;"
+              + " raise the setting 'memory'",
+          limited);
     }
     minute = present;
     key = nextKey();
@@ -165,7 +198,7 @@ public final class InsightRecorder {
     List<Minute> unkept = new ArrayList<>(keeping.getOrDefault(rule, List.of()));
     for (RuleSketches ofResource : sketches.values()) {
       if (ofResource.rules().contains(rule)) {
-        Map<String, Object> counted = counted(ofResource, rule, /* drains= */ false);
+        Map<String, Object> counted = describe(rule, ofResource.counted(rule, /* drains= */ false));
         if (counted != null) {
           unkept.add(new Minute(key, minute, counted));
         }
@@ -174,11 +207,9 @@ public final class InsightRecorder {
     return unkept;
   }
 
-  private @Nullable Map<String, Object> counted(
-      RuleSketches ofResource, InsightRule rule, boolean drains) {
+  private @Nullable Map<String, Object> describe(InsightRule rule, KeySketch.Counted counted) {
     TableDescriptor table = catalog.find(rule.table());
-    KeySketch.Counted counted = ofResource.counted(rule, drains);
-    if (table == null || counted.keys().isEmpty()) {
+    if (table == null || counted.sum() == 0) {
       return null;
     }
     GlobalIndex index = table.index(rule.index()) instanceof GlobalIndex global ? global : null;

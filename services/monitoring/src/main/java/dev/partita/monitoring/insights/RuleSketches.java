@@ -4,6 +4,7 @@ import dev.partita.base.Bytes;
 import dev.partita.engine.capacity.KeyAccesses;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.metadata.InsightRule;
+import dev.partita.monitoring.metric.MetricBudget;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,9 +18,9 @@ final class RuleSketches implements KeyAccesses {
   private final List<InsightRule> rules;
   private final Map<InsightRule.Kind, KeySketch> sketches = new EnumMap<>(InsightRule.Kind.class);
 
-  RuleSketches(List<InsightRule> rules) {
+  RuleSketches(List<InsightRule> rules, MetricBudget.Share memory) {
     this.rules = rules;
-    rules.forEach(rule -> sketches.put(rule.kind(), new KeySketch()));
+    rules.forEach(rule -> sketches.put(rule.kind(), new KeySketch(memory)));
   }
 
   List<InsightRule> rules() {
@@ -49,10 +50,14 @@ final class RuleSketches implements KeyAccesses {
     });
   }
 
+  void close() {
+    sketches.values().forEach(KeySketch::close);
+  }
+
   KeySketch.Counted counted(InsightRule rule, boolean drains) {
     KeySketch sketch = sketches.get(rule.kind());
     return sketch == null
-        ? new KeySketch.Counted(Map.of(), 0, new byte[0])
+        ? new KeySketch.Counted(Map.of(), 0, new byte[0], /* isLimited= */ false)
         : sketch.counted(drains);
   }
 }

@@ -1,14 +1,28 @@
 package dev.partita.monitoring.metric;
 
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/** Collects the {@link Histogram} of one minute from many threads, in 1.5 KB. */
+/**
+ * Collects the {@link Histogram} of one minute from many threads. Each table has several, so it
+ * allocates buckets only for the powers of two that occur, about 100 bytes for each.
+ */
 public final class HistogramRecorder {
-  private final AtomicIntegerArray counts = new AtomicIntegerArray(Histogram.BUCKETS);
+  private static final int BLOCK_BUCKETS = 16;
 
-  /** Records a value with one atomic increment and no allocation. */
+  private final AtomicReferenceArray<AtomicIntegerArray> blocks =
+      new AtomicReferenceArray<>(Histogram.BUCKETS / BLOCK_BUCKETS);
+
+  /** Records a value with one atomic increment. */
   public void add(double value) {
-    counts.incrementAndGet(Histogram.bucketOf(value));
+    int bucket = Histogram.bucketOf(value);
+    int place = bucket / BLOCK_BUCKETS;
+    AtomicIntegerArray block = blocks.get(place);
+    if (block == null) {
+      blocks.compareAndSet(place, null, new AtomicIntegerArray(BLOCK_BUCKETS));
+      block = blocks.get(place);
+    }
+    block.incrementAndGet(bucket % BLOCK_BUCKETS);
   }
 
   /**
@@ -18,8 +32,11 @@ public final class HistogramRecorder {
    */
   public Histogram snapshot(boolean resets) {
     long[] copy = new long[Histogram.BUCKETS];
-    for (int bucket = 0; bucket < copy.length; bucket++) {
-      copy[bucket] = resets ? counts.getAndSet(bucket, 0) : counts.get(bucket);
+    for (int place = 0; place < blocks.length(); place++) {
+      AtomicIntegerArray block = blocks.get(place);
+      for (int index = 0; block != null && index < BLOCK_BUCKETS; index++) {
+        copy[place * BLOCK_BUCKETS + index] = resets ? block.getAndSet(index, 0) : block.get(index);
+      }
     }
     return Histogram.of(copy);
   }

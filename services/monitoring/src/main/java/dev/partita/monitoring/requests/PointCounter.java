@@ -31,6 +31,10 @@ final class PointCounter {
     most.accumulate(value);
   }
 
+  boolean isEmpty() {
+    return count.sum() == 0;
+  }
+
   /**
    * The values since the last drain. What is added meanwhile may be counted in part.
    *

@@ -20,6 +20,7 @@ import dev.partita.monitoring.metric.Metric;
 import dev.partita.monitoring.metric.MetricKey;
 import dev.partita.monitoring.metric.MetricPoint;
 import dev.partita.monitoring.metric.TablePoints;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,6 +49,9 @@ public final class TableRequestPoints {
   private final Map<String, Map<MetricKey, PointCounter>> counters = new ConcurrentHashMap<>();
 
   private volatile @Nullable Source dax;
+
+  /** Counters that the last drain removed as idle. A request may have found one just before. */
+  private Map<String, Map<MetricKey, PointCounter>> removed = Map.of();
 
   /** Points that are counted elsewhere. */
   public interface Source {
@@ -179,9 +183,18 @@ public final class TableRequestPoints {
    *
    * @param points by the name of the table
    */
-  public void drain(Map<String, TablePoints> points) {
+  public synchronized void drain(Map<String, TablePoints> points) {
     collectDax(points, /* drains= */ true);
+    removed.forEach((table, ofTable) -> collect(table, ofTable, points, /* drains= */ true));
+    Map<String, Map<MetricKey, PointCounter>> idle = new HashMap<>();
+    removed = idle;
     counters.forEach((table, ofTable) -> {
+      ofTable.forEach((key, counter) -> {
+        if (counter.isEmpty()) {
+          idle.computeIfAbsent(table, _ -> new HashMap<>()).put(key, counter);
+          ofTable.remove(key);
+        }
+      });
       collect(table, ofTable, points, /* drains= */ true);
       if (!table.equals(ACCOUNT) && !sources.isTable(table)) {
         counters.remove(table);
