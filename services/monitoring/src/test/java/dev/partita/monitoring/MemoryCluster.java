@@ -177,7 +177,7 @@ public final class MemoryCluster implements AutoCloseable {
 
   /** The services of one node. It shares only the system table with the others. */
   public final class Node {
-    private final InternalTable records =
+    public final InternalTable records =
         new InternalTable(MemoryCluster.this::execute, storage.catalog(), memory.controlPlane);
     public final Documents documents = new Documents(records);
     public final Alarms alarms = new Alarms(documents, IDENTITY, storage.clock);

@@ -1,22 +1,19 @@
 package dev.partita.monitoring.history;
 
 import dev.partita.engine.system.SystemTable;
-import dev.partita.model.api.ApiError;
+import dev.partita.model.api.ApiException;
+import dev.partita.model.api.EmptyResponse;
 import dev.partita.monitoring.metric.TablePoints;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public final class MetricHistory {
   private static final Logger LOGGER = LoggerFactory.getLogger(MetricHistory.class);
 
+  /** Their writes are too few to overload a group, which would refuse them. */
+  private static final int TABLES_AT_ONCE = 64;
+
   private final InternalTable records;
   private final String node;
   private final long started;
@@ -34,8 +34,10 @@ public final class MetricHistory {
   /** How many records were written: time may be set back, and a minute pass twice. */
   private final AtomicLong written = new AtomicLong();
 
-  /** The tables with values since the last record of a resolution. */
-  private final Map<Resolution, Set<String>> active = new ConcurrentHashMap<>();
+  private volatile Progress progress = new Progress("", 0);
+
+  /** How many tables of a minute are kept, in the order of their names; a retry skips them. */
+  private record Progress(String minuteKey, int tables) {}
 
   /**
    * A history of which this node writes a part.
@@ -60,98 +62,82 @@ public final class MetricHistory {
   }
 
   /**
-   * Keeps the values of a minute.
+   * Keeps the values of a minute, and adds them to the sums of its longer periods. One call at a
+   * time.
    *
-   * @param end called once, with whether all are kept; otherwise they can be added again
+   * @param end called once, with whether all are kept; otherwise they can be added again, but not
+   *     after a later minute
    */
   void add(CountedMinute minute, Consumer<Boolean> end) {
-    AtomicInteger missing = new AtomicInteger(minute.points().size());
-    AtomicBoolean isKept = new AtomicBoolean(true);
-    minute
-        .points()
-        .forEach((table, points) ->
-            put(
-                Resolution.MINUTES,
-                table,
-                minute.key(),
-                minute.second(),
-                points,
-                failure -> {
-                  if (failure != null) {
-                    isKept.set(false);
-                  }
-                  if (missing.decrementAndGet() == 0) {
-                    added(minute, isKept.get());
-                    end.accept(isKept.get());
-                  }
-                }));
+    Progress last = progress;
+    List<String> tables = minute.points().keySet().stream().sorted().toList();
+    add(minute, tables, last.minuteKey.equals(minute.key()) ? last.tables : 0, end);
   }
 
-  private void added(CountedMinute minute, boolean isKept) {
-    if (isKept) {
-      for (Resolution coarse : List.of(Resolution.FIVE_MINUTES, Resolution.HOURS)) {
-        active
-            .computeIfAbsent(coarse, _ -> ConcurrentHashMap.newKeySet())
-            .addAll(minute.points().keySet());
-      }
-      long ended = minute.second() + Resolution.MINUTES.periodSeconds();
-      sumUp(Resolution.MINUTES, Resolution.FIVE_MINUTES, ended);
-      sumUp(Resolution.FIVE_MINUTES, Resolution.HOURS, ended);
-    }
-  }
-
-  private void put(
-      Resolution resolution,
-      String table,
-      String key,
-      long second,
-      TablePoints points,
-      Consumer<@Nullable ApiError> end) {
-    records.put(
-        resolution.kind(table),
-        new SystemTable.Kept(key, points.encode()),
-        second + resolution.keptSeconds(),
-        end);
-  }
-
-  /** Makes one record of what this node has written in a longer period that has ended. */
-  private void sumUp(Resolution fine, Resolution coarse, long end) {
-    Set<String> tables = active.get(coarse);
-    if (end % coarse.periodSeconds() != 0 || tables == null) {
+  private void add(CountedMinute minute, List<String> tables, int kept, Consumer<Boolean> end) {
+    progress = new Progress(minute.key(), kept);
+    if (kept == tables.size()) {
+      end.accept(true);
       return;
     }
-    long start = end - coarse.periodSeconds();
-    for (String table : List.copyOf(tables)) {
-      tables.remove(table);
-      records
-          .read(fine.kind(table), start, end)
-          .thenAccept(found -> {
-            TablePoints sum = new TablePoints();
-            found.stream()
-                .filter(kept -> isOwn(kept.key()))
-                .forEach(kept -> sum.add(TablePoints.decode(kept.content())));
-            put(
-                coarse,
-                table,
-                InternalTable.timeKey(start, node),
-                start,
-                sum,
-                failure -> {
-                  if (failure != null) {
-                    LOGGER.warn("failed to aggregate metrics: {}", failure.message());
-                  }
-                });
-          })
-          .exceptionally(failed -> {
-            LOGGER.warn("failed to aggregate metrics: {}", failed.toString());
-            return null;
-          });
+    int next = Math.min(tables.size(), kept + TABLES_AT_ONCE);
+    List<CompletableFuture<?>> writes = new ArrayList<>();
+    for (String table : tables.subList(kept, next)) {
+      TablePoints points = Objects.requireNonNull(minute.points().get(table));
+      writes.add(put(table, minute, points));
+      writes.add(addToSum(Resolution.FIVE_MINUTES, table, minute, points));
+      writes.add(addToSum(Resolution.HOURS, table, minute, points));
     }
+    var _ =
+        CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                add(minute, tables, next, end);
+              } else {
+                LOGGER.debug("failed to store metrics", failure);
+                end.accept(false);
+              }
+            });
   }
 
-  private boolean isOwn(String key) {
-    String writer = key.substring(key.indexOf('/') + 1);
-    return writer.equals(node) || writer.startsWith(node + "/");
+  private CompletableFuture<?> put(String table, CountedMinute minute, TablePoints points) {
+    CompletableFuture<Boolean> stored = new CompletableFuture<>();
+    records.put(
+        Resolution.MINUTES.kind(table),
+        new SystemTable.Kept(minute.key(), points.encode()),
+        minute.second() + Resolution.MINUTES.keptSeconds(),
+        failure -> {
+          if (failure == null) {
+            stored.complete(true);
+          } else {
+            stored.completeExceptionally(new ApiException(failure));
+          }
+        });
+    return stored;
+  }
+
+  /**
+   * The sum is always up to date, so neither a restart nor an idle end of the period loses a part
+   * of it. It names its last minute, so that a retry adds nothing twice.
+   */
+  private CompletableFuture<?> addToSum(
+      Resolution coarse, String table, CountedMinute minute, TablePoints points) {
+    long start = minute.second() - minute.second() % coarse.periodSeconds();
+    String kind = coarse.kind(table);
+    String key = InternalTable.timeKey(start, node);
+    return records
+        .stronglyConsistent()
+        .read(kind, key, key)
+        .thenCompose(found -> {
+          byte[] before = found.isEmpty() ? null : found.getFirst().content();
+          if (before != null && TablePoints.lastMinute(before).equals(minute.key())) {
+            return CompletableFuture.completedFuture(new EmptyResponse());
+          }
+          TablePoints sum = before == null ? new TablePoints() : TablePoints.decode(before);
+          sum.add(points);
+          SystemTable.Kept kept = new SystemTable.Kept(key, sum.encodeSum(minute.key()));
+          return records.replace(kind, kept, start + coarse.keptSeconds(), before);
+        });
   }
 
   /**
@@ -167,7 +153,8 @@ public final class MetricHistory {
     List<CompletableFuture<List<SystemTable.Kept>>> parts = new ArrayList<>();
     long end = to;
     for (Resolution resolution : Resolution.values()) {
-      long begin = Math.max(from, now - resolution.keptSeconds());
+      long oldest = now - resolution.keptSeconds();
+      long begin = from >= oldest ? from : resolution.nextCoarserStart(oldest);
       if (begin < end) {
         parts.add(records.read(resolution.kind(table), begin, end));
         end = begin;
@@ -180,6 +167,7 @@ public final class MetricHistory {
           for (CompletableFuture<List<SystemTable.Kept>> part : parts) {
             for (SystemTable.Kept kept : part.join()) {
               found.add(kept.key());
+              found.add(TablePoints.lastMinute(kept.content()));
               points
                   .computeIfAbsent(kept.second(), _ -> new TablePoints())
                   .add(TablePoints.decode(kept.content()));

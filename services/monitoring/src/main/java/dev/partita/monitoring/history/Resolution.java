@@ -31,6 +31,15 @@ enum Resolution {
     return periodSeconds;
   }
 
+  /**
+   * The first start of a period of the next resolution from {@code second} on. A read changes
+   * resolution there, because a sum must not overlap the records that it was made of.
+   */
+  long nextCoarserStart(long second) {
+    long period = this == MINUTES ? FIVE_MINUTES.periodSeconds : HOURS.periodSeconds;
+    return Math.ceilDiv(second, period) * period;
+  }
+
   long keptSeconds() {
     return keptSeconds;
   }

@@ -9,6 +9,10 @@ import java.util.Map;
 /** Values of one table in one period, by metric. Not thread-safe. */
 public final class TablePoints {
   private static final int POINT = 1;
+
+  /** Optional, in sums. Builds that do not know it skip it, so it needs no new format. */
+  private static final int LAST_MINUTE = 2;
+
   private static final int METRIC = 1;
   private static final int DETAIL = 2;
   private static final int SUM = 3;
@@ -45,6 +49,20 @@ public final class TablePoints {
 
   /** The points as they are stored; see docs/internals/formats.md. */
   public byte[] encode() {
+    return toFields().toRecord();
+  }
+
+  /** The same for the sum of several minutes, with the key of the one that was added last. */
+  public byte[] encodeSum(String lastMinute) {
+    return toFields().text(LAST_MINUTE, lastMinute).toRecord();
+  }
+
+  /** The key that was given to {@link #encodeSum}; empty for other records. */
+  public static String lastMinute(byte[] record) {
+    return FieldReader.ofRecord(record).text(LAST_MINUTE);
+  }
+
+  private FieldWriter toFields() {
     FieldWriter out = new FieldWriter();
     points.forEach((key, point) -> {
       FieldWriter fields =
@@ -60,7 +78,7 @@ public final class TablePoints {
       }
       out.nested(POINT, key.detail().isEmpty() ? fields : fields.text(DETAIL, key.detail()));
     });
-    return out.toRecord();
+    return out;
   }
 
   /** Adds a value, or several. */
