@@ -80,7 +80,6 @@ import dev.partita.model.api.ScanRequest;
 import dev.partita.model.api.TransactGetItemsRequest;
 import dev.partita.model.api.TransactWriteItemsRequest;
 import dev.partita.model.api.UpdateItemRequest;
-import dev.partita.model.expression.ExpressionCompiler;
 import dev.partita.model.partiql.StatementCompiler;
 import dev.partita.replication.FatalErrorHandler;
 import java.util.List;
@@ -89,7 +88,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The database: hands each request to its operation. */
 public final class Engine implements Database {
-  private static final int EXPRESSION_TEXTS_MAX = 10_000;
+  private static final long OWN_EXPRESSION_BYTES = 64 << 20;
 
   /** What tests let fail; null unless there are test controls. */
   private final @Nullable ForcedFailures failures;
@@ -135,9 +134,39 @@ public final class Engine implements Database {
       Capacities capacities,
       FatalErrorHandler fatalErrorHandler,
       @Nullable RequestFaults faults) {
+    this(
+        catalog,
+        router,
+        controlPlane,
+        transactions,
+        streams,
+        identity,
+        endpoint,
+        scheduler,
+        clock,
+        capacities,
+        fatalErrorHandler,
+        faults,
+        ParsedTexts.ofBytes(OWN_EXPRESSION_BYTES));
+  }
+
+  /** As above, with caches that other regions and accounts may share. */
+  public Engine(
+      TableCatalog catalog,
+      RequestRouter router,
+      ControlPlane controlPlane,
+      TransactionCoordinator transactions,
+      Streams streams,
+      ServerIdentity identity,
+      Supplier<String> endpoint,
+      Scheduler scheduler,
+      Clock clock,
+      Capacities capacities,
+      FatalErrorHandler fatalErrorHandler,
+      @Nullable RequestFaults faults,
+      ParsedTexts parsed) {
     failures = faults == null ? null : new ForcedFailures(faults, router, identity);
-    RequestExpressions expressions =
-        new RequestExpressions(new ExpressionCompiler(EXPRESSION_TEXTS_MAX));
+    RequestExpressions expressions = new RequestExpressions(parsed.expressions());
     Retries retries = new Retries(scheduler, clock);
     ItemWriter writer = new ItemWriter(router, identity, retries);
     PageReader pages = new PageReader(router);
@@ -154,7 +183,7 @@ public final class Engine implements Database {
     transactWriteItems =
         new TransactWriteItems(expressions, router, identity, transactions, retries, capacities);
     transactGetItems = new TransactGetItems(expressions, router, reads);
-    compiler = new StatementCompiler(EXPRESSION_TEXTS_MAX);
+    compiler = parsed.statements();
     RequestStatements statements = new RequestStatements(compiler);
     executeStatement = new ExecuteStatement(statements, router, writer, reads, oneItem, pages);
     batchExecuteStatement = new BatchExecuteStatement(statements, router, writer, reads);

@@ -18,7 +18,7 @@ public final class ExpressionCompiler {
    * Each cached text takes one place per this many characters, so that a long text displaces
    * several.
    */
-  private static final int CHARS_PER_CACHE_PLACE = 256;
+  private static final int CHARS_PER_CACHE_PLACE = 32;
 
   private final Cache<String, ConditionSyntax> conditions;
   private final Cache<String, UpdateSyntax> updates;
@@ -26,7 +26,7 @@ public final class ExpressionCompiler {
 
   /**
    * Caches up to {@code cachedTextsMax} texts each of conditions (of any kind), updates and
-   * projections, and of each at most 256 times as many characters.
+   * projections, and of each at most 32 times as many characters.
    */
   public ExpressionCompiler(int cachedTextsMax) {
     this.conditions = cache(cachedTextsMax);

@@ -32,7 +32,7 @@ class ExpressionCompilerTest {
     ExpressionCompiler compiler = new ExpressionCompiler(10);
     for (int i = 0; i < 1000; i++) {
       compiler.condition(ExpressionKind.FILTER, "a" + i + " = :v");
-      compiler.projection("a" + i + ", " + "b".repeat(1500));
+      compiler.projection("a" + i + ", " + "b".repeat(170));
     }
     // Ten short texts, and one of the texts that take six places each.
     assertEquals(11, compiler.cachedTexts());
