@@ -48,6 +48,7 @@ public final class ControlPlane implements AutoCloseable {
   private final TableTurns turns;
   private final TableDeletions deletions;
   private final TableJobs jobs;
+  private final TableBudget budget;
   private final AtomicInteger requests = new AtomicInteger();
   private final ReentrantLock newTablesLock = new ReentrantLock();
 
@@ -78,14 +79,35 @@ public final class ControlPlane implements AutoCloseable {
       RandomSource random,
       FatalErrorHandler fatalErrorHandler,
       ControlPlaneSettings settings) {
+    this(
+        catalog,
+        groups,
+        scheduler,
+        random,
+        fatalErrorHandler,
+        settings,
+        new TableBudget(Long.MAX_VALUE, Long.MAX_VALUE));
+  }
+
+  /** As above, and refuses changes for which {@code budget} has no room. */
+  public ControlPlane(
+      TableCatalog catalog,
+      Groups groups,
+      Scheduler scheduler,
+      RandomSource random,
+      FatalErrorHandler fatalErrorHandler,
+      ControlPlaneSettings settings,
+      TableBudget budget) {
+    this.budget = budget;
     this.catalog = catalog;
     this.scheduler = scheduler;
     this.settings = settings;
     this.maker = new TableMaker(new CatalogWriter(catalog), groups, random);
     this.installer = new PartitionInstaller(groups, scheduler);
     this.turns = new TableTurns(catalog, scheduler);
-    this.deletions = new TableDeletions(installer, turns);
+    this.deletions = new TableDeletions(installer, turns, budget);
     this.jobs = new TableJobs(installer, turns, deletions, scheduler, fatalErrorHandler, settings);
+    budget.join(catalog);
   }
 
   /** Its delays and intervals. */
@@ -132,6 +154,7 @@ public final class ControlPlane implements AutoCloseable {
     private final Action action;
     private final ApiCallback callback;
     private boolean answered;
+    private long reservedBytes;
 
     Request(String tableName, Action action, ApiCallback callback) {
       this.tableName = tableName;
@@ -145,6 +168,7 @@ public final class ControlPlane implements AutoCloseable {
       TableChange change;
       try {
         change = action.decide(maker);
+        reservedBytes = budget.reserve(before, change.table());
         if (before == null) {
           admitNew(tableName);
         }
@@ -162,6 +186,7 @@ public final class ControlPlane implements AutoCloseable {
           turn,
           change.table(),
           outcome -> {
+            release();
             if (before == null) {
               forgetNew(tableName);
             }
@@ -180,7 +205,13 @@ public final class ControlPlane implements AutoCloseable {
           });
     }
 
+    private void release() {
+      budget.release(reservedBytes);
+      reservedBytes = 0;
+    }
+
     private void fail(ApiError error) {
+      release();
       answer(() -> callback.failed(error));
     }
 
@@ -374,6 +405,7 @@ public final class ControlPlane implements AutoCloseable {
   /** Starts no more steps and stops backfills. The next start continues what is left. */
   @Override
   public void close() {
+    budget.leave(catalog);
     turns.close();
     jobs.close();
   }

@@ -6,10 +6,14 @@ import dev.partita.engine.metadata.DeletedTable;
 import dev.partita.engine.metadata.DeletedTables;
 import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.TableFootprint;
 import dev.partita.replication.AppendCallback;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Removes tables. One that has streams remains as a {@link DeletedTable} until their retention
@@ -17,13 +21,20 @@ import java.util.function.Consumer;
  */
 final class TableDeletions {
 
-  /** Beyond this number of deleted tables, those whose streams ended first are removed early. */
+  private static final Logger LOGGER = LoggerFactory.getLogger(TableDeletions.class);
+
+  /**
+   * Beyond this number of deleted tables, or their budget, those whose streams ended first are
+   * removed early.
+   */
   private static final int KEPT_MAX = 10_000;
 
   private final PartitionInstaller installer;
   private final TableTurns turns;
+  private final TableBudget budget;
 
-  TableDeletions(PartitionInstaller installer, TableTurns turns) {
+  TableDeletions(PartitionInstaller installer, TableTurns turns, TableBudget budget) {
+    this.budget = budget;
     this.installer = installer;
     this.turns = turns;
   }
@@ -43,19 +54,27 @@ final class TableDeletions {
     }
     Runnable keep =
         () -> {
-          makeRoom(writer.deletedTables());
-          writer.put(DeletedTable.of(table, writer.wallMillis()).stored(), appended(turn, end));
+          DeletedTable kept = DeletedTable.of(table, writer.wallMillis());
+          makeRoom(writer.deletedTables(), kept);
+          writer.put(kept.stored(), appended(turn, end));
         };
     installer.emptyAll(table, then(turn, keep, end));
   }
 
-  private void makeRoom(DeletedTables deleted) {
+  private void makeRoom(DeletedTables deleted, DeletedTable added) {
     int excess = deleted.all().size() + 1 - KEPT_MAX;
-    if (excess > 0) {
-      deleted.all().stream()
-          .sorted(Comparator.comparingLong(each -> each.streams().getLast().disabled()))
-          .limit(excess)
-          .forEach(oldest -> forgetStreams(oldest, Long.MAX_VALUE));
+    long excessBytes = budget.deletedExcessBytes(added);
+    Iterator<DeletedTable> oldestFirst =
+        deleted.all().stream()
+            .sorted(Comparator.comparingLong(each -> each.streams().getLast().disabled()))
+            .iterator();
+    for (; (excess > 0 || excessBytes > 0) && oldestFirst.hasNext(); excess--) {
+      DeletedTable oldest = oldestFirst.next();
+      LOGGER.info(
+          "removing the streams of the deleted table {} early, to make room for newer ones",
+          oldest.table().name());
+      excessBytes -= TableFootprint.bytes(oldest);
+      forgetStreams(oldest, Long.MAX_VALUE);
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ final class CatalogContents {
 
   /** Gets each table as it is now known. */
   private final Consumer<TableDescriptor> listener;
+
+  /** The sum of the {@link TableFootprint}s of {@link #tables}. */
+  final AtomicLong heapBytes = new AtomicLong();
 
   /** 0 before it is fixed. */
   volatile int groupCount;
@@ -135,7 +139,9 @@ final class CatalogContents {
     Set<Integer> ids = ids(table);
     TableDescriptor before = tables.put(table.name(), table);
     ids.forEach(id -> namesById.put(id, table.name()));
+    heapBytes.addAndGet(TableFootprint.bytes(table));
     if (before != null) {
+      heapBytes.addAndGet(-TableFootprint.bytes(before));
       ids(before).stream().filter(id -> !ids.contains(id)).forEach(namesById::remove);
     }
     listener.accept(table);
@@ -147,7 +153,10 @@ final class CatalogContents {
       deleted.remove(gone);
       return;
     }
-    tables.remove(table.name());
+    TableDescriptor removed = tables.remove(table.name());
+    if (removed != null) {
+      heapBytes.addAndGet(-TableFootprint.bytes(removed));
+    }
     ids(table).forEach(namesById::remove);
   }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The deleted tables of a catalog. Only the catalog changes it; any thread may read it. */
@@ -16,6 +17,8 @@ public final class DeletedTables {
 
   private final NavigableMap<String, List<DeletedTable>> byName = new ConcurrentSkipListMap<>();
   private final Map<Integer, DeletedTable> byId = new ConcurrentHashMap<>();
+
+  private final AtomicLong heapBytes = new AtomicLong();
 
   DeletedTables() {}
 
@@ -39,12 +42,22 @@ public final class DeletedTables {
     return Collections.unmodifiableCollection(byId.values());
   }
 
+  /** The sum of their {@link TableFootprint}s. */
+  public long heapBytes() {
+    return heapBytes.get();
+  }
+
+  private static long bytes(@Nullable DeletedTable deleted) {
+    return deleted == null ? 0 : TableFootprint.bytes(deleted);
+  }
+
   void put(DeletedTable deleted) {
     List<DeletedTable> named = others(deleted);
     named.add(deleted);
     named.sort(Comparator.comparingInt(each -> each.table().tableId()));
     byName.put(deleted.table().name(), List.copyOf(named));
-    byId.put(deleted.table().tableId(), deleted);
+    DeletedTable before = byId.put(deleted.table().tableId(), deleted);
+    heapBytes.addAndGet(bytes(deleted) - bytes(before));
   }
 
   void remove(DeletedTable deleted) {
@@ -54,7 +67,8 @@ public final class DeletedTables {
     } else {
       byName.put(deleted.table().name(), List.copyOf(others));
     }
-    byId.remove(deleted.table().tableId());
+    DeletedTable removed = byId.remove(deleted.table().tableId());
+    heapBytes.addAndGet(-bytes(removed));
   }
 
   private List<DeletedTable> others(DeletedTable deleted) {

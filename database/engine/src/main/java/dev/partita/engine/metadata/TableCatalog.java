@@ -288,6 +288,11 @@ public final class TableCatalog {
     return leader.contents.tables;
   }
 
+  /** The sum of the {@link TableFootprint}s of all tables. */
+  public long heapBytes() {
+    return leader.contents.heapBytes.get();
+  }
+
   /** The deleted tables whose streams can still be read. No other method returns them. */
   public DeletedTables deletedTables() {
     return leader.contents.deleted;
