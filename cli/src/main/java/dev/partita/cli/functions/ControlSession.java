@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ControlSession {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration START_MAX = Duration.ofMinutes(2);
   private static final Pattern WAIT = Pattern.compile("wait(?: ++([0-9]{1,6}(?:\\.[0-9]{1,9})?))?");
   private static final int LINE_CHARS_MAX = 100;
 
@@ -89,7 +90,7 @@ final class ControlSession {
     TriggerGroup group = running;
     if (command.equals("start") || command.equals("stop")) {
       stop();
-      running = command.equals("start") ? TriggerGroup.start(triggers, TIMEOUT) : null;
+      running = command.equals("start") ? TriggerGroup.start(triggers, START_MAX) : null;
       reply(true, Map.of());
     } else if (!wait.matches()) {
       refuse("unknown command '" + command + "'; the commands are start, wait [SECONDS] and stop");

@@ -41,15 +41,12 @@ final class TemplateFunctions implements AutoCloseable {
   }
 
   /** Reports the variables and parameters that have no effect. */
-  static void warn(Project project, List<LambdaFunction> functions, Consumer<String> report) {
-    for (LambdaFunction function : functions) {
-      function
-          .unresolvedVariables()
-          .forEach((name, reference) ->
-              report.accept(
-                  "warning: %s: left out %s, which depends on %s"
-                      .formatted(function.path(), name, reference)));
-    }
+  static void warn(
+      Project project,
+      List<LambdaFunction> functions,
+      Map<String, String> environment,
+      Consumer<String> report) {
+    functions.forEach(function -> FunctionVariables.warn(function, environment, report));
     project
         .unusedParameters()
         .forEach(name -> report.accept("no function uses the parameter " + name));
@@ -68,7 +65,7 @@ final class TemplateFunctions implements AutoCloseable {
     if (handlers.isEmpty()) {
       throw new IOException(source + " has no function that reads the stream of a table");
     }
-    warn(project, handlers, report);
+    warn(project, handlers, options.environment(), report);
     return handlers;
   }
 

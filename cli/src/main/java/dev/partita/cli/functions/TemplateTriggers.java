@@ -42,6 +42,7 @@ public final class TemplateTriggers {
   private final Settings settings;
   private final Consumer<String> report;
   private final OutputStream handlerOutput;
+  private final Deployment deployment;
   private final Set<String> usedIgnores = new HashSet<>();
 
   /**
@@ -70,6 +71,9 @@ public final class TemplateTriggers {
     this.settings = settings;
     this.report = line -> err.println(Printable.line("partita triggers: " + line));
     this.handlerOutput = settings.isControlled ? System.err : System.out;
+    this.deployment =
+        new Deployment(
+            settings.endpoint.region(), new CallerAccount(new ApiClient(settings.endpoint)));
   }
 
   /**
@@ -80,12 +84,10 @@ public final class TemplateTriggers {
    * @return the exit code
    */
   public int run(InputStream commands, PrintWriter replies) {
-    Endpoint endpoint = settings.endpoint;
-    Deployment deployment =
-        new Deployment(endpoint.region(), new CallerAccount(new ApiClient(endpoint)));
     List<ReloadingFunction> handlers = new ArrayList<>();
     try (TemplateFunctions functions =
-        new TemplateFunctions(settings.source, settings.template.read(null, deployment), report)) {
+        new TemplateFunctions(
+            settings.source, settings.template.read(null, deployment, System.getenv()), report)) {
       try {
         List<TriggerGroup.Trigger> triggers = new ArrayList<>();
         for (Binding binding : bindings(functions)) {
@@ -146,9 +148,14 @@ public final class TemplateTriggers {
   }
 
   private synchronized boolean isIgnored(String setting) {
-    usedIgnores.add(setting);
-    return settings.ignored.contains(setting)
-        || (setting.equals("DestinationConfig") && settings.deadLetters.isPresent());
+    boolean isFirst = usedIgnores.add(setting);
+    if (settings.ignored.contains(setting) || !setting.equals("DestinationConfig")) {
+      return settings.ignored.contains(setting);
+    }
+    if (isFirst && settings.isControlled && settings.deadLetters.isEmpty()) {
+      report.accept("warning: ignoring DestinationConfig; wait fails if records are given up");
+    }
+    return settings.isControlled || settings.deadLetters.isPresent();
   }
 
   private void check(LambdaFunction function) {
@@ -200,27 +207,49 @@ public final class TemplateTriggers {
 
   /** The function's own, and those that lead its SDK to the server that the stream is on. */
   private Map<String, String> variables(LambdaFunction function) {
-    Map<String, String> variables =
-        AwsEndpoints.redirect(function.variables(), settings.endpoint.address());
-    String name = function.settings().getOrDefault("FunctionName", function.id());
-    variables.put("AWS_LAMBDA_FUNCTION_NAME", name);
-    variables.put("AWS_LAMBDA_LOG_GROUP_NAME", "/aws/lambda/" + name);
-    variables.put(
-        "AWS_LAMBDA_FUNCTION_MEMORY_SIZE", function.settings().getOrDefault("MemorySize", "128"));
-    String address = settings.endpoint.address().toString();
-    variables.put("AWS_ENDPOINT_URL_DYNAMODB", address);
-    variables.put("AWS_ENDPOINT_URL_DYNAMODB_STREAMS", address);
-    variables.put("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "false");
     Credentials keys =
         settings
             .endpoint
             .credentials()
             .map(Credentials::current)
             .orElseGet(() -> new Credentials("partita", "partita", Optional.empty()));
-    variables.put("AWS_ACCESS_KEY_ID", keys.accessKeyId());
+    String key = keys.accessKeyId();
+    Map<String, String> variables =
+        AwsEndpoints.redirect(
+            FunctionVariables.of(function, System.getenv(), key, deployment),
+            settings.endpoint.address());
+    String name = function.settings().getOrDefault("FunctionName", function.id());
+    variables.put("AWS_LAMBDA_FUNCTION_NAME", name);
+    variables.put("AWS_LAMBDA_LOG_GROUP_NAME", "/aws/lambda/" + name);
+    variables.put(
+        "AWS_LAMBDA_FUNCTION_MEMORY_SIZE", function.settings().getOrDefault("MemorySize", "128"));
+    String runtime = function.settings().get("Runtime");
+    if (runtime != null) {
+      variables.put("AWS_EXECUTION_ENV", "AWS_Lambda_" + runtime);
+    }
+    if (function.settings().containsKey("InlineCode")) {
+      variables.merge("NODE_PATH", projectModules(), (own, added) -> own + ":" + added);
+    }
+    String address = settings.endpoint.address().toString();
+    variables.put("AWS_ENDPOINT_URL_DYNAMODB", address);
+    variables.put("AWS_ENDPOINT_URL_DYNAMODB_STREAMS", address);
+    variables.put("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "false");
+    variables.put("AWS_ACCESS_KEY_ID", key);
     variables.put("AWS_SECRET_ACCESS_KEY", keys.secretAccessKey());
     keys.sessionToken().ifPresent(token -> variables.put("AWS_SESSION_TOKEN", token));
     return variables;
+  }
+
+  /** Lambda supplies the SDK to inline code, which here lies outside the project that has it. */
+  private String projectModules() {
+    List<String> directories = new ArrayList<>();
+    for (Path above = settings.source.toAbsolutePath().normalize().getParent();
+        above != null;
+        above = above.getParent()) {
+      directories.add(above.resolve("node_modules").toString());
+    }
+    Optional.ofNullable(System.getenv("NODE_PATH")).ifPresent(directories::add);
+    return String.join(":", directories);
   }
 
   private TriggerGroup.Trigger trigger(Binding binding, ReloadingFunction handler) {

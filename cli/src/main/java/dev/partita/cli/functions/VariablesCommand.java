@@ -1,11 +1,15 @@
 package dev.partita.cli.functions;
 
 import dev.partita.cli.text.Printable;
+import dev.partita.cli.transfer.CallerAccount;
 import dev.partita.cli.transfer.FileErrors;
 import dev.partita.cli.transfer.TemplateOptions;
 import dev.partita.cli.transfer.schema.Deployment;
 import dev.partita.cli.transfer.schema.LambdaFunction;
 import dev.partita.cli.transfer.schema.Project;
+import dev.partita.client.ApiClient;
+import dev.partita.client.Credentials;
+import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -39,13 +43,15 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Needs no server. A variable that only a deployment can supply is left out, with",
-      "a warning.",
+      "a warning. Another resource's ARN or URL becomes a placeholder.",
       "",
       "Example: eval \"$(partita variables cdk.out --function OnOrder)\"",
       "",
       "Exit code: 0, 1 if the template is unreadable, 2 for wrong options."
     })
 public final class VariablesCommand implements Callable<Integer> {
+  private static final String DEFAULT_ACCOUNT = "000000000000";
+
   private enum Format {
     SHELL,
     JSON
@@ -89,7 +95,9 @@ public final class VariablesCommand implements Callable<Integer> {
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
-      description = "Replaces the endpoints of DynamoDB on AWS in the values.")
+      description =
+          "Replaces the endpoints of DynamoDB on AWS in the values. With the key of a fork, it is"
+              + " asked which account the tables are named after.")
   private @Nullable URI endpoint;
 
   /** Creates the command for these environment variables. */
@@ -106,7 +114,8 @@ public final class VariablesCommand implements Callable<Integer> {
         && (endpoint.getHost() == null || !endpoint.toString().matches("https?://.*"))) {
       throw new ParameterException(command, "--endpoint must be an http or https URL");
     }
-    Project project = new Project(template.read(null, deployment(command)), report);
+    Deployment deployment = deployment(command);
+    Project project = new Project(template.read(null, deployment, environment), report);
     List<LambdaFunction> functions;
     try {
       functions = LambdaFunction.select(project.readFunctions(source), selected);
@@ -117,9 +126,10 @@ public final class VariablesCommand implements Callable<Integer> {
     if (functions.isEmpty()) {
       report.accept("warning: " + source + " defines no function");
     }
-    TemplateFunctions.warn(project, functions, report);
+    TemplateFunctions.warn(project, functions, environment, report);
     Map<String, Map<String, String>> all = new LinkedHashMap<>();
-    functions.forEach(function -> all.put(function.path(), variables(function, report)));
+    functions.forEach(
+        function -> all.put(function.path(), variables(function, deployment, report)));
     if (format == Format.JSON) {
       command.getOut().println(new JsonTree(all).json());
     } else {
@@ -129,26 +139,38 @@ public final class VariablesCommand implements Callable<Integer> {
     return 0;
   }
 
-  private Map<String, String> variables(LambdaFunction function, Consumer<String> report) {
-    if (endpoint != null) {
-      return AwsEndpoints.redirect(function.variables(), endpoint);
-    }
-    function
-        .variables()
-        .forEach((name, value) -> {
-          if (AwsEndpoints.occursIn(value)) {
-            report.accept(
-                "warning: %s: %s names DynamoDB on AWS; --endpoint replaces it"
-                    .formatted(function.path(), name));
-          }
-        });
-    return function.variables();
+  private Map<String, String> variables(
+      LambdaFunction function, Deployment deployment, Consumer<String> report) {
+    String caller = caller();
+    Map<String, String> variables = FunctionVariables.of(function, environment, caller, deployment);
+    variables.forEach((name, value) -> {
+      String start = "warning: %s: %s ".formatted(function.path(), name);
+      if (endpoint == null && AwsEndpoints.occursIn(value)) {
+        report.accept(start + "names DynamoDB on AWS; --endpoint replaces it");
+      }
+      if (endpoint == null
+          && mayBeFork()
+          && value.replace(":" + caller + ":", "").contains(caller)) {
+        report.accept(
+            start
+                + "contains the account's id, but a fork keeps its tables' names; give --endpoint");
+      }
+    });
+    return endpoint == null ? variables : AwsEndpoints.redirect(variables, endpoint);
+  }
+
+  private String caller() {
+    String key = environment.getOrDefault("AWS_ACCESS_KEY_ID", "");
+    return account != null ? account : FunctionVariables.isAccount(key) ? key : DEFAULT_ACCOUNT;
+  }
+
+  private boolean mayBeFork() {
+    return account == null && !caller().equals(DEFAULT_ACCOUNT);
   }
 
   private Deployment deployment(CommandLine command) {
-    String key = environment.getOrDefault("AWS_ACCESS_KEY_ID", "");
-    String id = account != null ? account : key.matches("[0-9]{12}") ? key : "000000000000";
-    if (!id.matches("[0-9]{12}")) {
+    String id = caller();
+    if (!FunctionVariables.isAccount(id)) {
       throw new ParameterException(command, "--account must have twelve digits");
     }
     String name =
@@ -156,7 +178,18 @@ public final class VariablesCommand implements Callable<Integer> {
             .filter(given -> given != null && !given.isEmpty())
             .findFirst()
             .orElse("us-east-1");
-    return new Deployment(name, () -> Optional.of(id));
+    if (endpoint == null || !mayBeFork()) {
+      return new Deployment(name, () -> Optional.of(id));
+    }
+    Credentials keys = new Credentials(id, "partita", Optional.empty());
+    try {
+      CallerAccount asked =
+          new CallerAccount(
+              new ApiClient(new Endpoint(endpoint.resolve("/"), name, Optional.of(keys))));
+      return new Deployment(name, () -> asked.get().or(() -> Optional.of(id)));
+    } catch (IllegalArgumentException wrong) {
+      throw new ParameterException(command, wrong.getMessage(), wrong);
+    }
   }
 
   private static void printExports(String path, Map<String, String> variables, PrintWriter out) {

@@ -56,6 +56,7 @@ import picocli.CommandLine.Spec;
       "Exit code: 0, 1 if anything failed, 2 for wrong options."
     })
 public final class ImportCommand implements Callable<Integer> {
+  private final Map<String, String> environment;
   private final Surroundings surroundings;
   private final InputStream in;
 
@@ -103,6 +104,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   /** Creates the command for these environment variables and streams. */
   public ImportCommand(Map<String, String> environment, Surroundings surroundings, InputStream in) {
+    this.environment = environment;
     this.surroundings = surroundings;
     this.in = in;
     this.server = new ServerOptions(environment);
@@ -206,7 +208,8 @@ public final class ImportCommand implements Callable<Integer> {
       sources = isDump ? DumpDirectory.schemas(given) : List.of(given);
     }
     List<TableSchema> tables = new ArrayList<>();
-    Project project = new Project(template.read(encoding.read(), deployment), report);
+    Project project = new Project(template.read(encoding.read(), deployment, environment), report);
+    project.setDefaultTableName(table);
     project.read(sources).values().forEach(tables::addAll);
     project.finish();
     if (given == null) {

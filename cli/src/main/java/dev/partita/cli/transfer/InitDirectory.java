@@ -103,7 +103,8 @@ public final class InitDirectory {
       throws IOException {
     Deployment deployment = new Deployment(region, () -> Optional.of(account));
     InitDirectory init =
-        new InitDirectory(new Project.Options(null, parameters, tableNames, deployment));
+        new InitDirectory(
+            new Project.Options(null, parameters, tableNames, deployment, System.getenv()));
     try {
       List<Path> entries = new ArrayList<>();
       for (Path source : sources) {

@@ -30,8 +30,9 @@ public final class TemplateOptions {
   private Map<String, String> tableNames = new LinkedHashMap<>();
 
   /** Combines these options with the encoding, which is detected if it is null. */
-  public Project.Options read(@Nullable Charset encoding, Deployment deployment) {
-    return new Project.Options(encoding, parameters, tableNames, deployment);
+  public Project.Options read(
+      @Nullable Charset encoding, Deployment deployment, Map<String, String> environment) {
+    return new Project.Options(encoding, parameters, tableNames, deployment, environment);
   }
 
   /** Throws IllegalArgumentException if one is given, although {@code needed} is not. */

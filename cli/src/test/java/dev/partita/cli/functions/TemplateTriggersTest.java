@@ -94,7 +94,7 @@ class TemplateTriggersTest {
     api.call("PutItem", request.replace('\'', '"'));
   }
 
-  private TemplateTriggers command(Path source, String... ignored) {
+  private TemplateTriggers command(Path source, boolean isControlled, String... ignored) {
     messages = new StringWriter();
     TriggerSettings.Pace pace =
         new TriggerSettings.Pace(Duration.ofMinutes(10), Duration.ofSeconds(10), Duration.ZERO);
@@ -108,7 +108,7 @@ class TemplateTriggersTest {
             pace,
             Optional.of(Duration.ofMinutes(2)),
             Optional.empty(),
-            true),
+            isControlled),
         new PrintWriter(messages, true));
   }
 
@@ -123,7 +123,7 @@ class TemplateTriggersTest {
     Session(Path source, String... ignored) throws IOException, InterruptedException {
       InitDirectory.read(source)
           .apply(api.endpoint().address(), new PrintWriter(new StringWriter()));
-      TemplateTriggers triggers = command(source, ignored);
+      TemplateTriggers triggers = command(source, true, ignored);
       exit =
           new FutureTask<>(() -> {
             try (PrintWriter out =
@@ -157,7 +157,7 @@ class TemplateTriggersTest {
 
   private void assertRefused(String template, String reason) throws IOException {
     int exit =
-        command(write("refused.yaml", template))
+        command(write("refused.yaml", template), false)
             .run(InputStream.nullInputStream(), new PrintWriter(new StringWriter()));
     assertEquals(1, exit, reason);
     assertTrue(messages.toString().contains(reason), messages.toString());
@@ -216,7 +216,8 @@ class TemplateTriggersTest {
             resources: {Resources: {T: {Type: AWS::DynamoDB::Table}}}
             """);
     List<MappingSettings> mappings =
-        new Project(new Project.Options(null, Map.of(), Map.of("T", "named"), null), _ -> {})
+        new Project(
+                new Project.Options(null, Map.of(), Map.of("T", "named"), null, Map.of()), _ -> {})
             .readFunctions(file).getFirst().mappings().stream()
                 .map(mapping -> MappingSettings.read(mapping, _ -> false))
                 .toList();
@@ -300,5 +301,23 @@ class TemplateTriggersTest {
             .map(line -> line + api.endpoint().address() + " " + api.endpoint().address())
             .toList(),
         Files.readAllLines(directory.resolve("src/log.txt")));
+  }
+
+  @Test
+  @Tag("slow")
+  void inlineCodeLoadsWithTheProjectsModulesAndPlaceholders() throws Exception {
+    write("node_modules/sdk/index.js", "exports.check = (url) => new URL(url);");
+    String code = "require('sdk').check(process.env.LABEL); exports.handler = async () => {};";
+    String sam =
+        SAM.formatted("inline", "DestinationConfig: {OnFailure: {Destination: !GetAtt Queue.Arn}}")
+            .replace("python3.12, Handler: app", "nodejs22.x, Handler: index")
+            .replace("CodeUri: src", "InlineCode: \"" + code + "\"")
+            .replace("LABEL: first", "LABEL: !Ref Queue");
+    try (Session session = new Session(write("sam.yaml", sam))) {
+      session.send("start");
+      put("inline", "a", "");
+      session.awaits(1);
+    }
+    assertTrue(messages.toString().contains("warning: ignoring DestinationConfig"));
   }
 }

@@ -170,14 +170,19 @@ class ProjectsTest extends TransferFixture {
       JsonTree all = variables(assembly, "--table-name=Audit=audit", "--region=eu-west-1");
       assertEquals(
           Map.of(
-              "Shop/OnUser", Map.of("AUDIT_TABLE", "audit"),
+              "Shop/OnUser",
+                  Map.of(
+                      "AUDIT_TABLE",
+                      "audit",
+                      "QUEUE",
+                      "https://placeholder.invalid/000000000000/Failed178E83A2"),
               "Shop/Reports/OnOrder",
                   Map.of(
                       "AUDIT_TABLE", "audit",
                       "USERS_ARN", "arn:aws:dynamodb:eu-west-1:000000000000:table/Users0A0EEA89",
                       "ORDERS_TABLE", "OrdersA9B65338")),
           all.value());
-      assertPrinted("Shop/OnUser: left out QUEUE, which depends on Failed178E83A2");
+      assertPrinted("Shop/OnUser: a placeholder replaces QUEUE, which depends on Failed178E83A2");
     }
     JsonTree one = variables(ASSEMBLY, "--function=OnUser", "--parameter=Failed178E83A2=url");
     assertEquals("url", one.get("Shop/OnUser").get("QUEUE").text());
@@ -261,7 +266,7 @@ class ProjectsTest extends TransferFixture {
             "{\"Fn::ImportValue\":{}}",
             "{\"Fn::Split\":[\"\",\"a\"]}");
     Deployment deployment = new Deployment("us-east-1", Optional::empty);
-    Project.Options options = new Project.Options(null, Map.of(), Map.of(), deployment);
+    Project.Options options = new Project.Options(null, Map.of(), Map.of(), deployment, Map.of());
     int rounds = Integer.getInteger("partita.rounds", 200);
     int refused = 0;
     for (int seed = 0; seed < rounds; seed++) {

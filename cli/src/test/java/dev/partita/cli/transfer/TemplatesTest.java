@@ -38,6 +38,17 @@ class TemplatesTest extends TransferFixture {
   }
 
   @Test
+  void aDefinitionWithoutANameGetsThatOfTheImportOrOfItsFile() throws Exception {
+    String nameless = SCHEMA.formatted("", "").replace("'TableName':'',", "");
+    Path schema = write("parts/definition.json", nameless);
+    imports(1, "--schema", schema);
+    assertPrinted("table has no TableName");
+    imports(0, "songs", write("parts/items.csv", "id\na"), "--schema", schema);
+    imports(0, "--schema", write("albums.v2.schema.json", nameless));
+    assertTables("songs", "albums.v2");
+  }
+
+  @Test
   void loopsAreExpanded() throws Exception {
     write(
         "loops.yaml",

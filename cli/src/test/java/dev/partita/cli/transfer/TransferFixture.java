@@ -45,9 +45,13 @@ abstract class TransferFixture {
 
   @BeforeAll
   void start() throws IOException {
-    node = Node.start(NodeConfiguration.builder().port(0).dataDirectory(null).build());
+    node = Node.start(configuration().build());
     URI address = URI.create("http://127.0.0.1:" + node.address().getPort());
     api = new ApiClient(new Endpoint(address, "us-east-1", Optional.empty()));
+  }
+
+  NodeConfiguration.Builder configuration() {
+    return NodeConfiguration.builder().port(0).dataDirectory(null);
   }
 
   @AfterAll

@@ -1,13 +1,16 @@
 package dev.partita.cli.transfer.schema;
 
 import dev.partita.client.JsonTree;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -25,6 +28,9 @@ final class Functions {
 
   private final Consumer<String> notes;
   private final List<Draft> drafts = new ArrayList<>();
+
+  /** The paths of resources that only change one that the Serverless Framework generates. */
+  private final Set<String> overrides = new HashSet<>();
 
   /** A function whose mappings are still being collected. */
   private record Draft(
@@ -46,6 +52,9 @@ final class Functions {
     for (Stack stack : stacks) {
       functions.addServerless(stack);
       for (Resource resource : stack.resources()) {
+        if (functions.overrides.contains(resource.path())) {
+          continue;
+        }
         if (resource.isFunction() && resource.isCreated()) {
           functions.drafts.add(Project.in(resource.path(), () -> functions.function(resource)));
         } else if (resource.isStack()
@@ -57,7 +66,9 @@ final class Functions {
     }
     for (Stack stack : stacks) {
       for (Resource resource : stack.resources()) {
-        if (resource.type().equals("AWS::Lambda::EventSourceMapping") && resource.isCreated()) {
+        if (resource.type().equals("AWS::Lambda::EventSourceMapping")
+            && !functions.overrides.contains(resource.path())
+            && resource.isCreated()) {
           functions.addMapping(resource);
         }
       }
@@ -84,6 +95,11 @@ final class Functions {
     for (String name : Stream.concat(SETTINGS.stream(), NEEDS.stream()).toList()) {
       properties.put(name, references.resolve(new JsonTree(given.get(name))));
     }
+    Path directory = code.isThere() ? stack.local(resource, code) : stack.sibling(".");
+    if (directory != null) {
+      properties.put(
+          "Handler", entryPoint(resource, directory, new JsonTree(properties.get("Handler"))));
+    }
     Map<String, JsonTree> variables = new LinkedHashMap<>();
     for (JsonTree source : List.of(globals, resource.properties())) {
       JsonTree environment = map("Environment", references.resolve(source.get("Environment")));
@@ -97,7 +113,7 @@ final class Functions {
             stack.project().nameOf(resource) instanceof String name ? name : resource.id(),
             properties,
             variables,
-            code.isThere() ? stack.local(resource, code) : stack.sibling("."),
+            directory,
             new ArrayList<>());
     JsonTree events = map("Events", references.resolve(resource.properties().get("Events")));
     for (JsonTree event : events.members().values()) {
@@ -113,6 +129,22 @@ final class Functions {
     return draft;
   }
 
+  /** With SAM's esbuild, Handler names the bundle. Returns the handler in the bundle's source. */
+  private static JsonTree entryPoint(Resource function, Path directory, JsonTree handler) {
+    JsonTree build = function.definition().get("Metadata").get("BuildProperties");
+    String[] parts = handler.text().replaceFirst(".*/", "").split("\\.", 2);
+    for (JsonTree entry : build.get("EntryPoints").elements()) {
+      String module = entry.text().replaceFirst("\\.[cm]?[jt]s$", "");
+      // The template that sam build writes keeps the metadata, but has the bundle as its code.
+      if (parts.length == 2
+          && ("/" + module).endsWith("/" + parts[0])
+          && new File(directory.toFile(), entry.text()).isFile()) {
+        return new JsonTree(module + "." + parts[1]);
+      }
+    }
+    return handler;
+  }
+
   private void addServerless(Stack stack) throws IOException {
     References references = stack.references();
     JsonTree template = stack.template();
@@ -124,26 +156,47 @@ final class Functions {
     for (JsonTree part : all.value() instanceof List<?> ? all.elements() : List.of(all)) {
       for (Map.Entry<String, JsonTree> entry : map("functions", part).members().entrySet()) {
         String id = entry.getKey();
-        drafts.add(Project.in(id, () -> serverless(stack, id, entry.getValue(), provider)));
+        Resource changes = generated(stack, ServerlessEvents.logicalId(id) + "LambdaFunction");
+        if (changes.isCreated()) {
+          drafts.add(Project.in(id, () -> serverless(changes, id, entry.getValue(), provider)));
+        }
       }
     }
   }
 
-  private Draft serverless(Stack stack, String id, JsonTree function, JsonTree provider)
+  /** What the template's resources and extensions change in a generated resource. */
+  private Resource generated(Stack stack, String id) throws IOException {
+    overrides.add(stack.pathOf(id));
+    JsonTree given = new JsonTree(stack.references().expanded("Resources").get(id));
+    return new Resource(stack, id, stack.extended(id, stack.references().open(given)));
+  }
+
+  private Draft serverless(Resource changes, String id, JsonTree function, JsonTree provider)
       throws IOException {
+    Stack stack = changes.stack();
     References references = stack.references();
     map("the function", function);
     Map<String, JsonTree> properties = new HashMap<>(Map.of("Timeout", new JsonTree("6")));
     for (Map.Entry<String, String> name : ServerlessEvents.FUNCTION_SETTINGS.entrySet()) {
       JsonTree own = function.get(name.getKey());
       JsonTree value = own.isThere() ? own : references.resolve(provider.get(name.getKey()));
-      if (value.isThere()) {
-        properties.put(name.getValue(), value);
+      JsonTree changed = changes.property(name.getValue());
+      if (changed.isThere() || value.isThere()) {
+        properties.put(name.getValue(), changed.isThere() ? changed : value);
       }
     }
     Map<String, JsonTree> variables =
         map("provider.environment", references.resolve(provider.get("environment"))).members();
     variables.putAll(map("environment", function.get("environment")).members());
+    JsonTree environment = map("Environment", changes.property("Environment"));
+    JsonTree extensions = new JsonTree(references.expanded("extensions"));
+    // An extension replaces a property, and a resource is merged into it.
+    if (references.find(extensions, List.of(changes.id(), "Properties", "Environment")).isThere()) {
+      variables.clear();
+    }
+    variables.putAll(map("Variables", environment.get("Variables")).members());
+    // The directory that the plugin serverless-python-requirements packages.
+    String module = function.get("module").text();
     JsonTree generated = references.resolve(new JsonTree("${self:service}-${sls:stage}-" + id));
     String name = (function.get("name").isThere() ? function.get("name") : generated).text();
     Draft draft =
@@ -154,8 +207,15 @@ final class Functions {
             name.isEmpty() ? id : name,
             properties,
             variables,
-            stack.sibling("."),
+            stack.sibling(module.isEmpty() ? "." : module),
             new ArrayList<>());
+    addStreams(draft, function);
+    return draft;
+  }
+
+  private void addStreams(Draft draft, JsonTree function) throws IOException {
+    Stack stack = draft.stack;
+    String prefix = ServerlessEvents.logicalId(draft.id) + "EventSourceMappingDynamodb";
     if (function.get("events").value() instanceof Unresolved open) {
       throw TableSettings.unresolved("events", open);
     }
@@ -163,10 +223,22 @@ final class Functions {
       JsonTree stream = map("an event", event).get("stream");
       if (stream.isThere() && !stream.get("type").is("kinesis")) {
         JsonTree source = stream.value() instanceof Map<?, ?> ? stream.get("arn") : stream;
-        add(draft, source, ServerlessEvents.mapping(stream));
+        Resource changes = generated(stack, prefix + ServerlessEvents.streamId(source));
+        Map<String, JsonTree> properties = ServerlessEvents.mapping(stream);
+        properties.putAll(
+            map(changes.id(), stack.references().resolve(changes.properties())).members());
+        properties.remove("FunctionName");
+        JsonTree changed = properties.remove("EventSourceArn");
+        if (changes.isCreated()) {
+          add(draft, changed != null ? changed : source, properties);
+        }
       }
     }
-    return draft;
+    for (String id : stack.references().expanded("extensions").keySet()) {
+      if (id.startsWith(prefix) && !overrides.contains(stack.pathOf(id))) {
+        stack.project().warn("the extension " + id + " matches no stream event of " + draft.path);
+      }
+    }
   }
 
   private static JsonTree map(String name, JsonTree value) throws IOException {
@@ -204,7 +276,7 @@ final class Functions {
     }
     String id = open.reference().replaceFirst("\\.Arn$", "");
     // The second is the logical id that the Serverless Framework generates.
-    String generated = draft.id.replace("-", "Dash").replace("_", "Underscore") + "LambdaFunction";
+    String generated = ServerlessEvents.logicalId(draft.id) + "LambdaFunction";
     return id.equals(draft.id) || id.equalsIgnoreCase(generated);
   }
 
@@ -261,12 +333,16 @@ final class Functions {
   private static LambdaFunction finish(Draft draft) {
     Map<String, String> variables = new LinkedHashMap<>();
     Map<String, String> unresolved = new LinkedHashMap<>();
+    Map<String, String> placeholders = new LinkedHashMap<>();
     draft.variables.forEach((name, value) -> {
       Unresolved open = Unresolved.in(value).orElse(null);
       if (!name.matches("[A-Za-z_][A-Za-z0-9_]*+") || value.text().indexOf(0) >= 0) {
         unresolved.put(name, "a name or character that no variable can have");
       } else if (open != null) {
         unresolved.put(name, open.reference());
+        if (value.value() instanceof Unresolved && open.placeholder() != null) {
+          placeholders.put(name, open.placeholder());
+        }
       } else if (value.value() instanceof Map<?, ?> || value.value() instanceof List<?>) {
         unresolved.put(name, value.json() + ", which is not text");
       } else {
@@ -290,6 +366,7 @@ final class Functions {
         draft.id,
         variables,
         unresolved,
+        placeholders,
         settings,
         settings.containsKey("InlineCode") ? null : draft.code,
         needs,

@@ -11,11 +11,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The files that a template of the Serverless Framework includes with {@code ${file(...)}}. */
 final class IncludedFiles {
   private static final int FILES_MAX = 200;
+  private static final Pattern ASSIGNMENT =
+      Pattern.compile(
+          "(?m)^\\h*+(?:export\\h++)?([\\w.-]++)\\h*+[=:]\\h*+"
+              + "('[^']*+'|\"[^\"]*+\"|[^#\\r\\n]*+)");
 
   private final @Nullable Path template;
   private final @Nullable Charset encoding;
@@ -56,7 +62,8 @@ final class IncludedFiles {
       String text = TextReader.readAll(file, encoding, SchemaFile.CHARS_MAX);
       List<JsonTree> documents;
       try {
-        documents = text.isBlank() ? List.of() : SchemaFile.parse(text, _ -> {});
+        documents =
+            text.isBlank() ? List.of() : SchemaFile.parse(text, /* isIncluded= */ true, _ -> {});
       } catch (IOException invalid) {
         throw new IOException(name + ": " + invalid.getMessage(), invalid);
       }
@@ -67,6 +74,30 @@ final class IncludedFiles {
       contents.put(file, content);
     }
     return content;
+  }
+
+  /**
+   * The variables of {@code .env.STAGE}, or else of {@code .env}. A value is unresolved if it has
+   * an escape or refers to another variable.
+   */
+  Map<String, Object> dotenv(String stage) throws IOException {
+    for (String name : List.of(".env." + stage.replaceAll("[^\\w-]", ""), ".env")) {
+      Path file = template == null ? null : template.resolveSibling(name);
+      if (file != null && Files.isRegularFile(file)) {
+        Map<String, Object> values = new HashMap<>();
+        Matcher line = ASSIGNMENT.matcher(TextReader.readAll(file, encoding, SchemaFile.CHARS_MAX));
+        while (line.find()) {
+          String value = line.group(2).strip();
+          values.put(
+              line.group(1),
+              value.matches("[^$\\\\`]*+")
+                  ? VariableSyntax.unquoted(value)
+                  : new Unresolved("env:" + line.group(1), /* exists= */ true));
+        }
+        return values;
+      }
+    }
+    return Map.of();
   }
 
   /** The absolute paths of the files that were read. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param id its logical id, or its key in a Serverless file
  * @param variables those whose values are known
  * @param unresolvedVariables the others, each with the reference that it depends on
+ * @param placeholders for those of the others that are another resource's ARN or URL
  * @param settings the known values of FunctionName, Runtime, Handler, Timeout, MemorySize and
  *     InlineCode
  * @param code the directory or archive with its code; null if that is inline or not on disk
@@ -28,6 +29,7 @@ public record LambdaFunction(
     String id,
     Map<String, String> variables,
     Map<String, String> unresolvedVariables,
+    Map<String, String> placeholders,
     Map<String, String> settings,
     @Nullable Path code,
     List<String> needs,

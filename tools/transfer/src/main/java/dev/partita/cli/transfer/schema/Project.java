@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Project {
   private static final int STACKS_MAX = 500;
+  private static final long EXPANDED_BYTES_MAX = 64 << 20;
 
   private final Options options;
   private final Consumer<String> notes;
@@ -39,7 +40,14 @@ public final class Project {
   private final Set<Path> nestedFiles = new HashSet<>();
   private final Set<String> usedParameters = new HashSet<>();
   private final Map<String, Resource> renamed = new HashMap<>();
+  private final Set<String> warnings = new HashSet<>();
+
+  /** The name or condition of an SSM parameter may itself need a lookup, which must not recurse. */
+  private boolean isFindingParameter;
+
   private int loadedStacks;
+  private long expandedBytes;
+  private @Nullable String defaultTableName;
 
   /**
    * What the user said about the files.
@@ -48,12 +56,29 @@ public final class Project {
    * @param parameters values for the templates' references
    * @param tableNames by logical id, by path, or by the end of a path
    * @param deployment supplies references such as AWS::Region; null leaves them to the parameters
+   * @param environment for the Serverless Framework's {@code env:}
    */
   public record Options(
       @Nullable Charset encoding,
       Map<String, String> parameters,
       Map<String, String> tableNames,
-      @Nullable Deployment deployment) {}
+      @Nullable Deployment deployment,
+      Map<String, String> environment) {
+    /**
+     * Options without environment variables.
+     *
+     * @deprecated Use the canonical constructor.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not on the class path
+    public Options(
+        @Nullable Charset encoding,
+        Map<String, String> parameters,
+        Map<String, String> tableNames,
+        @Nullable Deployment deployment) {
+      this(encoding, parameters, tableNames, deployment, Map.of());
+    }
+  }
 
   /**
    * Creates an empty project.
@@ -68,6 +93,15 @@ public final class Project {
     this.options = options;
     this.notes = notes;
     this.reserve = reserve;
+  }
+
+  /** Names the table of a definition without TableName, outside templates. */
+  public void setDefaultTableName(@Nullable String name) {
+    defaultTableName = name;
+  }
+
+  @Nullable String defaultTableName() {
+    return defaultTableName;
   }
 
   /** Whether a directory is the output of {@code cdk synth}. */
@@ -313,6 +347,26 @@ public final class Project {
     return null;
   }
 
+  /** The value of an AWS::SSM::Parameter of these stacks; null if none has the name. */
+  @Nullable Object stored(String name) throws IOException {
+    if (isFindingParameter) {
+      return null;
+    }
+    Resource found = null;
+    isFindingParameter = true;
+    for (Stack stack : stacks()) {
+      for (Resource resource : stack.resources()) {
+        if (resource.type().equals("AWS::SSM::Parameter")
+            && resource.property("Name").is(name)
+            && resource.condition().equals(true)) {
+          found = resource;
+        }
+      }
+    }
+    isFindingParameter = false;
+    return found == null ? null : found.property("Value").value();
+  }
+
   private List<Stack> stacks() {
     return roots.stream().flatMap(Stack::withNested).toList();
   }
@@ -342,6 +396,25 @@ public final class Project {
   @Nullable String parameter(String name) {
     usedParameters.add(name);
     return options.parameters.get(name);
+  }
+
+  @Nullable String environment(String name) {
+    return options.environment.get(name);
+  }
+
+  /** Reports each text once. */
+  void warn(String text) {
+    if (warnings.add(text)) {
+      notes.accept("warning: " + text);
+    }
+  }
+
+  /** Counts the heap for computed text, which can grow tenfold with each nested function. */
+  void expand(long bytes) throws IOException {
+    expandedBytes += bytes;
+    if (expandedBytes > EXPANDED_BYTES_MAX) {
+      throw new IOException(References.TOO_LARGE);
+    }
   }
 
   @Nullable Deployment deployment() {

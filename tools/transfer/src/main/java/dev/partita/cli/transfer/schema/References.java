@@ -2,12 +2,13 @@ package dev.partita.cli.transfer.schema;
 
 import dev.partita.client.JsonTree;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,21 +26,20 @@ final class References {
   private static final int DEPTH_MAX = 200;
   private static final int TEXT_MAX = 1 << 16;
 
+  /** The limit on steps is enough for texts up to this length. */
+  private static final int SHORT_TEXT_MAX = 256;
+
+  static final String TOO_LARGE = "the template's references are circular or expand too much";
+
   /** About the heap for one element or member of a tree. */
   static final int NODE_BYTES = 128;
 
-  /** Matches the innermost variable first. */
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^${}!][^${}]*+)}");
-
-  private static final Pattern FILE = Pattern.compile("file\\(([^)]++)\\)(?::(.*))?");
-
-  /** The value of a variable, whose own references are not resolved yet. */
-  private record Referenced(JsonTree value) {}
+  private static final Pattern DYNAMIC = Pattern.compile("\\{\\{resolve:([^{}]++)}}");
 
   private final JsonTree template;
   private final Stack stack;
   private final Project project;
-  private final IncludedFiles files;
+  private final ServerlessVariables variables;
   private final LongConsumer reserve;
   private final Loops loops;
   private final Map<String, Map<String, JsonTree>> sections = new HashMap<>();
@@ -54,7 +54,7 @@ final class References {
     this.template = template;
     this.stack = stack;
     this.project = project;
-    this.files = files;
+    this.variables = new ServerlessVariables(template, this, project, files);
     this.serverless = template.get("service").isThere() || template.get("resources").isThere();
   }
 
@@ -69,9 +69,38 @@ final class References {
           case Loops.Open loop -> loop.collection();
           case null, default -> opened.value();
         };
+    resolved = resolved instanceof String text ? dynamic(text) : resolved;
     depth--;
     reserve.accept(bytes(resolved));
+    project.expand(
+        resolved instanceof String text && text.length() > SHORT_TEXT_MAX ? text.length() : 0);
     return new JsonTree(resolved);
+  }
+
+  /** Replaces dynamic references, such as <code>{{resolve:ssm:NAME}}</code>. */
+  private Object dynamic(String text) throws IOException {
+    Matcher reference = DYNAMIC.matcher(text);
+    StringBuilder result = new StringBuilder();
+    int from = 0;
+    for (; reference.find(); from = reference.end()) {
+      Object value = stored(reference.group(1));
+      if (value instanceof Unresolved open) {
+        return reference.group().equals(text) ? open : open.within(text);
+      }
+      String inserted = text.substring(from, reference.start()) + new JsonTree(value).text();
+      reserve.accept(2L * inserted.length());
+      append(result, inserted);
+    }
+    return from == 0 ? text : result + text.substring(from);
+  }
+
+  /** The value in another service, for a reference such as {@code ssm:NAME}. */
+  private Object stored(String reference) throws IOException {
+    Object value = project.parameter(reference);
+    if (value == null && reference.startsWith("ssm:")) {
+      value = project.stored(reference.substring("ssm:".length()));
+    }
+    return value != null ? value : new Unresolved(reference);
   }
 
   /** Includes the elements, because a function that splits a text does not resolve them. */
@@ -93,16 +122,15 @@ final class References {
       return value;
     }
     descend();
-    Object result = substitute(text, Map.of(), false);
-    JsonTree opened =
-        result instanceof Referenced(JsonTree inner) ? open(inner) : new JsonTree(result);
+    // The plugin serverless-pseudo-parameters writes them so.
+    Object result = substitute(text.replace("#{AWS::", "${AWS::"), Map.of(), false);
     depth--;
-    return opened;
+    return new JsonTree(result);
   }
 
   private void descend() throws IOException {
     if (++steps > STEPS_MAX || ++depth > DEPTH_MAX) {
-      throw new IOException("the template's references are circular or expand too much");
+      throw new IOException(TOO_LARGE);
     }
   }
 
@@ -215,14 +243,15 @@ final class References {
   }
 
   /** The value at a path of members. */
-  private JsonTree find(JsonTree root, List<String> path) throws IOException {
+  JsonTree find(JsonTree root, List<String> path) throws IOException {
     JsonTree value = root;
     for (String member : path) {
       JsonTree opened = open(value);
       if (opened.value() instanceof Unresolved unknown) {
         return new JsonTree(unknown.exists() ? unknown : null);
       }
-      value = opened.get(member);
+      List<JsonTree> elements = member.matches("[0-9]{1,9}") ? opened.elements() : List.of();
+      value = elements.isEmpty() ? opened.get(member) : at(elements, Integer.parseInt(member));
     }
     return value;
   }
@@ -246,34 +275,46 @@ final class References {
       }
       case "Fn::GetAtt" -> parameter(String.join(".", texts(resolve(argument))));
       case "Fn::ImportValue", "Fn::GetStackOutput" -> imported(name, resolve(argument));
+      case "Fn::FindInMap" -> findInMap(open(argument).elements());
       case "Fn::Join",
           "Fn::Split",
           "Fn::Select",
-          "Fn::FindInMap",
+          "Fn::Length",
+          "Fn::ToJsonString",
           "Fn::Equals",
           "Fn::Not",
           "Fn::And",
           "Fn::Or" -> {
         JsonTree resolved = resolve(argument);
         Unresolved open = Unresolved.in(resolved).orElse(null);
-        yield open != null ? open : apply(name, resolved.elements());
+        List<JsonTree> parts = at(resolved.elements(), 1).elements();
+        String start = name.equals("Fn::Join") ? at(parts, 0).text() : "";
+        yield open != null ? open.within(start) : apply(name, resolved);
       }
       default -> new Unresolved(name + " " + argument.json());
     };
   }
 
-  private Object apply(String function, List<JsonTree> arguments) throws IOException {
+  private Object apply(String function, JsonTree argument) throws IOException {
+    List<JsonTree> arguments = argument.elements();
     String first = at(arguments, 0).text();
     JsonTree second = at(arguments, 1);
     return switch (function) {
       case "Fn::Join" -> {
         List<String> parts = texts(second);
         reserve.accept(2L * first.length() * parts.size());
-        yield String.join(first, parts);
+        StringBuilder joined = new StringBuilder();
+        for (int index = 0; index < parts.size(); index++) {
+          append(joined, (index == 0 ? "" : first) + parts.get(index));
+        }
+        yield joined.toString();
       }
       case "Fn::Split" -> {
         reserve.accept((long) NODE_BYTES * second.text().length());
-        yield List.of(second.text().split(Pattern.quote(first), -1));
+        Pattern delimiter = Pattern.compile(first, Pattern.LITERAL);
+        long cuts = delimiter.matcher(second.text()).results().count();
+        project.expand(NODE_BYTES * cuts + second.text().length());
+        yield List.of(delimiter.split(second.text(), -1));
       }
       case "Fn::Select" -> {
         List<?> from = second.value() instanceof List<?> list ? list : texts(second);
@@ -283,20 +324,43 @@ final class References {
       }
       case "Fn::Equals" -> second.is(first);
       case "Fn::Not" -> !first.equals("true");
-      case "Fn::And" -> arguments.stream().allMatch(argument -> argument.is("true"));
-      case "Fn::Or" -> arguments.stream().anyMatch(argument -> argument.is("true"));
-      default -> {
-        Object found =
-            resolve(
-                    find(
-                        new JsonTree(section("Mappings")),
-                        List.of(first, second.text(), at(arguments, 2).text())))
-                .value();
-        yield found != null
-            ? found
-            : new Unresolved(function + " " + new JsonTree(arguments).json());
-      }
+      case "Fn::And" -> arguments.stream().allMatch(one -> one.is("true"));
+      case "Fn::Or" -> arguments.stream().anyMatch(one -> one.is("true"));
+      case "Fn::Length" -> BigDecimal.valueOf(texts(argument).size());
+      default -> argument.json();
     };
+  }
+
+  private void append(StringBuilder text, String part) throws IOException {
+    project.expand(text.length() + part.length() > SHORT_TEXT_MAX ? 2L * part.length() : 0);
+    text.append(part);
+  }
+
+  private @Nullable Object findInMap(List<JsonTree> arguments) throws IOException {
+    JsonTree value = new JsonTree(section("Mappings"));
+    List<String> keys = new ArrayList<>();
+    for (int index = 0; index < 3; index++) {
+      JsonTree key = resolve(at(arguments, index));
+      JsonTree map = open(value);
+      for (JsonTree part : List.of(key, map)) {
+        if (part.value() instanceof Unresolved open) {
+          return open.within("");
+        }
+      }
+      if (map.get("Fn::Transform").isThere()) {
+        return new Unresolved("Fn::Transform in Mappings");
+      }
+      keys.add(key.text());
+      value = map.get(key.text());
+      for (String name : value.isThere() ? Set.<String>of() : map.members().keySet()) {
+        // Unlike values, YAML's keys keep their spelling here.
+        value = key.is(YamlScalars.ofCloudFormation(name)) ? map.get(name) : value;
+      }
+    }
+    JsonTree found = value.isThere() ? value : at(arguments, 3).get("DefaultValue");
+    return found.isThere()
+        ? resolve(found).value()
+        : new Unresolved("Fn::FindInMap " + new JsonTree(keys).json());
   }
 
   /** The elements of a list. A parameter of type CommaDelimitedList is text. */
@@ -311,14 +375,14 @@ final class References {
   }
 
   private @Nullable Object settled(@Nullable Object value) throws IOException {
-    return value instanceof Referenced(JsonTree inner) ? resolve(inner).value() : value;
+    return value instanceof String ? value : resolve(new JsonTree(value)).value();
   }
 
   /** An output of another stack. */
   private Object imported(String function, JsonTree argument) throws IOException {
     Unresolved open = Unresolved.in(argument).orElse(null);
     if (open != null) {
-      return open;
+      return open.within("");
     }
     boolean isExport = function.equals("Fn::ImportValue");
     String stackName = argument.get("StackName").text();
@@ -332,21 +396,26 @@ final class References {
   }
 
   /** The value of a parameter, a resource, or an attribute such as {@code Orders.Arn}. */
-  private Object parameter(String name) throws IOException {
+  Object parameter(String name) throws IOException {
     Object value = stack.passed(name);
-    if (value == null || value instanceof Unresolved) {
-      String given = project.parameter(name);
-      value = given == null ? value : given;
+    String given = value == null || value instanceof Unresolved ? project.parameter(name) : null;
+    if (given != null) {
+      return given;
     }
     Deployment deployment = project.deployment();
     if (value == null && deployment != null) {
       value = deployment.pseudoParameter(name);
     }
     if (value == null && name.equals("AWS::StackName")) {
-      value = stack.origin().name();
+      value = stack.name();
     }
+    JsonTree declared = new JsonTree(section("Parameters"));
     if (value == null) {
-      value = resolve(find(new JsonTree(section("Parameters")), List.of(name, "Default"))).value();
+      value = resolve(find(declared, List.of(name, "Default"))).value();
+    }
+    if (value instanceof String path
+        && find(declared, List.of(name, "Type")).text().startsWith("AWS::SSM::Parameter::Value")) {
+      return stored("ssm:" + path);
     }
     if (value == null) {
       value = stack.reference(name);
@@ -355,117 +424,60 @@ final class References {
   }
 
   /** Replaces each {@code ${...}}. A text that is one variable takes its value, of any type. */
-  private Object substitute(String text, Map<String, JsonTree> local, boolean isSub)
+  private @Nullable Object substitute(String text, Map<String, JsonTree> local, boolean isSub)
       throws IOException {
-    String result = text;
-    for (Matcher variable = VARIABLE.matcher(result); variable.find(); variable.reset(result)) {
-      String name = variable.group(1).strip();
-      Object value;
-      if (local.containsKey(name)) {
-        value = resolve(local.get(name)).value();
-      } else {
-        boolean isParameter = name.startsWith("AWS::") || (isSub && name.matches("[^:(]*+"));
-        value = isParameter ? parameter(name) : variable(name);
+    StringBuilder result = new StringBuilder();
+    int from = 0;
+    for (int start; (start = text.indexOf("${", from)) >= 0; ) {
+      result.append(text, from, start);
+      from = start + 2;
+      if (text.startsWith("${!", start)) {
+        // Fn::Sub writes a literal, such as a variable of a policy, as ${!name}.
+        result.append(isSub ? "${" : "${!");
+        from++;
+        continue;
       }
-      boolean isWhole = variable.group().length() == result.length();
-      value = isWhole ? value : settled(value);
-      if (value == null || value instanceof Unresolved) {
-        return value == null ? new Unresolved(name) : value;
+      if (serverless && text.startsWith("\\", start - 1)) {
+        result.replace(result.length() - 1, result.length(), "${");
+        continue;
       }
-      if (isWhole) {
+      int end = VariableSyntax.end(text, start);
+      if (end < 0) {
+        return new Unresolved("a variable without its closing brace");
+      }
+      String expression = text.substring(from, end).strip();
+      from = end + 1;
+      Object value = variable(expression, local, isSub);
+      if (start == 0 && from == text.length()) {
         return value;
       }
-      String inserted = new JsonTree(value).text();
-      result =
-          result.substring(0, variable.start())
-              + (isSub ? inserted.replace("${", "${!") : inserted)
-              + result.substring(variable.end());
+      value = settled(value);
+      if (value instanceof Unresolved open) {
+        return open.within(result.toString());
+      } else if (value == null || value instanceof Map<?, ?> || value instanceof List<?>) {
+        return new Unresolved(expression + ", which is not text");
+      }
+      append(result, new JsonTree(value).text());
       reserve.accept(result.length());
-      if (result.length() > TEXT_MAX || ++steps > STEPS_MAX) {
-        throw new IOException("the template's references are circular or expand too much");
+      if (result.length() > TEXT_MAX) {
+        throw new IOException(TOO_LARGE);
       }
     }
-    // Fn::Sub writes a literal, such as a variable of a policy, as ${!name}.
-    return isSub ? result.replace("${!", "${") : result;
+    return from == 0 ? text : result + text.substring(from);
   }
 
-  /** Evaluates a variable of the Serverless Framework, such as {@code opt:stage, 'dev'}. */
-  private Object variable(String expression) throws IOException {
-    String[] alternatives = expression.split(",", -1);
-    for (int index = 0; index < alternatives.length; index++) {
-      String source = alternatives[index].strip();
-      Object value = project.parameter(source);
-      if (value == null) {
-        value = source(source, index > 0);
-      }
-      if (value != null) {
-        return value;
-      }
+  private @Nullable Object variable(String expression, Map<String, JsonTree> local, boolean isSub)
+      throws IOException {
+    if (serverless
+        && !expression.startsWith("AWS::")
+        && !(isSub && expression.replaceAll("\\$\\{[^{}]*+}", "").matches("[^:(]*+"))) {
+      return variables.evaluate(expression);
     }
-    return new Unresolved(alternatives[0].strip());
-  }
-
-  private @Nullable Object source(String source, boolean isFallback) throws IOException {
-    if (source.matches("'.*'|\".*\"")) {
-      return source.substring(1, source.length() - 1);
+    JsonTree name = resolve(new JsonTree(expression));
+    if (name.value() instanceof Unresolved open) {
+      return open.within("");
     }
-    if (source.equals("sls:stage")) {
-      return variable("opt:stage, self:provider.stage");
-    }
-    if (source.equals("aws:region")) {
-      Object region = settled(variable("opt:region, self:provider.region"));
-      return region instanceof Unresolved ? parameter("AWS::Region") : region;
-    }
-    if (source.equals("aws:accountId")) {
-      Object account = parameter("AWS::AccountId");
-      return account instanceof Unresolved ? null : account;
-    }
-    if (source.startsWith("param:")) {
-      return stageParameter(source.substring("param:".length()));
-    }
-    Matcher file = FILE.matcher(source);
-    if (file.matches()) {
-      JsonTree content = files.read(file.group(1).strip().replaceAll("^['\"]|['\"]$", ""));
-      return referenced(find(content, path(Objects.requireNonNullElse(file.group(2), ""))));
-    }
-    if (!source.startsWith("self:")) {
-      // A fallback that was itself a variable has been replaced by its value.
-      return isFallback && !source.contains(":") ? source : null;
-    }
-    JsonTree value = find(template, path(source.substring("self:".length())));
-    if (source.equals("self:provider.stage") && !value.isThere()) {
-      return variable("opt:stage, 'dev'");
-    }
-    boolean named = source.equals("self:service") && value.get("name").isThere();
-    return referenced(named ? value.get("name") : value);
-  }
-
-  /** Version 3 of the Serverless Framework has these in params, and version 4 in stages. */
-  private @Nullable Object stageParameter(String name) throws IOException {
-    if (!template.get("stages").isThere() && !template.get("params").isThere()) {
-      return null;
-    }
-    Object stage = settled(variable("sls:stage"));
-    if (stage instanceof Unresolved) {
-      return stage;
-    }
-    for (String scope : List.of(new JsonTree(stage).text(), "default")) {
-      for (List<String> path :
-          List.of(List.of("stages", scope, "params", name), List.of("params", scope, name))) {
-        JsonTree value = find(template, path);
-        if (value.isThere()) {
-          return new Referenced(value);
-        }
-      }
-    }
-    return null;
-  }
-
-  private static List<String> path(String address) {
-    return address.isEmpty() ? List.of() : List.of(address.split("\\.", -1));
-  }
-
-  private static @Nullable Referenced referenced(JsonTree value) {
-    return value.isThere() ? new Referenced(value) : null;
+    JsonTree own = local.get(name.text());
+    return own != null ? resolve(own).value() : parameter(name.text());
   }
 }

@@ -128,7 +128,8 @@ public final class SchemaFile {
       Consumer<String> notes)
       throws IOException {
     Project project =
-        new Project(new Project.Options(encoding, parameters, Map.of(), deployment), notes);
+        new Project(
+            new Project.Options(encoding, parameters, Map.of(), deployment, Map.of()), notes);
     List<TableSchema> tables =
         project.read(List.of(file)).values().stream().flatMap(List::stream).toList();
     project.finish();
@@ -151,7 +152,8 @@ public final class SchemaFile {
       LongConsumer reserve)
       throws IOException {
     Project project =
-        new Project(new Project.Options(null, parameters, Map.of(), deployment), notes, reserve);
+        new Project(
+            new Project.Options(null, parameters, Map.of(), deployment, Map.of()), notes, reserve);
     List<TableSchema> tables = new SchemaFile(project, null, notes).load(text).evaluate();
     project.finish();
     return tables;
@@ -180,6 +182,11 @@ public final class SchemaFile {
   }
 
   static List<JsonTree> parse(String text, LongConsumer reserve) throws IOException {
+    return parse(text, /* isIncluded= */ false, reserve);
+  }
+
+  static List<JsonTree> parse(String text, boolean isIncluded, LongConsumer reserve)
+      throws IOException {
     String start = text.stripLeading();
     if (start.isEmpty()) {
       throw new IOException("the file is empty");
@@ -188,7 +195,9 @@ public final class SchemaFile {
     long separators = text.chars().filter(c -> ",:-?[{\n".indexOf(c) >= 0).count();
     reserve.accept(8L * text.length() + 3L * References.NODE_BYTES * separators);
     if (!start.startsWith("{") && !start.startsWith("[")) {
-      return YamlDocuments.parse(text, reserve).stream().filter(JsonTree::isThere).toList();
+      return YamlDocuments.parse(text, isIncluded, reserve).stream()
+          .filter(JsonTree::isThere)
+          .toList();
     }
     try {
       List<JsonTree> values = JsonTree.parseAll(text.getBytes(StandardCharsets.UTF_8));
@@ -214,7 +223,7 @@ public final class SchemaFile {
     }
     Stack stack = new Stack(project, document, Stack.Origin.of(file));
     if (table.get("KeySchema").isThere()) {
-      described = stack.references().resolve(table);
+      described = named(stack.references().resolve(table));
       parts.add(known(settings(described, document)));
     } else if (document.get(EXPIRY).isThere() && described != null) {
       parts.set(parts.size() - 1, known(settings(described, document)));
@@ -246,6 +255,26 @@ public final class SchemaFile {
               + " NoSQL Workbench or the DynamoDB MCP server; for the CDK, use the template that"
               + " cdk synth writes");
     }
+  }
+
+  /** Libraries such as ElectroDB keep a definition without the table's name. */
+  private JsonTree named(JsonTree table) throws IOException {
+    if (table.get("TableName").isThere()) {
+      return table;
+    }
+    String name = project.defaultTableName();
+    String fileName = file == null ? "" : String.valueOf(file.getFileName());
+    if (name == null && fileName.matches(".+\\.schema\\.\\w+")) {
+      name = fileName.substring(0, fileName.lastIndexOf(".schema."));
+    }
+    if (name == null) {
+      throw new IOException(
+          "table has no TableName; add one, name the file TABLE.schema.json, or give partita import"
+              + " a TABLE");
+    }
+    Map<String, Object> members = new LinkedHashMap<>(table.members());
+    members.put("TableName", name);
+    return new JsonTree(members);
   }
 
   private static Tables known(TableSchema table) {

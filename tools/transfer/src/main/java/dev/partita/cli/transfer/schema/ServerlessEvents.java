@@ -44,6 +44,20 @@ final class ServerlessEvents {
     return properties;
   }
 
+  /** The start of the logical ids that the framework generates for a function. */
+  static String logicalId(String function) {
+    return capitalized(function.replace("-", "Dash").replace("_", "Underscore"));
+  }
+
+  /** The end of the logical id that it generates for the mapping of a stream. */
+  static String streamId(JsonTree arn) {
+    String name =
+        arn.value() instanceof Unresolved open
+            ? open.reference().replaceFirst("\\.StreamArn$", "")
+            : arn.text().replaceFirst("^[^/]*+/([^/]*+).*", "$1");
+    return capitalized(name.replaceAll("[^0-9A-Za-z]", ""));
+  }
+
   private static String capitalized(String name) {
     return name.isEmpty() ? name : Character.toUpperCase(name.charAt(0)) + name.substring(1);
   }

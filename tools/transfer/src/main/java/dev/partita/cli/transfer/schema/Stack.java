@@ -7,6 +7,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** One use of a template: its resources, its nested stacks, and the references between them. */
 final class Stack {
   private static final Pattern ASSET_HASH = Pattern.compile("[0-9a-f]{64}");
+  private static final String DEFAULT_NAME = "local";
 
   private final Project project;
   private final JsonTree template;
@@ -23,6 +25,7 @@ final class Stack {
   private final References references;
   private final Map<String, Resource> resources = new LinkedHashMap<>();
   private final Map<String, Stack> children = new LinkedHashMap<>();
+  private @Nullable String configuredName;
 
   /**
    * Where a stack comes from.
@@ -55,7 +58,7 @@ final class Stack {
   void load() throws IOException {
     for (Map.Entry<String, JsonTree> entry : references.expanded("Resources").entrySet()) {
       String id = entry.getKey();
-      resources.put(id, new Resource(this, id, references.open(entry.getValue())));
+      resources.put(id, new Resource(this, id, extended(id, references.open(entry.getValue()))));
     }
     for (Resource resource : resources.values()) {
       Path file = resource.isStack() ? nestedFile(resource) : null;
@@ -74,6 +77,51 @@ final class Stack {
         children.put(resource.id(), project.loadStack(file, nested));
       }
     }
+  }
+
+  /** Applies the Serverless Framework's {@code resources.extensions} to a resource. */
+  JsonTree extended(String id, JsonTree definition) throws IOException {
+    JsonTree extension = references.open(new JsonTree(references.expanded("extensions").get(id)));
+    if (!References.requireMap("the extension " + id, extension).isThere()) {
+      return definition;
+    }
+    Map<String, JsonTree> members = References.requireMap(id, definition).members();
+    Map<String, JsonTree> properties = new LinkedHashMap<>();
+    for (JsonTree part : List.of(definition, extension)) {
+      JsonTree own = references.open(part.get("Properties"));
+      properties.putAll(References.requireMap(id + ": Properties", own).members());
+    }
+    members.putAll(extension.members());
+    members.put("Properties", new JsonTree(properties));
+    return new JsonTree(members);
+  }
+
+  /** The value of AWS::StackName: a string, or unresolved. */
+  @Nullable Object name() throws IOException {
+    if (origin.name != null) {
+      return origin.name;
+    }
+    if (template.get("service").isThere()) {
+      String name = "${self:provider.stackName, '${self:service}-${sls:stage}'}";
+      return references.resolve(new JsonTree(name)).value();
+    }
+    Resource parent = origin.parent;
+    if (parent != null) {
+      // CloudFormation also appends a random suffix.
+      Object above = parent.stack().references.parameter("AWS::StackName");
+      return above instanceof String name ? name + "-" + parent.id() : above;
+    }
+    if (configuredName == null) {
+      configuredName = origin.file == null ? null : SamConfig.stackName(origin.file);
+    }
+    if (configuredName == null) {
+      configuredName = DEFAULT_NAME;
+      project.warn(
+          "the stack is named "
+              + DEFAULT_NAME
+              + ", because neither samconfig.toml nor --parameter AWS::StackName=NAME names it");
+    }
+    return configuredName;
   }
 
   private @Nullable Path nestedFile(Resource nested) throws IOException {
@@ -180,7 +228,9 @@ final class Stack {
         && attribute.matches("|AliasArn|FunctionArn")) {
       value = qualifiedArn(resource);
     }
-    return value != null ? value : new Unresolved(name, /* exists= */ false, resource);
+    return value != null
+        ? value
+        : new Unresolved(name, /* exists= */ false, resource, Placeholders.of(resource, attribute));
   }
 
   private @Nullable Object qualifiedArn(Resource alias) throws IOException {
@@ -192,8 +242,8 @@ final class Stack {
   private Object arn(String service, String kind, Object name) throws IOException {
     String text = "arn:${AWS::Partition}:" + service + ":${AWS::Region}:${AWS::AccountId}:" + kind;
     Object start = references.resolve(new JsonTree(Map.of("Fn::Sub", text))).value();
-    if (name instanceof Unresolved) {
-      return name;
+    if (name instanceof Unresolved open) {
+      return open.within("");
     }
     return start instanceof Unresolved ? start : String.valueOf(start) + name;
   }

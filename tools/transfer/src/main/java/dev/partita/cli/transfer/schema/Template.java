@@ -154,6 +154,14 @@ final class Template {
     if (table.get("TableName") == null || project.chosenName(source) != null) {
       table.put("TableName", project.nameOf(source));
     }
+    if (resource.get("Type").is("AWS::DynamoDB::Table")
+        && table.get("BillingMode") == null
+        && table.get("ProvisionedThroughput") == null) {
+      project.warn(
+          id
+              + " has neither BillingMode nor ProvisionedThroughput, which CloudFormation rejects;"
+              + " here it is on demand");
+    }
     if (simple) {
       addKey(id, new JsonTree(table.remove("PrimaryKey")), table);
     }

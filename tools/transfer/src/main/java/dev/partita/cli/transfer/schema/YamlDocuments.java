@@ -25,7 +25,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * Converts YAML to JSON trees, with CloudFormation's short tags in their long form. Scalars stay
- * strings, so that the attribute type {@code N} is not a boolean. No tag constructs an object.
+ * strings, in the spelling that a deployment gives them. No tag constructs an object.
  */
 final class YamlDocuments {
   /** Aliases can expand a small file without bound. */
@@ -35,15 +35,24 @@ final class YamlDocuments {
 
   private final LongConsumer reserve;
   private int nodes;
+  private long allChars;
 
-  /** Whether the node is in a filter pattern, where a number differs from its text. */
+  /** Whether the node becomes JSON, such as a filter pattern, where a number is not text. */
   private boolean isTyped;
+
+  private boolean isServerless;
 
   private YamlDocuments(LongConsumer reserve) {
     this.reserve = reserve;
   }
 
-  static List<JsonTree> parse(String text, LongConsumer reserve) throws IOException {
+  /**
+   * Parses all documents of a text.
+   *
+   * @param isIncluded whether a template of the Serverless Framework includes it
+   */
+  static List<JsonTree> parse(String text, boolean isIncluded, LongConsumer reserve)
+      throws IOException {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(NODES_MAX);
     options.setNestingDepthLimit(DEPTH_MAX);
@@ -51,6 +60,11 @@ final class YamlDocuments {
     List<JsonTree> documents = new ArrayList<>();
     try {
       for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
+        converter.isServerless =
+            isIncluded
+                || (document instanceof MappingNode root
+                    && root.getValue().stream()
+                        .anyMatch(one -> key(one).matches("service|resources")));
         documents.add(new JsonTree(converter.value(document, 0)));
       }
     } catch (MarkedYAMLException invalid) {
@@ -65,11 +79,15 @@ final class YamlDocuments {
   }
 
   private @Nullable Object value(Node node, int depth) throws IOException {
-    if (++nodes > NODES_MAX || depth > DEPTH_MAX) {
+    int chars = node instanceof ScalarNode text ? text.getValue().length() : 0;
+    allChars += chars;
+    if (++nodes > NODES_MAX || allChars > SchemaFile.CHARS_MAX || depth > DEPTH_MAX) {
       throw new IOException("the YAML is too large or too deep once its aliases are expanded");
     }
-    int chars = node instanceof ScalarNode text ? text.getValue().length() : 0;
     reserve.accept(References.NODE_BYTES + 4L * chars);
+    String tag = node.getTag().getValue();
+    boolean wasTyped = isTyped;
+    isTyped |= tag.equals("!ToJsonString");
     Object value =
         switch (node) {
           case ScalarNode scalar -> scalar(scalar);
@@ -83,7 +101,7 @@ final class YamlDocuments {
           case MappingNode mapping -> mapping(mapping, depth);
           default -> null;
         };
-    String tag = node.getTag().getValue();
+    isTyped = wasTyped;
     if (value == null || !tag.startsWith("!") || tag.length() == 1) {
       return value;
     }
@@ -94,6 +112,9 @@ final class YamlDocuments {
 
   private @Nullable Object scalar(ScalarNode node) {
     String text = node.getValue();
+    if (List.of(Tag.BOOL, Tag.INT, Tag.FLOAT).contains(node.getTag())) {
+      text = isServerless ? YamlScalars.ofServerless(text) : YamlScalars.ofCloudFormation(text);
+    }
     if (isTyped && node.isPlain() && text.matches("true|false")) {
       return text.equals("true");
     }
@@ -103,21 +124,32 @@ final class YamlDocuments {
     return Tag.NULL.equals(node.getTag()) ? null : text;
   }
 
+  private static String key(NodeTuple member) {
+    return member.getKeyNode() instanceof ScalarNode key ? key.getValue() : "";
+  }
+
   private Object mapping(MappingNode mapping, int depth) throws IOException {
     Map<String, @Nullable Object> members = new LinkedHashMap<>();
     Set<String> tables = new HashSet<>();
     for (NodeTuple member : mapping.getValue()) {
       boolean wasTyped = isTyped;
-      isTyped |=
-          member.getKeyNode() instanceof ScalarNode key && key.getValue().equals("filterPatterns");
+      isTyped |= key(member).matches("filterPatterns|Fn::ToJsonString");
       JsonTree value = new JsonTree(value(member.getValueNode(), depth + 1));
       isTyped = wasTyped;
+      if (key(member).equals("Condition")
+          && member.getValueNode() instanceof ScalarNode condition
+          && Tag.BOOL.equals(condition.getTag())) {
+        // It must match a key, which keeps its spelling.
+        value = new JsonTree(condition.getValue());
+      }
       if (Tag.MERGE.equals(member.getKeyNode().getTag())) {
         for (JsonTree merged : value.elements().isEmpty() ? List.of(value) : value.elements()) {
           merged.members().forEach((name, part) -> members.putIfAbsent(name, part.value()));
         }
       } else {
-        String name = new JsonTree(value(member.getKeyNode(), depth + 1)).text();
+        String name = key(member);
+        reserve.accept(References.NODE_BYTES + 4L * name.length());
+        allChars += name.length();
         if (tables.contains(name)) {
           throw new IOException(
               "line %d: %s is defined again, which would drop a table"
